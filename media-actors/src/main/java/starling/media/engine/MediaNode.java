@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -152,6 +153,13 @@ public interface MediaNode extends AutoCloseable {
      * closed first, behind what was sent there, which takes three seconds at most.
      */
     boolean close(ConnectionId connection);
+
+    /**
+     * A connection that has moved is on the node with this key, which may be this one, whatever its id says: its tracks are fetched there.
+     *
+     * @param nodeKey empty: nobody here needs to know any more
+     */
+    default void locate(ConnectionId connection, OptionalInt nodeKey) {}
 
     /** Counters of one connection, copied on its loop; completes exceptionally if it does not exist. */
     CompletionStage<MediaStats> stats(ConnectionId connection);

@@ -7,6 +7,7 @@ import starling.core.id.ChannelId;
 import starling.core.id.ClientId;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
+import starling.media.move.MovePort;
 import starling.media.port.RecorderPort;
 import starling.media.port.ResourceAnswer;
 import starling.media.port.ResourceRequest;
@@ -102,5 +103,10 @@ public interface MemberPort {
     /** Shows what members here send and get. */
     default CapturePort captures() {
         return CapturePort.NONE;
+    }
+
+    /** Hands members here to other nodes, and takes theirs. */
+    default MovePort moves() {
+        return MovePort.NONE;
     }
 }

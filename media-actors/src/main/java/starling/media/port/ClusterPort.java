@@ -1,6 +1,7 @@
 package starling.media.port;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
@@ -37,6 +38,11 @@ public interface ClusterPort {
      * stopped meanwhile does not know how much.
      */
     boolean serves();
+
+    /** Why this node takes no connection of another one at this moment, for operators; empty: it does. */
+    default Optional<String> refusesMoves() {
+        return serves() ? Optional.empty() : Optional.of("it serves nobody at the moment");
+    }
 
     /** For the channel's bookkeeping. Lost while the clustered half is down: it asks for summaries when it is back. */
     void tell(BranchNews news);

@@ -1,7 +1,10 @@
 package starling.media.port;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import starling.core.id.ChannelId;
+import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
 import starling.core.media.TransportKind;
 import starling.core.member.CloseReason;
@@ -35,6 +38,17 @@ public interface NodeEvents {
 
     /** A member is gone whose media never came up. */
     default void connectionFailed(Member member) {}
+
+    /** What listeners on the next node have to know of a member that is about to move there; see {@link Belonging#luggage}. */
+    default Map<String, String> luggage(ConnectionId connection) {
+        return Map.of();
+    }
+
+    /** A member goes on on another node. Nothing more is told of it here, not its end either. */
+    default void connectionMovedAway(MovedConnection moved) {}
+
+    /** A member of another node goes on here: told in place of {@link #connectionCreated}. */
+    default void connectionMovedHere(MovedConnection moved) {}
 
     /** A WebSocket that was opened is done with, whether it has led into a channel or not. */
     default void connectionEnded(CloseReason cause) {}
@@ -75,6 +89,23 @@ public interface NodeEvents {
             @Override
             public void connectionFailed(Member member) {
                 all.forEach(each -> each.connectionFailed(member));
+            }
+
+            @Override
+            public Map<String, String> luggage(ConnectionId connection) {
+                Map<String, String> together = new HashMap<>();
+                all.forEach(each -> together.putAll(each.luggage(connection)));
+                return together;
+            }
+
+            @Override
+            public void connectionMovedAway(MovedConnection moved) {
+                all.forEach(each -> each.connectionMovedAway(moved));
+            }
+
+            @Override
+            public void connectionMovedHere(MovedConnection moved) {
+                all.forEach(each -> each.connectionMovedHere(moved));
             }
 
             @Override

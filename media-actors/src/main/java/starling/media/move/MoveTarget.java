@@ -1,0 +1,13 @@
+package starling.media.move;
+
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
+
+/** The way to the node that a connection is to move to. Any thread; never blocks. */
+public interface MoveTarget {
+    /** Its name. */
+    String node();
+
+    /** Has its {@link MovePort#answer} called; fails if no answer comes in time. */
+    CompletionStage<MoveAnswer> ask(MoveRequest request, Duration patience);
+}
