@@ -11,16 +11,25 @@ import starling.core.ice.IceCredentials;
  *
  * @param fingerprint SHA-256 of the server's certificate, upper-case hexadecimal with colons
  * @param candidates host candidates (UDP) of this node for the offer
+ * @param tcpCandidates passive host candidates (RFC 6544), for a client that has no TURN server on this node
  * @param turnUrls for {@code config.iceServers[].urls}, UDP first
  * @param turnUsername and {@code turnPassword}: valid for this connection only
  */
 public record LocalTransport(String iceUfrag, String icePassword, String fingerprint,
-        List<InetSocketAddress> candidates, List<String> turnUrls, String turnUsername, String turnPassword) {
+        List<InetSocketAddress> candidates, List<InetSocketAddress> tcpCandidates, List<String> turnUrls,
+        String turnUsername, String turnPassword) {
+    /** Without candidates for TCP. */
+    public LocalTransport(String iceUfrag, String icePassword, String fingerprint, List<InetSocketAddress> candidates,
+            List<String> turnUrls, String turnUsername, String turnPassword) {
+        this(iceUfrag, icePassword, fingerprint, candidates, List.of(), turnUrls, turnUsername, turnPassword);
+    }
+
     public LocalTransport {
         requireNonNull(iceUfrag, "iceUfrag");
         requireNonNull(icePassword, "icePassword");
         requireNonNull(fingerprint, "fingerprint");
         candidates = List.copyOf(candidates);
+        tcpCandidates = List.copyOf(tcpCandidates);
         turnUrls = List.copyOf(turnUrls);
         requireNonNull(turnUsername, "turnUsername");
         requireNonNull(turnPassword, "turnPassword");
@@ -28,7 +37,8 @@ public record LocalTransport(String iceUfrag, String icePassword, String fingerp
 
     /** The same with other credentials of ICE. */
     public LocalTransport named(IceCredentials ice) {
-        return new LocalTransport(ice.ufrag(), ice.password(), fingerprint, candidates, turnUrls, turnUsername,
+        return new LocalTransport(ice.ufrag(), ice.password(), fingerprint, candidates, tcpCandidates, turnUrls,
+                turnUsername,
                 turnPassword);
     }
 }

@@ -117,7 +117,8 @@ final class AnswerBuilder {
 
     static List<String> inOrder(List<InetSocketAddress> candidates) {
         return OfferBuilder.candidates(candidates.stream()
-                .sorted(Comparator.comparing(candidate -> !(candidate.getAddress() instanceof Inet4Address))).toList());
+                .sorted(Comparator.comparing(candidate -> !(candidate.getAddress() instanceof Inet4Address))).toList(),
+                List.of());
     }
 
     private void line(String line) {

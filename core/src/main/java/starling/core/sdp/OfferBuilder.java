@@ -16,6 +16,11 @@ import starling.core.media.MediaKind;
 
 /** Writes offers: one BUNDLE, rtcp-mux, ICE and fingerprint on session level (RFC 8829; {@code docs/signaling.md}, "SDP"). */
 final class OfferBuilder {
+    /** The preference of the type, and below it the highest local one. */
+    private static final long UDP_PREFERENCE = 126L << 16 | 65_535;
+    /** A lower type, and the direction "passive" (RFC 6544 section 4.2). */
+    private static final long TCP_PREFERENCE = 90L << 16 | 4 << 13 | 8_191;
+
     private final LocalTransport transport;
     private final PayloadTypes payloadTypes;
     private final OwnMedia own;
@@ -45,7 +50,7 @@ final class OfferBuilder {
             // GStreamer takes no offer that says it once for all sections.
             builder.line("a=setup:actpass");
             if (carriesTransport) {
-                candidates(transport.candidates()).forEach(builder::line);
+                candidates(transport.candidates(), transport.tcpCandidates()).forEach(builder::line);
             }
             first &= !carriesTransport;
         }
@@ -164,19 +169,24 @@ final class OfferBuilder {
     }
 
     /** One line for each, in this order. */
-    static List<String> candidates(List<InetSocketAddress> candidates) {
-        // IPv6 before IPv4, and that close behind (RFC 8421 section 4).
-        List<InetSocketAddress> preferred = candidates.stream()
-                .sorted(Comparator.comparing(candidate -> candidate.getAddress() instanceof Inet4Address)).toList();
+    static List<String> candidates(List<InetSocketAddress> udp, List<InetSocketAddress> tcp) {
         List<String> lines = new ArrayList<>();
-        for (InetSocketAddress candidate : candidates) {
-            // RFC 8445 section 5.1.2.1: type host, local preference by order, component 1.
-            long priority = 126L << 24 | 65_535L - preferred.indexOf(candidate) << 8 | 255;
-            lines.add("a=candidate:" + (lines.size() + 1) + " 1 udp " + priority + " "
-                    + candidate.getAddress().getHostAddress() + " " + candidate.getPort() + " typ host");
-        }
+        udp.forEach(each -> lines.add(candidate(lines.size() + 1, "udp", UDP_PREFERENCE, each, udp)));
+        tcp.forEach(
+                each -> lines.add(candidate(lines.size() + 1, "tcp", TCP_PREFERENCE, each, tcp) + " tcptype passive"));
         lines.add("a=end-of-candidates");
         return lines;
+    }
+
+    private static String candidate(int foundation, String protocol, long preference, InetSocketAddress candidate,
+            List<InetSocketAddress> among) {
+        // IPv6 before IPv4, and that close behind (RFC 8421 section 4).
+        int rank = among.stream().sorted(Comparator.comparing(each -> each.getAddress() instanceof Inet4Address))
+                .toList().indexOf(candidate);
+        // RFC 8445 section 5.1.2.1: local preference by order, component 1.
+        long priority = preference - rank << 8 | 255;
+        return "a=candidate:" + foundation + " 1 " + protocol + " " + priority + " "
+                + candidate.getAddress().getHostAddress() + " " + candidate.getPort() + " typ host";
     }
 
     private boolean isSimulcast(Section section) {

@@ -29,17 +29,18 @@ final class ReachedTransport {
         }
         ReachedTransport client = new ReachedTransport(transport, reached);
         return new LocalTransport(transport.iceUfrag(), transport.icePassword(), transport.fingerprint(),
-                client.candidates(), client.urls(), transport.turnUsername(), transport.turnPassword());
+                client.candidates(transport.candidates()), client.candidates(transport.tcpCandidates()), client.urls(),
+                transport.turnUsername(), transport.turnPassword());
     }
 
     /** The other addresses stand beside the node's own: a client that comes through TURN still needs that one. */
-    private List<InetSocketAddress> candidates() {
+    private List<InetSocketAddress> candidates(List<InetSocketAddress> ofNode) {
         List<InetSocketAddress> candidates = new ArrayList<>();
         Stream.of(reached.ipv4Address(), reached.ipv6Address())
                 .flatMap(address -> address.flatMap(ReachOverrides::address).stream())
-                .forEach(other -> node.candidates()
+                .forEach(other -> ofNode
                         .forEach(own -> candidates.add(new InetSocketAddress(other, own.getPort()))));
-        candidates.addAll(node.candidates());
+        candidates.addAll(ofNode);
         return candidates.stream().distinct().toList();
     }
 

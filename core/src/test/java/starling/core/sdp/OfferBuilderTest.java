@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import starling.core.ice.IceCredentials;
 import starling.core.media.Codec;
 import starling.core.media.LocalTransport;
 import starling.core.media.MediaKind;
@@ -52,6 +53,20 @@ class OfferBuilderTest {
         for (String section : offer.split("(?m)^m=", -1)) {
             assertEquals(!section.startsWith("v="), section.contains("\r\na=setup:actpass\r\n"), section);
         }
+    }
+
+    @Test
+    void shouldOfferPassiveTcpBehindUdp() {
+        LocalTransport one = Sdps.transport();
+        LocalTransport both = new LocalTransport("u", "p", one.fingerprint(), one.candidates(),
+                List.of(new InetSocketAddress("127.0.0.1", 3478)), one.turnUrls(), one.turnUsername(),
+                one.turnPassword()).named(new IceCredentials(one.iceUfrag(), one.icePassword()));
+
+        String offer = new Negotiation(both, sender(Codec.OPUS), new Random(1)).offer();
+
+        assertTrue(offer.contains("a=candidate:1 1 udp 2130706431 127.0.0.1 40000 typ host\r\n"
+                + "a=candidate:2 1 tcp 1520435199 127.0.0.1 3478 typ host tcptype passive\r\na=end-of-candidates"),
+                offer);
     }
 
     /** RFC 8421 section 4; an order of candidates that differs from their priorities is allowed. */

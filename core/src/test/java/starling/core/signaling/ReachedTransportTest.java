@@ -21,7 +21,7 @@ class ReachedTransportTest {
     private static LocalTransport transport(String urls) {
         return new LocalTransport("ufrag", "password", "AB",
                 List.of(new InetSocketAddress("192.0.2.1", 1), new InetSocketAddress("2001:db8::1", 1)),
-                List.of(urls.split(" ")), "user", "secret");
+                List.of(new InetSocketAddress("192.0.2.1", 2)), List.of(urls.split(" ")), "user", "secret");
     }
 
     private static LocalTransport reached(String urls, String items) {
@@ -60,6 +60,8 @@ class ReachedTransportTest {
                 List.of(new InetSocketAddress("192.0.2.9", 1), new InetSocketAddress("2001:db8::9", 1),
                         new InetSocketAddress("192.0.2.1", 1), new InetSocketAddress("2001:db8::1", 1)),
                 reached(NAME, "'ipv4_address':'192.0.2.9','ipv6_address':'2001:db8::9'").candidates());
+        assertEquals(List.of(new InetSocketAddress("192.0.2.9", 2), new InetSocketAddress("192.0.2.1", 2)),
+                reached(NAME, "'ipv4_address':'192.0.2.9'").tcpCandidates());
         LocalTransport own = transport(NAME);
         assertSame(own, ReachedTransport.of(own, ReachOverrides.NONE));
     }

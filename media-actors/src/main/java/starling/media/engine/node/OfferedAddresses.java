@@ -66,6 +66,18 @@ final class OfferedAddresses {
         return candidates;
     }
 
+    /** For a client whose TURN server is another node: ICE over TCP, where TURN over TCP is offered. The same for all loops. */
+    List<InetSocketAddress> tcpCandidates() {
+        int port = toldTcpPort();
+        return port == 0 || !settings.hostCandidate() ? List.of() : candidates(port);
+    }
+
+    /** 0: clients are told of none. */
+    private int toldTcpPort() {
+        return turnTcp.filter(tcp -> tcp.offered() && tcpPort > 0).map(tcp -> tcp.port() == 0 ? tcpPort : tcp.port())
+                .orElse(0);
+    }
+
     /** Clients try all at once and take the first that works. No more than five, or browsers complain. */
     List<String> turnUrls(int port) {
         return turnUrls.computeIfAbsent(port, loop -> List.copyOf(makeTurnUrls(loop)));
@@ -78,9 +90,9 @@ final class OfferedAddresses {
             return urls;
         }
         TurnTcpSettings tcp = turnTcp.get();
-        if (tcp.offered() && tcpPort > 0) {
-            int told = tcp.port() == 0 ? tcpPort : tcp.port();
-            turnHosts.forEach(host -> urls.add("turn:" + host + ":" + told + "?transport=tcp"));
+        int plain = toldTcpPort();
+        if (plain > 0) {
+            turnHosts.forEach(host -> urls.add("turn:" + host + ":" + plain + "?transport=tcp"));
         }
         if (tcp.tls()) {
             int told = tcp.tlsPort() == 0 ? tlsPort : tcp.tlsPort();

@@ -43,6 +43,20 @@ class OfferedAddressesTest {
                 .map(url -> url.replaceAll("turns?:(.*)\\?.*", "$1")).toList());
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, 80, 3478, true, [/192.0.2.1:80]", "true, 0, 3478, true, [/192.0.2.1:3478]",
+            "false, 80, 3478, true, []", "true, 80, 0, true, []", "true, 80, 3478, false, []"})
+    void shouldHaveATcpCandidateWhereTurnOverTcpIsOffered(boolean offered, int told, int bound, boolean hostCandidate,
+            String candidates) throws Exception {
+        InetAddress address = InetAddress.getByName("192.0.2.1");
+        TurnTcpSettings tcp = new TurnTcpSettings(offered, bound, false, told, true, Optional.empty(), 443);
+        EngineSettings settings = new EngineSettings(address, address, 1, 0, hostCandidate, "starling",
+                IceTimers.DEFAULT, 1, Optional.empty(), Optional.empty(), SenderLimits.STANDARD, Optional.of(tcp),
+                Optional.empty());
+
+        assertEquals(candidates, new OfferedAddresses(settings, bound, 5349).tcpCandidates().toString());
+    }
+
     /** Who comes through TURN needs it, whichever family that is reached by. */
     @Test
     void shouldAlwaysHaveAnIpv4Candidate() throws Exception {
