@@ -23,6 +23,8 @@ final class StayCommand extends ToolCommand {
     private int channels;
     @Option(names = "--people", paramLabel = "N", defaultValue = "3", description = "people in each, with sound and 100 kbit/s of video (default: ${DEFAULT-VALUE})")
     private int people;
+    @Option(names = "--movable", description = "signaling by data channel and no WebSocket, so that nodes can move the connections to each other; tells how many moves were followed, and how long sound and pictures paused")
+    private boolean movable;
     @Option(names = "--seconds", paramLabel = "S", defaultValue = "86400", description = "how long the calls go on (default: ${DEFAULT-VALUE})")
     private int seconds;
     @Option(names = "--max-away", paramLabel = "S", defaultValue = "5", description = "seconds for which somebody may hear nothing (default: ${DEFAULT-VALUE})")
@@ -41,7 +43,7 @@ final class StayCommand extends ToolCommand {
         require(channels * (long) people <= 5_000, "people", channels * (long) people, "at most 5000");
         require(seconds >= 1, "--seconds", seconds, "at least 1");
         require(maxAway >= 1, "--max-away", maxAway, "at least 1");
-        StayRun run = new StayRun(List.copyOf(urls), channelPrefix, channels, people, System.err);
+        StayRun run = new StayRun(List.copyOf(urls), channelPrefix, channels, people, movable, System.err);
         return EarlyEnd.run(run::end, () -> {
             StayResult result = run.run(Duration.ofSeconds(seconds));
             System.out.println(json ? result.json() : result.text());

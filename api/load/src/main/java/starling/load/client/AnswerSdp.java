@@ -25,11 +25,11 @@ final class AnswerSdp {
     /** The SSRC of a track that the client does not send. */
     private static final long NONE = 0;
 
-    private final IceCredentials ice;
     private final Fingerprint fingerprint;
     private final Map<MediaKind, Long> ssrcs;
     private final boolean repeats;
     private final Map<MediaKind, TrackPlan.Section> own = new EnumMap<>(MediaKind.class);
+    private IceCredentials ice;
 
     /**
      * @param ssrcs of the tracks this client sends
@@ -45,6 +45,11 @@ final class AnswerSdp {
     /** Where the latest answer sends the client's tracks. */
     synchronized Map<MediaKind, TrackPlan.Section> own() {
         return Map.copyOf(own);
+    }
+
+    /** The answers from now on have these: ICE begins anew. */
+    synchronized void rename(IceCredentials next) {
+        ice = next;
     }
 
     synchronized String answer(OfferSdp offer) {

@@ -23,7 +23,13 @@ public final class ClientLoop implements AutoCloseable {
     private static final long STALL_NANOS = 20_000_000L;
     private static final int BUFFER_SIZE = 2_048;
 
-    /** One of the sockets, with what is behind it. All of this is called on the loop's thread. */
+    /** What is attached to a key of the selector. */
+    interface Reader {
+        /** Reads what is there. */
+        void onReadable(byte[] b, ByteBuffer buffer);
+    }
+
+    /** A client's sockets, with what is behind them. All of this is called on the loop's thread. */
     interface ClientSocket {
         /** Sends what is due; returns when there is more to do. */
         long sendDue(int window, long nowNanos);
@@ -31,10 +37,7 @@ public final class ClientLoop implements AutoCloseable {
         /** Timers; called every 20 ms. */
         void onTick(long nowNanos);
 
-        /** Reads what is there. */
-        void onReadable(byte[] b, ByteBuffer buffer);
-
-        /** Closes it without a word to the server. */
+        /** Closes them without a word to the server. */
         void closeSocket();
     }
 
@@ -191,7 +194,7 @@ public final class ClientLoop implements AutoCloseable {
     }
 
     private void onReady(SelectionKey key) {
-        ((ClientSocket) key.attachment()).onReadable(incoming, incomingBuffer);
+        ((Reader) key.attachment()).onReadable(incoming, incomingBuffer);
     }
 
     /** Ends the thread and closes every socket. */

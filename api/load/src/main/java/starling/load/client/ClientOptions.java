@@ -16,6 +16,10 @@ public record ClientOptions(Sent sent, Wanted wanted, Speech speech, Transport t
             new Transport(false, false, List.of(SrtpProfile.AEAD_AES_128_GCM, SrtpProfile.AES128_CM_HMAC_SHA1_80),
                     List.of()));
 
+    /** The same with signaling by data channel and no WebSocket: their connections can move between nodes. */
+    public static final ClientOptions MOVABLE_CALL = new ClientOptions(CALL.sent, CALL.wanted, CALL.speech,
+            new Transport(false, true, CALL.transport.srtp(), List.of()));
+
     /**
      * What each sender sends.
      *

@@ -1,7 +1,6 @@
 package starling.load.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.security.SecureRandom;
@@ -13,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 import starling.core.cert.DtlsCertificate;
 import starling.core.ice.IceCredentials;
 import starling.core.media.MediaKind;
@@ -46,7 +45,9 @@ public final class LoadClient {
     private volatile long readyNanos;
     private volatile ClientTransport transport;
     private volatile String connectionId = "";
-    private LongConsumer heard = nowNanos -> {};
+    /** Of the latest offer. */
+    private volatile @Nullable IceCredentials serverIce;
+    private ClientListener listener = new ClientListener() {};
     /** Whether any media packet has come. */
     private boolean hearing;
 
@@ -127,9 +128,9 @@ public final class LoadClient {
         return ended;
     }
 
-    /** Before it joins: who is told of every media packet, on the loop's thread. */
-    public void whenHeard(LongConsumer listener) {
-        heard = listener;
+    /** To be said before it joins. */
+    public void listen(ClientListener to) {
+        listener = to;
     }
 
     /** Leaves. */
@@ -165,12 +166,12 @@ public final class LoadClient {
         if (transportOptions.dataChannels() && offer.sctpPort() == 0) {
             throw new IllegalArgumentException("offer without data channels");
         }
-        InetSocketAddress candidate = offer.candidates().stream().findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("offer without a=candidate"));
-        Optional<TransportPlan.TurnAccess> turn = transportOptions.direct()
+        Optional<TurnAccess> turn = transportOptions.direct()
                 ? Optional.empty()
-                : Optional.of(TransportPlan.TurnAccess.of(message.path("config").path("iceServers")));
-        TransportPlan transportPlan = new TransportPlan(plan, candidate, turn, ice, offer.ice(),
+                : Optional.of(TurnAccess.of(message.path("config").path("iceServers")));
+        serverIce = offer.ice();
+        TransportPlan transportPlan = new TransportPlan(plan,
+                new ClientPath.Plan(offer.firstCandidate(), turn, ice, offer.ice()),
                 new TransportPlan.Dtls(around.certificate(), offer.fingerprint(), transportOptions.srtp(),
                         offer.sctpPort()),
                 TransportPlan.tracks(sent, answers.own()),
@@ -183,9 +184,33 @@ public final class LoadClient {
 
     private void reAnswer(String sdp, Consumer<String> way) {
         try {
-            way.accept(answers.answer(OfferSdp.parse(sdp)));
+            OfferSdp offer = OfferSdp.parse(sdp);
+            if (transport != null && !offer.ice().equals(serverIce)) {
+                restart(offer);
+            }
+            way.accept(answers.answer(offer));
         } catch (IllegalArgumentException e) {
             fail("re-offer: " + e.getMessage());
+        }
+    }
+
+    /** Straight to the candidate: a client's TURN server is that of its first node for ever, and leads to no other. */
+    private void restart(OfferSdp offer) {
+        ClientPath.Plan path = new ClientPath.Plan(offer.firstCandidate(), Optional.empty(),
+                IceCredentials.random(around.random()), offer.ice());
+        serverIce = offer.ice();
+        answers.rename(path.local());
+        loop.post(() -> {
+            listener.restarted(System.nanoTime());
+            transport.restart(path);
+        });
+    }
+
+    private void onTold(JsonNode message, int bytes) {
+        messages.add(message, bytes, loop.countWindow() != 0);
+        if (message.path("type").asText().equals("notify")) {
+            String event = message.path("event_type").asText();
+            loop.post(() -> listener.notified(event));
         }
     }
 
@@ -204,7 +229,7 @@ public final class LoadClient {
 
         @Override
         public void told(JsonNode message, int bytes) {
-            messages.add(message, bytes, loop.countWindow() != 0);
+            onTold(message, bytes);
         }
 
         @Override
@@ -247,12 +272,17 @@ public final class LoadClient {
                 reached(nowNanos);
             }
             hearing = true;
-            heard.accept(nowNanos);
+            listener.heard(nowNanos);
+        }
+
+        @Override
+        public void followed(boolean elsewhere, long nowNanos) {
+            listener.followed(elsewhere, nowNanos);
         }
 
         @Override
         public void told(JsonNode message, int bytes) {
-            messages.add(message, bytes, loop.countWindow() != 0);
+            onTold(message, bytes);
             if (message.path("type").asText().equals("re-offer")) {
                 reAnswer(message.path("sdp").asText(), transport::reAnswer);
             }

@@ -109,6 +109,12 @@ record OfferSdp(IceCredentials ice, Fingerprint fingerprint, List<InetSocketAddr
                 offer.sections().stream().map(Section::of).toList());
     }
 
+    /** @throws IllegalArgumentException if there is none */
+    InetSocketAddress firstCandidate() {
+        return candidates.stream().findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("offer without a=candidate"));
+    }
+
     private static String value(SdpAttributes attributes, String name) {
         return attributes.first(name)
                 .orElseThrow(() -> new IllegalArgumentException("offer without a=" + name + ":"));

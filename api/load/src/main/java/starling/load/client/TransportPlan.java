@@ -1,17 +1,11 @@
 package starling.load.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import starling.core.cert.DtlsCertificate;
 import starling.core.cert.Fingerprint;
-import starling.core.ice.IceCredentials;
 import starling.core.media.Codec;
 import starling.core.media.HeaderExtension;
 import starling.core.media.MediaKind;
@@ -22,31 +16,11 @@ import starling.load.media.TrackPlan;
 /**
  * What a client's transport needs to begin, out of the server's offer and this tool's options.
  *
- * @param candidate the server's
- * @param turn the TURN server to go through; empty = straight to the candidate
+ * @param path the first one
  * @param line null = it carries whatever comes
  */
-record TransportPlan(ClientPlan client, InetSocketAddress candidate, Optional<TurnAccess> turn, IceCredentials local,
-        IceCredentials remote, Dtls dtls, List<TrackPlan> tracks, Downlink.@Nullable Line line) {
-
-    /** A TURN server over UDP and the credentials the offer gives for it. */
-    record TurnAccess(InetSocketAddress server, String username, String password) {
-        private static final Pattern UDP = Pattern.compile("turn:\\[?([^\\]?]+?)\\]?:(\\d+)(\\?transport=udp)?");
-
-        /** @param servers the offer's {@code iceServers} */
-        static TurnAccess of(JsonNode servers) {
-            for (JsonNode server : servers) {
-                for (JsonNode url : server.path("urls")) {
-                    Matcher m = UDP.matcher(url.asText());
-                    if (m.matches()) {
-                        return new TurnAccess(new InetSocketAddress(m.group(1), Integer.parseInt(m.group(2))),
-                                server.path("username").asText(), server.path("credential").asText());
-                    }
-                }
-            }
-            throw new IllegalArgumentException("offer without a TURN server over UDP");
-        }
-    }
+record TransportPlan(ClientPlan client, ClientPath.Plan path, Dtls dtls, List<TrackPlan> tracks,
+        Downlink.@Nullable Line line) {
 
     /**
      * What the handshake needs.

@@ -16,6 +16,7 @@ import starling.load.speech.SpeechStamp;
 import starling.load.stats.DelayHistogram;
 import starling.load.stats.DownlinkStats;
 import starling.load.stats.LoopStats;
+import starling.load.stats.PauseStats;
 import starling.load.stats.UrlStats;
 
 /**
@@ -47,6 +48,7 @@ public final class ClientMedia {
     private ReceivedTrack last;
     private int transportSequence;
     private int wanted;
+    private boolean mendsPictures;
     private long nextReportNanos;
 
     /**
@@ -93,6 +95,37 @@ public final class ClientMedia {
     /** How many pictures have not come in the encoding that the client asked for so long ago. */
     public long waits(long nanos, long nowNanos) {
         return received.stream().filter(track -> track.picture.waits(nanos, nowNanos)).count();
+    }
+
+    /** From now on it asks for a key frame, too, when a picture stands because a packet is missing. */
+    public void mendPictures() {
+        mendsPictures = true;
+    }
+
+    /** How many tracks of this kind it can play at present. */
+    public int playing(MediaKind kind, long nowNanos) {
+        return (int) received.stream().filter(track -> track.picture.isSeen() == (kind == MediaKind.VIDEO)
+                && track.playback.isPlaying(listened(nowNanos))).count();
+    }
+
+    /** Pauses that are over count no more. */
+    public void watchPauses(long nowNanos) {
+        received.forEach(track -> track.playback.watch(listened(nowNanos)));
+    }
+
+    /** Adds the longest pause of each track since {@link #watchPauses}. */
+    public void countPauses(PauseStats pauses, long nowNanos) {
+        for (ReceivedTrack track : received) {
+            long nanos = track.playback.longestPauseNanos(listened(nowNanos));
+            if (nanos >= 0) {
+                (track.picture.isSeen() ? pauses.picture() : pauses.sound()).add(nanos);
+            }
+        }
+    }
+
+    /** The clock without the times in which the loop itself was away. */
+    private long listened(long nowNanos) {
+        return nowNanos - stats.stalledNanos;
     }
 
     /** Sends every packet that is due and the reports; returns when the next packet is. */
@@ -180,6 +213,7 @@ public final class ClientMedia {
             case NEWER -> {
             }
         }
+        play(track, b, stamp, nowNanos);
         boolean counts = window != 0 && PayloadStamp.window(b, stamp) == window;
         if (video) {
             track.picture.onPacket(b, off, stamp, counts, nowNanos);
@@ -197,6 +231,17 @@ public final class ClientMedia {
         delays.add(nowNanos - PayloadStamp.sendNanos(b, stamp));
         urlStats.windowPackets++;
         urlStats.delay.add(nowNanos - PayloadStamp.sendNanos(b, stamp));
+    }
+
+    private void play(ReceivedTrack track, byte[] b, int stamp, long nowNanos) {
+        if (!PayloadStamp.isVideo(b, stamp)) {
+            track.playback.onSound(listened(nowNanos));
+            return;
+        }
+        track.playback.onPicture(PayloadStamp.number(b, stamp), PayloadStamp.isKeyFrame(b, stamp), listened(nowNanos));
+        if (mendsPictures && track.playback.pausedNanos(listened(nowNanos)) >= KEY_FRAME_REQUEST_NANOS) {
+            requestKeyFrame(track, false, nowNanos);
+        }
     }
 
     private void countGap(ReceivedTrack track, int number, long sendNanos, boolean counting, long nowNanos) {

@@ -14,6 +14,7 @@ final class ReceivedTrack {
     private final NumberWindow[] numbers = new NumberWindow[SourceKey.ENCODINGS];
     /** Of the authentic packets. */
     final SeqUnwrapper sequence = new SeqUnwrapper();
+    final Playback playback = new Playback();
     long lastArrivalNanos;
     /** {@link LoopStats#stalledNanos} at that time. */
     long stalledBeforeNanos;

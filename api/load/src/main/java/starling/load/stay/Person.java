@@ -3,17 +3,21 @@ package starling.load.stay;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import starling.core.media.MediaKind;
+import starling.load.client.ClientListener;
 import starling.load.client.ClientLoop;
 import starling.load.client.LoadClient;
+import starling.load.media.ClientMedia;
 
 /**
  * Somebody who stays in a call whatever becomes of nodes: connects again when the connection has ended, by whichever URL answers
  * first, as applications do with the SDKs.
  */
-final class Person {
+public final class Person {
     /** As long as the SDKs wait for a connection. */
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     /** After an attempt that failed. */
@@ -21,10 +25,33 @@ final class Person {
     /** Who has heard somebody so shortly ago is there. */
     private static final long THERE_NANOS = 1_000_000_000L;
 
+    /** Hears what happens to somebody, through all his connections; on the loop's thread. */
+    public interface Witness {
+        /** @see ClientListener#restarted */
+        default void restarted(long nowNanos) {}
+
+        /** @see ClientListener#followed */
+        default void followed(boolean elsewhere, long nowNanos) {}
+
+        /** @see ClientListener#notified */
+        default void notified(String event) {}
+
+        /**
+         * A media packet has come.
+         *
+         * @param nanos since the one before
+         * @param again whether by another connection
+         */
+        default void heardAfter(long nanos, boolean again) {}
+
+        /** @param attempt whether it had not been established */
+        void ended(String connectionId, boolean attempt, String why);
+    }
+
     private final List<URI> urls;
     private final Supplier<LoadClient> connections;
     private final ClientLoop loop;
-    private final StayResult result;
+    private final Witness witness;
     private LoadClient current;
     private boolean leaving;
     /** The last media packet, and which connection it came by; of the loop's thread. */
@@ -33,21 +60,21 @@ final class Person {
     /** How long this tool itself had been away by then: who was not listening has not missed anybody. */
     private long stalledNanos;
 
-    /** @param result belongs to the loop's thread */
-    Person(List<URI> urls, Supplier<LoadClient> connections, ClientLoop loop, StayResult result) {
+    /** @param connections all on this loop */
+    public Person(List<URI> urls, Supplier<LoadClient> connections, ClientLoop loop, Witness witness) {
         this.urls = urls;
         this.connections = connections;
         this.loop = loop;
-        this.result = result;
+        this.witness = witness;
     }
 
-    synchronized void connect() {
+    public synchronized void connect() {
         if (leaving) {
             return;
         }
         LoadClient connection = connections.get();
         current = connection;
-        connection.whenHeard(nowNanos -> onHeard(connection, nowNanos));
+        connection.listen(new Listener(connection));
         CompletableFuture<LoadClient> joined = connection.join(urls);
         connection.ended().thenAccept(why -> onEnded(connection, joined.isCompletedExceptionally(), why));
         joined.orTimeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS).exceptionally(late -> {
@@ -63,7 +90,7 @@ final class Person {
             }
         }
         connection.leave();
-        loop.post(() -> result.ended(attempt, why));
+        loop.post(() -> witness.ended(connection.connectionId(), attempt, why));
         if (attempt) {
             CompletableFuture.delayedExecutor(PAUSE.toMillis(), TimeUnit.MILLISECONDS).execute(this::connect);
         } else {
@@ -74,7 +101,10 @@ final class Person {
     private void onHeard(LoadClient connection, long nowNanos) {
         long stalled = loop.stats().stalledNanos;
         if (heardBy != null) {
-            result.heard(Math.max(0, nowNanos - heardNanos - (stalled - stalledNanos)), connection != heardBy);
+            witness.heardAfter(Math.max(0, nowNanos - heardNanos - (stalled - stalledNanos)), connection != heardBy);
+        }
+        if (connection != heardBy) {
+            connection.media().mendPictures();
         }
         heardNanos = nowNanos;
         stalledNanos = stalled;
@@ -86,10 +116,54 @@ final class Person {
         return heardBy != null && nowNanos - heardNanos < THERE_NANOS;
     }
 
-    synchronized void leave() {
+    /** The connection by which he has heard last, unless it has ended; on the loop's thread. */
+    public Optional<LoadClient> connection() {
+        return Optional.ofNullable(heardBy).filter(connection -> connection.failure() == null);
+    }
+
+    /** On the loop's thread. */
+    Optional<ClientMedia> media() {
+        return connection().map(LoadClient::media);
+    }
+
+    /** Whether he has sound and picture of so many; on the loop's thread. */
+    public boolean seesAndHears(int others, long nowNanos) {
+        return media().filter(media -> media.playing(MediaKind.AUDIO, nowNanos) >= others
+                && media.playing(MediaKind.VIDEO, nowNanos) >= others).isPresent();
+    }
+
+    public synchronized void leave() {
         leaving = true;
         if (current != null) {
             current.leave();
+        }
+    }
+
+    private final class Listener implements ClientListener {
+        private final LoadClient connection;
+
+        Listener(LoadClient connection) {
+            this.connection = connection;
+        }
+
+        @Override
+        public void heard(long nowNanos) {
+            onHeard(connection, nowNanos);
+        }
+
+        @Override
+        public void restarted(long nowNanos) {
+            witness.restarted(nowNanos);
+        }
+
+        @Override
+        public void followed(boolean elsewhere, long nowNanos) {
+            witness.followed(elsewhere, nowNanos);
+        }
+
+        @Override
+        public void notified(String event) {
+            witness.notified(event);
         }
     }
 }

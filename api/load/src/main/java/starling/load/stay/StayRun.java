@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import starling.load.client.ClientHost;
 import starling.load.client.ClientLoop;
 import starling.load.client.ClientOptions;
@@ -23,16 +24,21 @@ public final class StayRun {
     private final String channelPrefix;
     private final int channels;
     private final int peopleOfEach;
+    private final boolean movable;
     private final PrintStream progress;
+    private final List<Call> calls = new ArrayList<>();
     private final List<Person> people = new ArrayList<>();
     private final AtomicInteger connections = new AtomicInteger();
     private final CountDownLatch end = new CountDownLatch(1);
 
-    public StayRun(List<URI> urls, String channelPrefix, int channels, int peopleOfEach, PrintStream progress) {
+    /** @param movable whether people have connections that can move between nodes */
+    public StayRun(List<URI> urls, String channelPrefix, int channels, int peopleOfEach, boolean movable,
+            PrintStream progress) {
         this.urls = urls;
         this.channelPrefix = channelPrefix;
         this.channels = channels;
         this.peopleOfEach = peopleOfEach;
+        this.movable = movable;
         this.progress = progress;
     }
 
@@ -44,22 +50,28 @@ public final class StayRun {
 
     /** @param length from when everybody is there */
     public StayResult run(Duration length) throws IOException, InterruptedException {
-        StayResult result = new StayResult(channels * peopleOfEach);
-        try (ClientHost host = new ClientHost(ClientOptions.CALL, 1, 1, Thread.NORM_PRIORITY)) {
+        StayResult result = new StayResult(channels * peopleOfEach, movable);
+        Stream.generate(Call::new).limit(channels).forEach(calls::add);
+        try (ClientHost host = new ClientHost(movable ? ClientOptions.MOVABLE_CALL : ClientOptions.CALL, 1, 1,
+                Thread.NORM_PRIORITY)) {
             ClientLoop loop = host.loops().get(0);
             for (int i = 0; i < channels * peopleOfEach && end.getCount() > 0; i++) {
                 String channel = channelPrefix + "-" + i % channels;
+                Call call = calls.get(i % channels);
                 Person person = new Person(urls,
-                        () -> host.participant(channel, connections.getAndIncrement()), loop, result);
+                        () -> host.participant(channel, connections.getAndIncrement()), loop, new Notes(call, result));
+                loop.post(() -> call.add(person));
                 people.add(person);
                 person.connect();
                 end.await(PACE.toMillis(), TimeUnit.MILLISECONDS);
             }
-            progress(loop, ARRIVAL, true);
+            progress(loop, result, ARRIVAL, true);
             loop.post(result::begin);
             loop.setCountingGaps(true);
-            progress(loop, length, false);
+            progress.println("measuring");
+            progress(loop, result, length, false);
             loop.ask(() -> {
+                calls.forEach(call -> call.end(result.moves().pauses(), System.nanoTime()));
                 result.over(there(), loop.stats().longestStallNanos);
                 return true;
             }).join();
@@ -70,9 +82,11 @@ public final class StayRun {
     }
 
     /** Says once a second how many are there. */
-    private void progress(ClientLoop loop, Duration length, boolean arriving) throws InterruptedException {
+    private void progress(ClientLoop loop, StayResult result, Duration length, boolean arriving)
+            throws InterruptedException {
         long until = System.nanoTime() + length.toNanos();
         while (until - System.nanoTime() > 0 && !end.await(1, TimeUnit.SECONDS)) {
+            loop.post(() -> calls.forEach(call -> call.settle(result.moves().pauses(), System.nanoTime())));
             int there = loop.ask(this::there).join();
             progress.println(there + " of " + people.size() + " there");
             if (arriving && there == people.size()) {
@@ -83,6 +97,35 @@ public final class StayRun {
 
     private int there() {
         long now = System.nanoTime();
-        return (int) people.stream().filter(person -> person.isThere(now)).count();
+        return calls.stream().mapToInt(call -> call.there(movable, now)).sum();
+    }
+
+    /** Writes down what happens to somebody of this call. */
+    private record Notes(Call call, StayResult result) implements Person.Witness {
+        @Override
+        public void restarted(long nowNanos) {
+            call.moving(nowNanos);
+        }
+
+        @Override
+        public void followed(boolean elsewhere, long nowNanos) {
+            call.moving(nowNanos);
+            result.moves().followed(elsewhere);
+        }
+
+        @Override
+        public void notified(String event) {
+            result.moves().notified(event);
+        }
+
+        @Override
+        public void heardAfter(long nanos, boolean again) {
+            result.heard(nanos, again);
+        }
+
+        @Override
+        public void ended(String connectionId, boolean attempt, String why) {
+            result.ended(attempt, why);
+        }
     }
 }

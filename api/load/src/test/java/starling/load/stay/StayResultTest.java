@@ -13,7 +13,7 @@ class StayResultTest {
 
     @Test
     void shouldTellForHowLongPeopleWereAway() throws Exception {
-        StayResult result = new StayResult(2);
+        StayResult result = new StayResult(2, false);
         result.heard(9 * SECOND, false);
         result.begin();
         result.heard(SECOND / 50, false);
@@ -33,8 +33,30 @@ class StayResultTest {
     }
 
     @Test
+    void shouldTellOfMovesAndFailForAPictureThatStoodTooLong() throws Exception {
+        StayResult result = new StayResult(2, true);
+        result.moves().notified("connection.created");
+        result.begin();
+        result.moves().followed(true);
+        result.moves().followed(true);
+        result.moves().followed(false);
+        result.moves().notified("connection.destroyed");
+        result.moves().pauses().sound().add(SECOND / 10);
+        result.moves().pauses().picture().add(2 * SECOND);
+        result.over(2, 0);
+
+        JsonNode json = new ObjectMapper().readTree(result.json());
+        assertEquals("2 1 100.0 2000.0 {\"connection.destroyed\":1}",
+                json.get("moves_followed") + " " + json.get("moves_taken_back") + " " + json.get("sound_pause_max_ms")
+                        + " " + json.get("picture_pause_max_ms") + " " + json.get("notified"));
+        assertTrue(result.text().contains("2 moves followed, 1 taken back"), result.text());
+        assertTrue(result.passed(2));
+        assertFalse(result.passed(1));
+    }
+
+    @Test
     void shouldNotPassWithoutEverybody() {
-        StayResult result = new StayResult(2);
+        StayResult result = new StayResult(2, false);
         result.over(1, 0);
 
         assertFalse(result.passed(5));

@@ -1,0 +1,16 @@
+package starling.load.client;
+
+/** Hears what happens to one client, on its loop's thread. */
+public interface ClientListener {
+    /** A media packet came in. */
+    default void heard(long nowNanos) {}
+
+    /** The server has ICE begin anew: the connection is about to move, or the move is taken back. */
+    default void restarted(long nowNanos) {}
+
+    /** @param elsewhere whether it has got to another node by that, or is where it was */
+    default void followed(boolean elsewhere, long nowNanos) {}
+
+    /** @param event the {@code event_type} of a {@code notify} */
+    default void notified(String event) {}
+}
