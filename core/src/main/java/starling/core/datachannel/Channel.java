@@ -94,4 +94,20 @@ final class Channel {
         theirEnd = true;
         return first && ourEnd;
     }
+
+    DataChannelsState.One state() {
+        return new DataChannelsState.One(offer.label(), open, ourEnd, theirEnd, counters.receivedMessages,
+                counters.receivedBytes, counters.sentMessages, counters.sentBytes, counters.refusedMessages);
+    }
+
+    void resume(DataChannelsState.One state) {
+        open = state.open();
+        ourEnd = state.ourEnd();
+        theirEnd = state.theirEnd();
+        counters.receivedMessages = state.receivedMessages();
+        counters.receivedBytes = state.receivedBytes();
+        counters.sentMessages = state.sentMessages();
+        counters.sentBytes = state.sentBytes();
+        counters.refusedMessages = state.refusedMessages();
+    }
 }

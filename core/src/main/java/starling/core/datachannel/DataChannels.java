@@ -1,7 +1,9 @@
 package starling.core.datachannel;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import starling.core.limit.SharedBudget;
 import starling.core.sctp.MessageBytes;
 import starling.core.sctp.Reliability;
@@ -11,6 +13,7 @@ import starling.core.sctp.SctpEnd;
 import starling.core.sctp.SctpLimits;
 import starling.core.sctp.SctpOutput;
 import starling.core.sctp.SctpStream;
+import starling.core.sctp.StateChecks;
 
 /**
  * The data channels of one connection (RFC 8831, RFC 8832), seen from the side that opens them all and is the DTLS server. Either
@@ -91,6 +94,46 @@ public final class DataChannels {
     /** Starts the association, as soon as DTLS is up. Browsers do so, too; other clients leave it to whoever made the offer. */
     public void connect(long nowNanos) {
         association.connect(nowNanos);
+    }
+
+    /**
+     * All that they are now; that changes nothing. Not from within {@link Output}.
+     *
+     * @throws IllegalStateException if the association has not begun, or is over
+     */
+    public DataChannelsState state(long nowNanos) {
+        return new DataChannelsState(association.state(streams(foreign.streams()), nowNanos),
+                Arrays.stream(channels).map(Channel::state).toList(), foreignMessages, DataChannelsState.Exchange.NONE);
+    }
+
+    /**
+     * In place of {@link #connect}: they become what those of another node were, of which {@link Output} is told nothing.
+     * {@link #onNewWay} is to follow, by which their memory counts here.
+     *
+     * @throws IllegalArgumentException if it is the state of other channels, or holds more than is allowed; nothing has changed then
+     */
+    public void resume(DataChannelsState state, long nowNanos) {
+        StateChecks.that(Arrays.stream(channels).map(channel -> channel.offer.label()).toList()
+                .equals(state.channels().stream().map(DataChannelsState.One::label).toList()), "the same labels");
+        List<SctpStream> unasked = state.association().streams().stream().skip(channels.length)
+                .map(stream -> association.open(stream.id(), false)).toList();
+        StateChecks.range("foreign streams", unasked.size(), 0, ForeignStreams.MAX);
+        association.resume(state.association(), streams(unasked), nowNanos);
+        foreign.resume(unasked);
+        foreignMessages = state.foreignMessages();
+        for (int i = 0; i < channels.length; i++) {
+            channels[i].resume(state.channels().get(i));
+            closed += channels[i].isClosed() ? 1 : 0;
+        }
+    }
+
+    private List<SctpStream> streams(List<SctpStream> unasked) {
+        return Stream.concat(Arrays.stream(channels).map(channel -> channel.stream), unasked.stream()).toList();
+    }
+
+    /** After a pause in which packets were lost, here or on another node: what is unacknowledged is repeated quickly. */
+    public void onNewWay(long nowNanos) {
+        association.onNewWay(nowNanos);
     }
 
     /** What came in a DTLS record: any bytes at all. They must not change during the call. */

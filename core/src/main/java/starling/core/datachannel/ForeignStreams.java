@@ -1,6 +1,7 @@
 package starling.core.datachannel;
 
 import java.util.Arrays;
+import java.util.List;
 import starling.core.sctp.Reliability;
 import starling.core.sctp.SctpAssociation;
 import starling.core.sctp.SctpOutput;
@@ -51,5 +52,14 @@ final class ForeignStreams {
             }
         }
         streams = left;
+    }
+
+    List<SctpStream> streams() {
+        return List.of(streams);
+    }
+
+    /** Those that were acknowledged on another node. */
+    void resume(List<SctpStream> known) {
+        streams = known.toArray(NONE);
     }
 }

@@ -16,7 +16,8 @@ import starling.core.messaging.MessageLabel;
  *
  * <pre>
  * where the message begins (16 bits), sender's connection id (26 characters),
- * bundle, channel and label, each behind its length (8 bits), what later versions may add, the message
+ * bundle, channel and label, each behind its length (8 bits), the number (48 bits; older nodes neither write nor read it),
+ * what later versions may add, the message
  * </pre>
  */
 public final class RelayMessage {
@@ -26,13 +27,14 @@ public final class RelayMessage {
     private static final int ID_SIZE = 26;
     private static final int NAMES_AT = 2 + ID_SIZE;
     private static final int NAMES = 3;
+    private static final int NUMBER_SIZE = 6;
 
     private RelayMessage() {}
 
     public static byte[] write(ClientMessage message) {
         byte[][] names = {utf8(message.bundle().value()), utf8(message.label().channel().value()),
                 utf8(message.label().text())};
-        int begin = NAMES_AT;
+        int begin = NAMES_AT + (message.number() == 0 ? 0 : NUMBER_SIZE);
         for (byte[] name : names) {
             begin += 1 + name.length;
         }
@@ -40,6 +42,9 @@ public final class RelayMessage {
                 .put(message.sender().value().getBytes(StandardCharsets.US_ASCII));
         for (byte[] name : names) {
             out.put((byte) name.length).put(name);
+        }
+        if (message.number() != 0) {
+            out.putShort((short) (message.number() >> 32)).putInt((int) message.number());
         }
         return out.put(message.bytes()).array();
     }
@@ -64,10 +69,11 @@ public final class RelayMessage {
         if (!ConnectionId.isValid(sender) || !BundleId.isValid(names[0]) || !ChannelId.isValid(names[1])) {
             return null;
         }
+        long number = begin - at < NUMBER_SIZE ? 0 : (long) BigEndian.u16(b, at) << 32 | BigEndian.u32(b, at + 2);
         byte[] bytes = new byte[b.length - begin];
         System.arraycopy(b, begin, bytes, 0, bytes.length);
         return new ClientMessage(new MessageLabel(new ChannelId(names[1]), names[2]), new ConnectionId(sender),
-                new BundleId(names[0]), bytes);
+                new BundleId(names[0]), number, bytes);
     }
 
     private static byte[] utf8(String name) {

@@ -16,9 +16,9 @@ final class AssociationSetup {
         CLOSED, COOKIE_WAIT, COOKIE_ECHOED, ESTABLISHED
     }
 
-    private final Introduction own;
     private final PacketWriter writer;
     private final RetryTimer timer = new RetryTimer();
+    private Introduction own;
     private State state = State.CLOSED;
     private Introduction peer;
     /** Of the peer, until it has acknowledged it. */
@@ -47,6 +47,18 @@ final class AssociationSetup {
     /** Whether the peer has begun another association since. */
     boolean isRestarted() {
         return restarted;
+    }
+
+    /** Whether nothing has been said or taken for true. */
+    boolean isUnused() {
+        return state == State.CLOSED;
+    }
+
+    /** The four packets were exchanged elsewhere. */
+    void resume(SctpState was) {
+        own = Introduction.own(was.tag(), was.initialTsn());
+        peer = Introduction.of(was.peer());
+        establish();
     }
 
     /** Sends INIT. */

@@ -46,4 +46,14 @@ final class CongestionWindow {
         onLoss();
         window = PACKET;
     }
+
+    SendingState.Window state() {
+        return new SendingState.Window(window, threshold, acknowledged);
+    }
+
+    void resume(SendingState.Window state) {
+        window = state.bytes();
+        threshold = state.threshold();
+        acknowledged = state.acknowledged();
+    }
 }

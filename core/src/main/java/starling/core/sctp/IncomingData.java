@@ -1,5 +1,7 @@
 package starling.core.sctp;
 
+import java.util.ArrayList;
+import java.util.List;
 import starling.core.buffer.BigEndian;
 
 /** The receiving half of an association: takes DATA and says what has come. */
@@ -25,6 +27,28 @@ final class IncomingData {
 
     void begin(int initialTsn) {
         tracker.begin(Integer.toUnsignedLong(initialTsn) - 1);
+    }
+
+    ReceivingState state() {
+        long cumulative = tracker.cumulative();
+        List<Integer> ahead = new ArrayList<>();
+        for (long tsn = tracker.nextReceived(cumulative + 1); tsn != Long.MAX_VALUE; tsn = tracker
+                .nextReceived(tsn + 1)) {
+            ahead.add((int) (tsn - cumulative));
+        }
+        return reassembly.state(cumulative, ahead);
+    }
+
+    /** In place of {@link #begin}. */
+    void resume(ReceivingState state) {
+        tracker.begin(state.cumulative());
+        state.ahead().forEach(distance -> tracker.add(state.cumulative() + distance));
+        reassembly.resume(state);
+    }
+
+    /** The latest SACK may not have arrived. */
+    void acknowledgeAgain() {
+        acknowledgeNow = true;
     }
 
     int heldBytes() {

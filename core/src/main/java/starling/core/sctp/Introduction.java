@@ -40,6 +40,15 @@ record Introduction(int tag, long window, int outgoingStreams, int incomingStrea
         BigEndian.put32(b, at + 12, initialTsn);
     }
 
+    static Introduction of(SctpState.Peer peer) {
+        return new Introduction(peer.tag(), peer.window(), peer.outgoingStreams(), peer.incomingStreams(),
+                peer.initialTsn(), peer.forwardTsn());
+    }
+
+    SctpState.Peer state() {
+        return new SctpState.Peer(tag, window, outgoingStreams, incomingStreams, initialTsn, forwardTsn);
+    }
+
     static Introduction own(int tag, int initialTsn) {
         return new Introduction(tag, IncomingData.WINDOW_BYTES, MAX_STREAMS, MAX_STREAMS, initialTsn, true);
     }

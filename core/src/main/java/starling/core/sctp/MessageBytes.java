@@ -53,15 +53,15 @@ public final class MessageBytes {
         return ownBytes;
     }
 
-    /** One more association has it to send. */
-    void hold() {
+    /** One more association has it to send, or somebody keeps it for one. */
+    public void hold() {
         if (holders++ == 0) {
             shared.accept(bytes.length);
         }
     }
 
     /** One fewer. */
-    void release() {
+    public void release() {
         if (--holders == 0) {
             shared.accept(-bytes.length);
         }

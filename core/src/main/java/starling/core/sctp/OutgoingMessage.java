@@ -3,7 +3,7 @@ package starling.core.sctp;
 /** A message on its way. Its bytes are shared with whoever else gets it; chunks are cut out of them as packets are built. */
 final class OutgoingMessage {
     /** What a message takes besides its bytes. */
-    private static final int OVERHEAD_BYTES = 128;
+    static final int OVERHEAD_BYTES = 128;
 
     final SctpStream stream;
     final int payloadId;
@@ -28,6 +28,24 @@ final class OutgoingMessage {
         this.reliability = reliability;
         long lifetime = reliability.lifetimeNanos();
         this.expiresNanos = lifetime == Long.MAX_VALUE ? Long.MAX_VALUE : nowNanos + lifetime;
+    }
+
+    /** One that another node has held: it shares its bytes with nobody here. */
+    static OutgoingMessage of(SendingState.Message state, SctpStream stream, long nowNanos) {
+        long lifetime = state.lifetimeNanos() < 0 ? Long.MAX_VALUE : state.lifetimeNanos();
+        return new OutgoingMessage(stream, state.payloadId(), MessageBytes.own(state.bytes()),
+                new Reliability(state.ordered(), lifetime, state.maxRetransmits()), nowNanos);
+    }
+
+    SendingState.Message state(long nowNanos) {
+        long lifetime = expiresNanos == Long.MAX_VALUE ? -1 : Math.max(0, expiresNanos - nowNanos);
+        return new SendingState.Message(stream.id(), payloadId, bytes, isOrdered(), lifetime,
+                reliability.maxRetransmits());
+    }
+
+    /** Whether its parts may be sent only so many times. */
+    boolean countsRetransmits() {
+        return reliability.maxRetransmits() != Integer.MAX_VALUE;
     }
 
     boolean isOrdered() {

@@ -1,5 +1,9 @@
 package starling.core.sctp;
 
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import starling.core.buffer.BigEndian;
 import starling.core.sctp.SentChunk.State;
 
@@ -217,6 +221,16 @@ final class Outstanding {
         }
     }
 
+    /** The way has changed, so what was on it is sent again. Who has only so many tries spends none on a guess. */
+    void repeat(long nowNanos) {
+        for (long tsn = acknowledged + 1; tsn <= last; tsn++) {
+            SentChunk chunk = get(tsn);
+            if (chunk.state == State.IN_FLIGHT && !chunk.message.countsRetransmits()) {
+                lose(chunk, nowNanos);
+            }
+        }
+    }
+
     private void lose(SentChunk chunk, long nowNanos) {
         if (mayAbandon && chunk.message.isGivenUp(chunk.retransmits, nowNanos)) {
             abandon(chunk);
@@ -287,6 +301,39 @@ final class Outstanding {
             i++;
         }
         return i;
+    }
+
+    /** The messages that have chunks here, and the one that is being cut. */
+    List<SendingState.Begun> state(long nowNanos) {
+        Map<OutgoingMessage, List<SendingState.Chunk>> begun = new LinkedHashMap<>();
+        for (long tsn = acknowledged + 1; tsn <= last; tsn++) {
+            begun.computeIfAbsent(get(tsn).message, message -> new ArrayList<>()).add(get(tsn).state());
+        }
+        OutgoingMessage current = queue.begun();
+        if (current != null) {
+            begun.putIfAbsent(current, List.of());
+        }
+        List<SendingState.Begun> all = new ArrayList<>();
+        begun.forEach((message, chunks) -> all
+                .add(new SendingState.Begun(message.state(nowNanos), message.ssn, message.cut, chunks)));
+        return all;
+    }
+
+    /**
+     * The next message of a {@link #state}.
+     *
+     * @param sentNanos when its chunks count as sent
+     */
+    void resume(OutgoingMessage message, SendingState.Begun state, long sentNanos) {
+        queue.resume(message);
+        message.ssn = state.ssn();
+        message.cut = state.cut() - state.chunks().stream().mapToInt(SendingState.Chunk::length).sum();
+        for (SendingState.Chunk was : state.chunks()) {
+            SentChunk chunk = cut(message, was.length());
+            chunk.retransmits = was.retransmits();
+            chunk.sentNanos = sentNanos;
+            change(chunk, State.of(was.fate()));
+        }
     }
 
     private void change(SentChunk chunk, State state) {

@@ -1,6 +1,8 @@
 package starling.core.sctp;
 
 import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 
 /**
  * Makes messages of chunks. What comes in the order of its TSNs goes straight into its message. What comes after a gap waits for it,
@@ -9,8 +11,7 @@ import java.util.Arrays;
 final class Reassembly {
     /** What a waiting chunk takes besides its payload. */
     static final int OVERHEAD_BYTES = 64;
-    /** Messages of higher streams never overtake a gap: nobody has that many channels. */
-    private static final int TRACKED_STREAMS = 256;
+    private static final int TRACKED_STREAMS = ReceivingState.TRACKED_STREAMS;
     private static final int WHOLE = DataChunk.BEGINNING | DataChunk.ENDING;
     private static final byte[] NOTHING = new byte[0];
     private static final Fragment[] NONE = new Fragment[0];
@@ -62,8 +63,6 @@ final class Reassembly {
             return;
         }
         put(new Fragment(chunk.tsn, chunk.flags, chunk.stream, chunk.ssn, chunk.payloadId, payload));
-        waitingCount++;
-        waitingBytes += payload.length + OVERHEAD_BYTES;
     }
 
     private boolean mayOvertake(DataChunk chunk) {
@@ -201,11 +200,43 @@ final class Reassembly {
         output.received(stream, payloadId, message);
     }
 
+    /** @param ahead what has come behind a gap */
+    ReceivingState state(long cumulative, List<Integer> ahead) {
+        List<ReceivingState.Fragment> fragments = Arrays.stream(waiting).filter(Objects::nonNull)
+                .map(one -> new ReceivingState.Fragment((int) (one.tsn - cumulative), one.flags, one.stream, one.ssn,
+                        one.payloadId, one.payload))
+                .toList();
+        List<ReceivingState.Unfinished> begun = unfinished == NOTHING
+                ? List.of()
+                : List.of(new ReceivingState.Unfinished(unfinishedStream, unfinishedSsn,
+                        Arrays.copyOf(unfinished, unfinishedLength)));
+        return new ReceivingState(cumulative, ahead, fragments, begun, new String(nextSsn).chars().boxed().toList());
+    }
+
+    void resume(ReceivingState state) {
+        for (ReceivingState.Fragment one : state.fragments()) {
+            put(new Fragment(state.cumulative() + one.ahead(), one.flags(), one.stream(), one.ssn(), one.payloadId(),
+                    one.payload()));
+        }
+        for (ReceivingState.Unfinished begun : state.unfinished()) {
+            unfinished = begun.bytes().clone();
+            unfinishedLength = unfinished.length;
+            unfinishedStream = begun.stream();
+            unfinishedSsn = begun.ssn();
+        }
+        nextSsn = new char[state.nextSsn().size()];
+        for (int stream = 0; stream < nextSsn.length; stream++) {
+            nextSsn[stream] = (char) state.nextSsn().get(stream).intValue();
+        }
+    }
+
     private void put(Fragment fragment) {
         while (waiting.length == 0 || waiting[slot(fragment.tsn)] != null) {
             grow();
         }
         waiting[slot(fragment.tsn)] = fragment;
+        waitingCount++;
+        waitingBytes += fragment.payload.length + OVERHEAD_BYTES;
     }
 
     private void grow() {

@@ -20,6 +20,10 @@ final class RetransmissionTimeout {
             variationNanos += (Math.abs(roundTripNanos - measuredNanos) - variationNanos) / 4;
             roundTripNanos += (measuredNanos - roundTripNanos) / 8;
         }
+        compute();
+    }
+
+    private void compute() {
         long wait = roundTripNanos + 4 * Math.max(variationNanos, MIN_VARIATION_NANOS);
         nanos = Math.max(MIN_NANOS, Math.min(wait, MAX_NANOS));
     }
@@ -31,5 +35,17 @@ final class RetransmissionTimeout {
     /** Smoothed; 0 before anything was measured. */
     long roundTripNanos() {
         return roundTripNanos;
+    }
+
+    SendingState.RoundTrip state() {
+        return new SendingState.RoundTrip(roundTripNanos, variationNanos);
+    }
+
+    void resume(SendingState.RoundTrip state) {
+        roundTripNanos = state.smoothedNanos();
+        variationNanos = state.variationNanos();
+        if (roundTripNanos > 0) {
+            compute();
+        }
     }
 }

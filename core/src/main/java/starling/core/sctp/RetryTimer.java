@@ -29,6 +29,11 @@ final class RetryTimer {
         return deadlineNanos != Long.MAX_VALUE;
     }
 
+    /** Whether there has been no answer for so long. */
+    boolean hasWaited(long nowNanos, long nanos) {
+        return nowNanos - sinceNanos >= nanos;
+    }
+
     boolean isDue(long nowNanos) {
         return isRunning() && nowNanos >= deadlineNanos;
     }

@@ -1,5 +1,6 @@
 package starling.core.sctp;
 
+import java.util.List;
 import java.util.random.RandomGenerator;
 import starling.core.buffer.BigEndian;
 import starling.core.limit.SharedBudget;
@@ -51,6 +52,56 @@ public final class SctpAssociation {
     /** Begins the association; else it waits for the peer to do so. */
     public void connect(long nowNanos) {
         setup.begin(nowNanos);
+    }
+
+    /**
+     * All that it is now; that changes nothing. Not from within {@link SctpOutput}.
+     *
+     * @param streams all that are open, or not closed to the end
+     * @throws IllegalStateException unless it {@link #isEstablished}
+     */
+    public SctpState state(List<SctpStream> streams, long nowNanos) {
+        if (!isEstablished() || busy) {
+            throw new IllegalStateException("the association is not established, or reads a packet");
+        }
+        return new SctpState(setup.own().tag(), setup.own().initialTsn(), setup.peer().state(),
+                streams.stream().map(SctpStream::state).toList(), sender.state(nowNanos), incoming.state(),
+                reset.state(), counters.state());
+    }
+
+    /**
+     * In place of {@link #connect}: becomes what another one was. {@link #onNewWay} is to follow.
+     *
+     * @param streams just opened, with the ids of those given to {@link #state}
+     * @throws IllegalArgumentException if the state does not fit them or the limits; nothing has changed then
+     */
+    public void resume(SctpState state, List<SctpStream> streams, long nowNanos) {
+        if (ended || !setup.isUnused()) {
+            throw new IllegalStateException("the association has begun already");
+        }
+        ResumedStreams resumed = new ResumedStreams(state, streams, limits);
+        setup.resume(state);
+        counters.resume(state.counted());
+        sender.resume(state.sending(), state.peer().forwardTsn(), resumed::get, nowNanos);
+        incoming.resume(state.receiving());
+        reset.resume(state.resets(), resumed::get);
+    }
+
+    /**
+     * Packets of the last moments may be lost in both directions, and not for congestion. What is unacknowledged is repeated now, at short
+     * intervals, and when the peer is heard again.
+     */
+    public void onNewWay(long nowNanos) {
+        if (isEstablished()) {
+            sender.onNewWay(nowNanos);
+            sayAgain(nowNanos);
+            flush(nowNanos);
+        }
+    }
+
+    private void sayAgain(long nowNanos) {
+        incoming.acknowledgeAgain();
+        reset.requestAgain(nowNanos);
     }
 
     public boolean isEstablished() {
@@ -132,6 +183,9 @@ public final class SctpAssociation {
         if (!reader.begin(b, off, len)) {
             counters.malformed++;
             return;
+        }
+        if (sender.onHeard(nowNanos)) {
+            sayAgain(nowNanos);
         }
         busy = true;
         while (reader.next() && onChunk(nowNanos)) {

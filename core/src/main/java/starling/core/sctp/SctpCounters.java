@@ -21,4 +21,26 @@ public final class SctpCounters {
     public long droppedMessages;
     /** Packets or chunks that are damaged, carry a wrong tag or make no sense; they are dropped. */
     public long malformed;
+
+    SctpState.Counted state() {
+        return new SctpState.Counted(receivedPackets, receivedBytes, sentPackets, sentBytes, receivedMessages,
+                receivedMessageBytes, sentMessages, sentMessageBytes, retransmitted, duplicates, droppedMessages,
+                malformed);
+    }
+
+    /** Goes on from there. */
+    public void resume(SctpState.Counted state) {
+        receivedPackets = state.receivedPackets();
+        receivedBytes = state.receivedBytes();
+        sentPackets = state.sentPackets();
+        sentBytes = state.sentBytes();
+        receivedMessages = state.receivedMessages();
+        receivedMessageBytes = state.receivedMessageBytes();
+        sentMessages = state.sentMessages();
+        sentMessageBytes = state.sentMessageBytes();
+        retransmitted = state.retransmitted();
+        duplicates = state.duplicates();
+        droppedMessages = state.droppedMessages();
+        malformed = state.malformed();
+    }
 }

@@ -93,4 +93,14 @@ public final class SctpStream {
     int takeSsn() {
         return nextSsn++ & 0xFFFF;
     }
+
+    SctpState.Stream state() {
+        return new SctpState.Stream(id, nextSsn & 0xFFFF, closing, givenUp);
+    }
+
+    void resume(SctpState.Stream state) {
+        nextSsn = state.nextSsn();
+        closing = state.closing();
+        givenUp = state.givenUp();
+    }
 }

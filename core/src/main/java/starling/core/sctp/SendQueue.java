@@ -1,5 +1,9 @@
 package starling.core.sctp;
 
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Messages that wait for their turn. A message is sent to its end before another one begins; urgent streams come first, and those
  * alike take turns.
@@ -68,14 +72,48 @@ final class SendQueue {
             onGivenUp(message);
             return true;
         }
-        count(message, 1);
-        message.memory.hold();
+        append(message);
+        return true;
+    }
+
+    /** One for which there is room. */
+    void append(OutgoingMessage message) {
+        hold(message);
         SctpStream stream = message.stream;
         stream.add(message);
         if (!stream.inTurn) {
             turns(stream).add(stream);
         }
-        return true;
+    }
+
+    private void hold(OutgoingMessage message) {
+        count(message, 1);
+        message.memory.hold();
+    }
+
+    /** One that has had its turn on another node. */
+    void resume(OutgoingMessage begun) {
+        hold(begun);
+        current = begun;
+    }
+
+    /** The message that has its turn; null: none. */
+    @Nullable
+    OutgoingMessage begun() {
+        return current;
+    }
+
+    /** Those that have not had their turn. */
+    List<SendingState.Message> waiting(long nowNanos) {
+        List<SendingState.Message> all = new ArrayList<>();
+        for (Turns turns : List.of(urgent, others)) {
+            for (SctpStream stream = turns.first; stream != null; stream = stream.nextInTurn) {
+                for (OutgoingMessage message = stream.first(); message != null; message = message.next) {
+                    all.add(message.state(nowNanos));
+                }
+            }
+        }
+        return all;
     }
 
     /** One whose line is full of messages can still be told why it ends: what is urgent has room of its own. */

@@ -1,5 +1,6 @@
 package starling.core.sctp;
 
+import java.util.function.IntFunction;
 import starling.core.buffer.BigEndian;
 
 /** The sending half of an association: decides what leaves when (RFC 9260 sections 6 and 7). */
@@ -11,6 +12,8 @@ final class Sender {
     /** FORWARD TSN is repeated after a round trip, within these bounds: each looks at all that was given up. */
     private static final long FORWARD_AGAIN_NANOS = 200_000_000L;
     private static final long MIN_FORWARD_AGAIN_NANOS = 10_000_000L;
+    /** On a new way, of which nobody knows from when on it carries anything, the first wait for an acknowledgement. */
+    private static final long NEW_WAY_NANOS = 50_000_000L;
 
     private final SctpCounters counters;
     private final SendQueue queue;
@@ -26,6 +29,8 @@ final class Sender {
     private int unconditional;
     private long forwarded;
     private long forwardAgainNanos;
+    /** The way has changed, and nothing has come by the new one yet: silence is no sign of congestion. */
+    private boolean newWay;
 
     Sender(SctpCounters counters, SctpLimits limits) {
         this.counters = counters;
@@ -39,6 +44,60 @@ final class Sender {
         recoveredAt = before;
         forwarded = before;
         advertised = peer.window();
+    }
+
+    SendingState state(long nowNanos) {
+        long acknowledged = outstanding.acknowledged();
+        return new SendingState(acknowledged, advertised, (int) Math.max(0, recoveredAt - acknowledged),
+                window.state(), timeout.state(), outstanding.state(nowNanos), queue.waiting(nowNanos));
+    }
+
+    /**
+     * In place of {@link #begin}.
+     *
+     * @param streams by their ids
+     */
+    void resume(SendingState state, boolean forwardTsn, IntFunction<SctpStream> streams, long nowNanos) {
+        outstanding.begin(state.acknowledged(), forwardTsn);
+        recoveredAt = state.acknowledged() + state.recovering();
+        forwarded = state.acknowledged();
+        advertised = state.advertised();
+        window.resume(state.window());
+        timeout.resume(state.roundTrip());
+        for (SendingState.Begun begun : state.begun()) {
+            outstanding.resume(OutgoingMessage.of(begun.message(), streams.apply(begun.message().stream()), nowNanos),
+                    begun, nowNanos - timeout.roundTripNanos());
+        }
+        for (SendingState.Message message : state.waiting()) {
+            queue.append(OutgoingMessage.of(message, streams.apply(message.stream()), nowNanos));
+        }
+    }
+
+    /** What was sent, or its acknowledgement, may have gone a way that is no more. */
+    void onNewWay(long nowNanos) {
+        newWay = true;
+        timer.stop();
+        repeat(nowNanos);
+    }
+
+    /** A packet of the peer begins. @return whether it is the first by a new way */
+    boolean onHeard(long nowNanos) {
+        if (!newWay) {
+            return false;
+        }
+        newWay = false;
+        timer.stop();
+        repeat(nowNanos);
+        return true;
+    }
+
+    private void repeat(long nowNanos) {
+        outstanding.repeat(nowNanos);
+        forwardAgainNanos = nowNanos;
+    }
+
+    private long waitNanos() {
+        return newWay ? NEW_WAY_NANOS : timeout.nanos();
     }
 
     SendQueue queue() {
@@ -116,8 +175,12 @@ final class Sender {
         if (!timer.isDue(nowNanos)) {
             return true;
         }
-        if (!timer.again(nowNanos, timeout.nanos())) {
+        if (!timer.again(nowNanos, waitNanos())) {
             return false;
+        }
+        if (newWay && !timer.hasWaited(nowNanos, timeout.nanos())) {
+            repeat(nowNanos);
+            return true;
         }
         window.onTimeout();
         outstanding.loseAll(nowNanos);
@@ -147,7 +210,7 @@ final class Sender {
             writeForwardTsn(writer, nowNanos);
         }
         if (!outstanding.isEmpty() && !timer.isRunning()) {
-            timer.start(nowNanos, timeout.nanos());
+            timer.start(nowNanos, waitNanos());
         }
     }
 

@@ -5,7 +5,16 @@ import starling.core.buffer.BigEndian;
 /** A part of a message that has a TSN, until the peer has acknowledged everything up to there. */
 final class SentChunk {
     enum State {
-        CUT, IN_FLIGHT, LOST, ACKNOWLEDGED, ABANDONED
+        CUT, IN_FLIGHT, LOST, ACKNOWLEDGED, ABANDONED;
+
+        static State of(SendingState.Fate fate) {
+            return switch (fate) {
+                case IN_FLIGHT -> IN_FLIGHT;
+                case LOST -> LOST;
+                case ACKNOWLEDGED -> ACKNOWLEDGED;
+                case ABANDONED -> ABANDONED;
+            };
+        }
     }
 
     final long tsn;
@@ -25,6 +34,15 @@ final class SentChunk {
         this.message = message;
         this.offset = offset;
         this.length = length;
+    }
+
+    SendingState.Chunk state() {
+        return new SendingState.Chunk(length, switch (state) {
+            case IN_FLIGHT -> SendingState.Fate.IN_FLIGHT;
+            case CUT, LOST -> SendingState.Fate.LOST;
+            case ACKNOWLEDGED -> SendingState.Fate.ACKNOWLEDGED;
+            case ABANDONED -> SendingState.Fate.ABANDONED;
+        }, retransmits);
     }
 
     private boolean isLast() {

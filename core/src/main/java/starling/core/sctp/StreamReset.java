@@ -1,6 +1,7 @@
 package starling.core.sctp;
 
 import java.util.Arrays;
+import java.util.function.IntFunction;
 import starling.core.buffer.BigEndian;
 
 /**
@@ -23,7 +24,7 @@ final class StreamReset {
     private static final int RESPONSE_BYTES = 12;
     /** Each has a number. */
     private static final int MIN_PARAMETER_BYTES = 8;
-    private static final int MAX_STREAMS = 256;
+    private static final int MAX_STREAMS = SctpState.Resets.MAX_STREAMS;
     private static final SctpStream[] NONE = new SctpStream[0];
 
     private final Sender sender;
@@ -50,6 +51,32 @@ final class StreamReset {
     void begin(int initialTsn, int peersInitialTsn) {
         number = initialTsn;
         peersNumber = peersInitialTsn - 1;
+    }
+
+    SctpState.Resets state() {
+        return new SctpState.Resets(Arrays.stream(waiting).map(SctpStream::id).toList(),
+                Arrays.stream(requested).map(SctpStream::id).toList(), number, peersNumber, answer);
+    }
+
+    /**
+     * In place of {@link #begin}.
+     *
+     * @param streams by their ids
+     */
+    void resume(SctpState.Resets state, IntFunction<SctpStream> streams) {
+        waiting = state.waiting().stream().map(streams::apply).toList().toArray(NONE);
+        requested = state.requested().stream().map(streams::apply).toList().toArray(NONE);
+        number = state.number();
+        peersNumber = state.peersNumber();
+        answer = state.answer();
+    }
+
+    /** The request under way, or its answer, may not have arrived. */
+    void requestAgain(long nowNanos) {
+        if (requested.length > 0) {
+            sent = false;
+            timer.start(nowNanos, sender.timeoutNanos());
+        }
     }
 
     /** Resets a stream once all that waits there has been sent. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import starling.core.datachannel.DataChannels;
 import starling.core.id.BundleId;
 import starling.core.id.ConnectionId;
@@ -65,6 +66,17 @@ public final class LoopMessages {
         this.unread = unread;
         this.clock = clock;
         this.readers = new LabelReaders(this, routes);
+        routes.settling().add(done -> tools.commands().tell(() -> queues.afterAll(done)));
+    }
+
+    /** Of the node. */
+    public Settling settling() {
+        return routes.settling();
+    }
+
+    /** For a client that is about to come from another node, or to go to one. */
+    public MessageMove move(MessageSender sender) {
+        return new MessageMove(tools, routes.settling().saidAnywhere(), queues, sender);
     }
 
     /**
@@ -94,15 +106,23 @@ public final class LoopMessages {
      */
     public void send(MessageSender sender, MessageLabel label, boolean compressed, byte[] message) {
         tools.counters().increment(LoopCounter.MESSAGES_FROM_CLIENTS);
-        enqueue(sender.connection(), message.length, sender.waiting(), () -> refused(sender, label),
-                () -> take(sender, label, compressed, message));
+        long number = sender.nextNumber();
+        SenderQueues.Step step = admit(message.length, sender.waiting(), () -> refused(sender, label),
+                () -> take(sender, label, number, compressed, message));
+        if (step != null) {
+            sender.add(step, queues);
+        }
     }
 
-    /** A client of another node says something. What one sender says always comes to the same loop. */
+    /** A client of another node says something. What one sender says there always comes to the same loop. */
     public void accept(ClientMessage message) {
         WaitingBytes waiting = routes.ofOtherNode(message.sender());
-        enqueue(message.sender(), message.bytes().length, waiting, () -> routes.labels().refused(message.label(), this),
+        SenderQueues.Step step = admit(message.bytes().length, waiting,
+                () -> routes.labels().refused(message.label(), this),
                 () -> handToLoops(message, null, waiting));
+        if (step != null) {
+            queues.add(message.sender(), step);
+        }
     }
 
     private void refused(MessageSender sender, MessageLabel label) {
@@ -110,20 +130,23 @@ public final class LoopMessages {
         routes.labels().refused(label, this);
     }
 
-    /** @param work false: the message goes nowhere */
-    private void enqueue(ConnectionId sender, int bytes, WaitingBytes waiting, Runnable onRefused,
+    /**
+     * @param work false: the message goes nowhere
+     * @return null: there is no room for it to wait
+     */
+    private SenderQueues.@Nullable Step admit(int bytes, WaitingBytes waiting, Runnable onRefused,
             BooleanSupplier work) {
         if (!waiting.hold(bytes)) {
             refuse(onRefused);
-            return;
+            return null;
         }
-        queues.add(sender, () -> {
+        return () -> {
             waiting.release(bytes);
             if (!work.getAsBoolean()) {
                 refuse(onRefused);
             }
             return true;
-        });
+        };
     }
 
     private void refuse(Runnable onRefused) {
@@ -132,20 +155,20 @@ public final class LoopMessages {
     }
 
     /** @return false: it goes nowhere */
-    private boolean take(MessageSender sender, MessageLabel label, boolean compressed, byte[] sent) {
+    private boolean take(MessageSender sender, MessageLabel label, long number, boolean compressed, byte[] sent) {
         if (!sender.limit().admits(tools.nowNanos())) {
             return false;
         }
         if (compressed) {
-            expansion = new Expansion(sender, label, sent);
+            expansion = new Expansion(sender, label, number, sent);
             return true;
         }
         sender.limit().onPacket(sent.length, tools.nowNanos());
-        return forward(sender, label, sent, null);
+        return forward(sender, label, number, sent, null);
     }
 
-    private boolean forward(MessageSender sender, MessageLabel label, byte[] bytes, byte[] sent) {
-        ClientMessage message = new ClientMessage(label, sender.connection(), sender.bundle(), bytes);
+    private boolean forward(MessageSender sender, MessageLabel label, long number, byte[] bytes, byte[] sent) {
+        ClientMessage message = new ClientMessage(label, sender.connection(), sender.bundle(), number, bytes);
         if (!routes.relay().send(message)) {
             tools.counters().increment(LoopCounter.MESSAGES_NOT_RELAYED);
         }
@@ -231,12 +254,14 @@ public final class LoopMessages {
     private final class Expansion {
         private final MessageSender sender;
         private final MessageLabel label;
+        private final long number;
         private final byte[] sent;
         private long tookNanos;
 
-        Expansion(MessageSender sender, MessageLabel label, byte[] sent) {
+        Expansion(MessageSender sender, MessageLabel label, long number, byte[] sent) {
             this.sender = sender;
             this.label = label;
+            this.number = number;
             this.sent = sent;
             inflater = inflater == null ? new MessageInflater() : inflater;
             inflater.begin(sent);
@@ -255,7 +280,7 @@ public final class LoopMessages {
             }
             byte[] bytes = inflater.result();
             sender.limit().onPacket(cost(bytes), tools.nowNanos());
-            if (bytes == null || !forward(sender, label, bytes, sent)) {
+            if (bytes == null || !forward(sender, label, number, bytes, sent)) {
                 refuse(() -> refused(sender, label));
             }
         }
@@ -288,7 +313,7 @@ public final class LoopMessages {
                 MessageReader reader = to.get(next++);
                 if (!reader.bundle().equals(sender)) {
                     spent++;
-                    guard(() -> reader.take(shared(reader.form())));
+                    guard(() -> reader.take(parcel.message.message(), shared(reader.form())));
                 }
             }
             boolean done = next == to.size();

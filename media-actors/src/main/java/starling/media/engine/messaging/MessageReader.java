@@ -1,6 +1,7 @@
 package starling.media.engine.messaging;
 
 import starling.core.id.BundleId;
+import starling.core.messaging.ClientMessage;
 import starling.core.messaging.MessageForm;
 import starling.core.sctp.MessageBytes;
 
@@ -14,7 +15,8 @@ public interface MessageReader {
     /**
      * Has a message sent, at the end of the turn by {@link LoopMessages#flushLater}.
      *
+     * @param said as its sender has
      * @param message the same for all readers of this loop who want that form; null: in this form it is too long
      */
-    void take(MessageBytes message);
+    void take(ClientMessage said, MessageBytes message);
 }

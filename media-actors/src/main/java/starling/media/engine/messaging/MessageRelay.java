@@ -27,4 +27,17 @@ public interface MessageRelay {
 
     /** From now on clients of this node receive the label, or none does. */
     void onReaders(MessageLabel label, boolean any);
+
+    /** Runs {@code done}, on any thread, once what was sent so far has reached the readers of the other nodes. One at a time. */
+    default void afterHandedOut(Runnable done) {
+        done.run();
+    }
+
+    /**
+     * Runs {@code done}, on any thread, once each other node has learned which labels are read here, and what its clients had said by then
+     * has reached all readers. One at a time.
+     */
+    default void afterOthersSettled(Runnable done) {
+        done.run();
+    }
 }

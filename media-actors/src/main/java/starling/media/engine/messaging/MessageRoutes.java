@@ -21,6 +21,7 @@ public final class MessageRoutes {
     private final DeclaredLabels labels = new DeclaredLabels();
     private final WaitingBytes waiting;
     private final WaitingBytes[] ofOtherNodes = new WaitingBytes[OTHER_SENDERS];
+    private final Settling settling = new Settling(this::relay);
     private volatile MessageRelay relay = MessageRelay.NONE;
 
     /** @param maxWaitingBytes of all messages that have come and were not handed out yet */
@@ -36,6 +37,10 @@ public final class MessageRoutes {
 
     MessageRelay relay() {
         return relay;
+    }
+
+    Settling settling() {
+        return settling;
     }
 
     /** What is counted. */

@@ -22,7 +22,7 @@ import starling.media.engine.messaging.WaitingBytes;
 /**
  * What clients here and clients of one other node say to each other: an SCTP association in the datagrams between one loop of each. It
  * begins anew whenever it ends. All its work waits for the end of the loop's turn, behind media. Used by its loop's thread alone, but
- * for {@link #wants}, {@link #offer} and {@link #onLabels}.
+ * for {@link #wants}, {@link #offer} and what else says so.
  */
 final class MessageLink implements SctpOutput, TimerWheel.Expiry {
     /** What may be on its way to the other node, beyond which messages are lost for the clients there. */
@@ -30,7 +30,7 @@ final class MessageLink implements SctpOutput, TimerWheel.Expiry {
     private static final SctpLimits LIMITS = new SctpLimits(RelayMessage.MAX_SIZE, MAX_WAITING_BYTES,
             MAX_WAITING_BYTES);
     private static final int PORT = 5000;
-    /** By which the other node tells apart what comes. */
+    /** By which the other node tells apart what comes; {@link LinkSettling} has further ones. */
     private static final int LABELS = 1;
     private static final int MESSAGE = 2;
     /** Senders take turns by stream. The first one is for labels. */
@@ -40,6 +40,7 @@ final class MessageLink implements SctpOutput, TimerWheel.Expiry {
     private final LoopMessages messages;
     private final NodeMessages node;
     private final RelayLink way;
+    private final LinkSettling settling;
     private final TimerWheel.Timer timer = new TimerWheel.Timer(this);
     private final Runnable turn = this::turn;
     private final ArrayDeque<PacketBuffer> arrived = new ArrayDeque<>();
@@ -61,6 +62,7 @@ final class MessageLink implements SctpOutput, TimerWheel.Expiry {
         this.messages = messages;
         this.node = node;
         this.way = way;
+        this.settling = new LinkSettling(tools, messages.settling(), this::wake);
         node.add(this);
         begin();
         wake();
@@ -103,6 +105,9 @@ final class MessageLink implements SctpOutput, TimerWheel.Expiry {
     private void send(SctpStream stream, MessageBytes message) {
         boolean taken = hasRoom(stream, message.bytes().length)
                 && association.queue(stream, MESSAGE, message, Reliability.FULL, tools.nowNanos());
+        if (taken) {
+            settling.onMessage(stream);
+        }
         tools.counters().increment(taken ? LoopCounter.MESSAGES_TO_NODES : LoopCounter.MESSAGES_NOT_RELAYED);
         wake();
     }
@@ -121,6 +126,30 @@ final class MessageLink implements SctpOutput, TimerWheel.Expiry {
         tools.commands().tell(() -> {
             labelsChanged = true;
             wake();
+        });
+    }
+
+    /** Any thread: see {@link NodeMessages#afterHandedOut}. It takes the way of what was offered. */
+    void afterHandedOut(Runnable done) {
+        tools.commands().tell(() -> {
+            if (closed) {
+                done.run();
+            } else {
+                settling.afterHandedOut(done);
+            }
+        });
+    }
+
+    /** Any thread: see {@link NodeMessages#afterOthersSettled}. */
+    void afterSettled(Runnable done) {
+        tools.commands().tell(() -> {
+            if (closed) {
+                done.run();
+            } else {
+                // Another loop may have marked a label, and not have said so yet.
+                labelsChanged = true;
+                settling.afterSettled(done);
+            }
         });
     }
 
@@ -158,6 +187,7 @@ final class MessageLink implements SctpOutput, TimerWheel.Expiry {
         if (labelsChanged && association.isEstablished()) {
             tellLabels(nowNanos);
         }
+        settling.write(association, streams, !labelsChanged);
         association.flush(nowNanos);
         if (ended) {
             begin();
@@ -200,6 +230,7 @@ final class MessageLink implements SctpOutput, TimerWheel.Expiry {
         closed = true;
         node.remove(this);
         association.abort();
+        settling.close();
         tools.timers().end(timer);
         arrived.clear();
     }
@@ -226,6 +257,8 @@ final class MessageLink implements SctpOutput, TimerWheel.Expiry {
                 tools.counters().increment(LoopCounter.MESSAGES_FROM_NODES);
                 messages.accept(said);
             }
+        } else {
+            settling.received(payloadId, message);
         }
     }
 
@@ -246,6 +279,7 @@ final class MessageLink implements SctpOutput, TimerWheel.Expiry {
     @Override
     public void ended(SctpEnd why) {
         ended = true;
+        settling.onEnded();
         for (int id = 1; id < STREAMS; id++) {
             tools.counters().add(LoopCounter.MESSAGES_NOT_RELAYED, streams[id].waiting());
         }

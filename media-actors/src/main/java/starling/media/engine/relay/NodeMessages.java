@@ -2,11 +2,13 @@ package starling.media.engine.relay;
 
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import starling.core.limit.SharedBudget;
 import starling.core.messaging.ClientMessage;
 import starling.core.messaging.MessageLabel;
 import starling.core.relay.RelayMessage;
 import starling.media.engine.messaging.MessageRelay;
+import starling.media.engine.messaging.Rounds;
 
 /**
  * What the clients of this node say, on its way to the other nodes: once to each that has readers of the label, and to no other. So
@@ -76,5 +78,15 @@ public final class NodeMessages implements MessageRelay {
             labels.set(mark, labelsByMark[mark] > 0);
         }
         links.forEach(MessageLink::onLabels);
+    }
+
+    @Override
+    public void afterHandedOut(Runnable done) {
+        Rounds.all(links.stream().<Consumer<Runnable>>map(link -> link::afterHandedOut).toList(), done);
+    }
+
+    @Override
+    public void afterOthersSettled(Runnable done) {
+        Rounds.all(links.stream().<Consumer<Runnable>>map(link -> link::afterSettled).toList(), done);
     }
 }

@@ -1,8 +1,10 @@
 package starling.media.engine.session;
 
+import java.util.List;
 import java.util.function.ObjLongConsumer;
 import starling.core.datachannel.ChannelCounters;
 import starling.core.datachannel.DataChannels;
+import starling.core.datachannel.DataChannelsState;
 import starling.core.sctp.SctpCounters;
 import starling.media.engine.ConnectionCounter;
 import starling.media.engine.LoopCounter;
@@ -56,6 +58,19 @@ final class DataChannelTally {
     /** The client does not get one of the others' messages. */
     void dropped() {
         dropped++;
+    }
+
+    /** With what the client has said and heard. */
+    DataChannelsState.Exchange state(long said, List<DataChannelsState.Heard> heard) {
+        return new DataChannelsState.Exchange(said, heard, refused, dropped);
+    }
+
+    /** What other nodes have counted belongs to the connection, but not to this loop. */
+    void resume(DataChannelsState state) {
+        told.resume(state.association().counted());
+        toldForeign = state.foreignMessages();
+        refused += state.exchange().refused();
+        dropped += state.exchange().dropped();
     }
 
     private long add(LoopCounter counter, long before, long now) {

@@ -1,16 +1,21 @@
 package starling.media.engine.session;
 
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import starling.core.datachannel.ChannelOffer;
 import starling.core.datachannel.DataChannels;
+import starling.core.datachannel.DataChannelsState;
+import starling.core.dtls.DtlsAssociation;
 import starling.core.limit.SharedBudget;
 import starling.core.media.RemoteTransport;
 import starling.core.messaging.MessagingTerms;
+import starling.core.sctp.MessageBytes;
 import starling.core.sctp.SctpEnd;
 import starling.media.engine.LoopCounter;
 import starling.media.engine.MediaEvents;
 import starling.media.engine.loop.LoopTools;
+import starling.media.engine.messaging.Backlog;
 import starling.media.engine.messaging.DeclaredLabels;
 import starling.media.engine.messaging.LoopMessages;
 import starling.media.engine.way.SessionTools;
@@ -21,7 +26,7 @@ import starling.media.engine.way.SessionTools;
  */
 final class SessionDataChannels implements DataChannels.Output {
     private final SessionTools session;
-    private final SessionDtls dtls;
+    private final DtlsAssociation.ApplicationData toClient;
     private final SessionDeadline end;
     private final LoopTools tools;
     private final MediaEvents events;
@@ -30,6 +35,8 @@ final class SessionDataChannels implements DataChannels.Output {
     private final List<ChannelOffer> offers;
     /** Null if the client exchanges none with others. */
     private @Nullable SessionMessages messages;
+    /** Null unless they stand still, as the client is between two nodes: nothing is sent, taken or told then. */
+    private @Nullable Backlog backlog;
     private int opened;
     private boolean ended;
 
@@ -39,8 +46,16 @@ final class SessionDataChannels implements DataChannels.Output {
      */
     SessionDataChannels(SessionTools session, SessionDtls dtls, SessionDeadline end, SharedBudget all,
             List<ChannelOffer> offers, RemoteTransport client) {
+        this(session, dtls::send, end, all, offers, client);
+        dtls.onApplicationData(this::onPacket);
+    }
+
+    /** @param toClient takes SCTP packets; those of the client are for {@link #onPacket} */
+    SessionDataChannels(SessionTools session, DtlsAssociation.ApplicationData toClient, SessionDeadline end,
+            SharedBudget all,
+            List<ChannelOffer> offers, RemoteTransport client) {
         this.session = session;
-        this.dtls = dtls;
+        this.toClient = toClient;
         this.end = end;
         this.tools = session.loop();
         this.events = session.events();
@@ -50,7 +65,6 @@ final class SessionDataChannels implements DataChannels.Output {
         this.dataChannels = new DataChannels(offers, client.sctpPort(), client.maxMessageBytes(), tools.random(),
                 memory, this);
         this.tally = new DataChannelTally(dataChannels, offers.size(), tools.counters());
-        dtls.onApplicationData(this::onPacket);
     }
 
     /** Some of them are for messages of clients to each other. */
@@ -58,9 +72,11 @@ final class SessionDataChannels implements DataChannels.Output {
         messages = new SessionMessages(session, loop, labels, offers, terms, dataChannels, tally);
     }
 
-    private void onPacket(byte[] bytes, int offset, int length) {
-        dataChannels.onPacket(bytes, offset, length, tools.nowNanos());
-        tally.settle();
+    void onPacket(byte[] bytes, int offset, int length) {
+        if (backlog == null) {
+            dataChannels.onPacket(bytes, offset, length, tools.nowNanos());
+            tally.settle();
+        }
     }
 
     /** DTLS is up. */
@@ -68,10 +84,93 @@ final class SessionDataChannels implements DataChannels.Output {
         dataChannels.connect(nowNanos);
     }
 
+    /** In place of {@link #connect}: the client is still on another node, which has {@linkplain #prepareToLeave prepared} for this. */
+    void expect(long nowNanos) {
+        backlog = new Backlog();
+        if (messages != null) {
+            messages.expect(backlog);
+        }
+    }
+
+    /** Whether all that others say reaches the client, if the other node freezes now. */
+    boolean isListening(long nowNanos) {
+        return backlog != null && backlog.isComplete() && (messages == null || messages.isListening());
+    }
+
+    /**
+     * The expected client has come; DTLS is up.
+     *
+     * @throws IllegalArgumentException if the state is not of these channels; they still expect it then
+     */
+    void resume(DataChannelsState state, long nowNanos) {
+        if (backlog != null && backlog.isComplete()) {
+            dataChannels.resume(state, nowNanos);
+            tally.resume(state);
+            opened = offers.size();
+            if (messages != null) {
+                messages.arrive(state.exchange(), nowNanos);
+            }
+        }
+        goOn(nowNanos);
+    }
+
+    /** A move begins: before the other node expects the client. */
+    void prepareToLeave(long nowNanos) {
+        if (messages != null) {
+            messages.prepareToLeave(nowNanos);
+        }
+    }
+
+    boolean canMove() {
+        return !ended && backlog == null && !end.isLeaving() && (messages == null || messages.canLeave())
+                && IntStream.range(0, offers.size()).allMatch(dataChannels::isOpen);
+    }
+
+    /** Only if they {@link #canMove}. They stand still until {@link #thaw} or {@link #close}. */
+    DataChannelsState freeze(long nowNanos) {
+        DataChannelsState state = dataChannels.state(nowNanos);
+        backlog = new Backlog();
+        return state.with(messages == null ? tally.state(0, List.of()) : messages.freeze(backlog));
+    }
+
+    /** The move has failed, before or after {@link #freeze}. */
+    void thaw(long nowNanos) {
+        if (messages != null) {
+            messages.stay();
+        }
+        goOn(nowNanos);
+    }
+
+    private void goOn(long nowNanos) {
+        Backlog collected = backlog;
+        if (collected == null || ended) {
+            return;
+        }
+        backlog = null;
+        if (messages != null) {
+            messages.goOn();
+        }
+        if (collected.isComplete()) {
+            collected.deliver();
+            dataChannels.onNewWay(nowNanos);
+        } else {
+            collected.discard();
+            dataChannels.abort();
+            ended(SctpEnd.OUT_OF_MEMORY);
+        }
+        tally.settle();
+        session.reschedule();
+    }
+
     /** False: the client does not read, or the channel is not open. */
     boolean send(int channel, boolean text, byte[] message, long nowNanos) {
         if (ended) {
             return false;
+        }
+        if (backlog != null) {
+            // If there is no room, the channels end as soon as they go on.
+            backlog.add(MessageBytes.own(message), true, () -> sendCollected(channel, text, message));
+            return true;
         }
         boolean accepted = dataChannels.send(channel, text, message, nowNanos);
         tally.settle();
@@ -81,9 +180,15 @@ final class SessionDataChannels implements DataChannels.Output {
         return accepted;
     }
 
+    private void sendCollected(int channel, boolean text, byte[] message) {
+        if (!ended && !send(channel, text, message, tools.nowNanos())) {
+            events.dataChannelsClosed(false);
+        }
+    }
+
     /** Closes the channels behind what was sent; false if there is nothing to wait for. */
     boolean leave(long nowNanos) {
-        if (ended || opened == 0) {
+        if (ended || opened == 0 || backlog != null) {
             return false;
         }
         end.leave(nowNanos);
@@ -105,14 +210,14 @@ final class SessionDataChannels implements DataChannels.Output {
     }
 
     void onTimer(long nowNanos) {
-        if (!ended && nowNanos >= dataChannels.nextDeadlineNanos()) {
+        if (nowNanos >= nextDeadlineNanos()) {
             dataChannels.onDeadline(nowNanos);
             tally.settle();
         }
     }
 
     long nextDeadlineNanos() {
-        return ended ? Long.MAX_VALUE : dataChannels.nextDeadlineNanos();
+        return ended || backlog != null ? Long.MAX_VALUE : dataChannels.nextDeadlineNanos();
     }
 
     DataChannelTally tally() {
@@ -123,6 +228,9 @@ final class SessionDataChannels implements DataChannels.Output {
         if (!ended) {
             ended = true;
             endMessages();
+            if (backlog != null) {
+                backlog.discard();
+            }
             dataChannels.abort();
             tally.settle();
         }
@@ -130,12 +238,16 @@ final class SessionDataChannels implements DataChannels.Output {
 
     /** What the client has not got yet. */
     int waitingBytes() {
-        return ended ? 0 : dataChannels.waitingBytes();
+        return ended ? 0 : dataChannels.waitingBytes() + (backlog == null ? 0 : backlog.bytes());
     }
 
     /** There is no memory for what it holds. */
     void evict() {
-        if (!ended) {
+        if (backlog != null) {
+            // The owner hears of it if they are to go on here.
+            backlog.discard();
+            dataChannels.abort();
+        } else if (!ended) {
             dataChannels.onEvicted();
             tally.settle();
         }
@@ -143,7 +255,9 @@ final class SessionDataChannels implements DataChannels.Output {
 
     @Override
     public void send(byte[] bytes, int offset, int length) {
-        dtls.send(bytes, offset, length);
+        if (backlog == null) {
+            toClient.onData(bytes, offset, length);
+        }
     }
 
     @Override

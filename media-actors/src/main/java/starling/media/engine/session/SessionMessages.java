@@ -1,9 +1,12 @@
 package starling.media.engine.session;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import starling.core.datachannel.ChannelOffer;
 import starling.core.datachannel.DataChannels;
+import starling.core.datachannel.DataChannelsState;
 import starling.core.id.BundleId;
+import starling.core.messaging.ClientMessage;
 import starling.core.messaging.MessageForm;
 import starling.core.messaging.MessageLabel;
 import starling.core.messaging.MessagingChannel;
@@ -12,9 +15,11 @@ import starling.core.sctp.MessageBytes;
 import starling.media.engine.LabelCounter;
 import starling.media.engine.LoopCounter;
 import starling.media.engine.loop.LoopTools;
+import starling.media.engine.messaging.Backlog;
 import starling.media.engine.messaging.DeclaredLabels;
 import starling.media.engine.messaging.LabelTally;
 import starling.media.engine.messaging.LoopMessages;
+import starling.media.engine.messaging.MessageMove;
 import starling.media.engine.messaging.MessageReader;
 import starling.media.engine.messaging.MessageSender;
 import starling.media.engine.way.SessionTools;
@@ -32,6 +37,10 @@ final class SessionMessages {
     private final MessageSender sender;
     /** By the data channel's place; null where the channel is for something else. */
     private final Declared[] declared;
+    /** Null unless the client is changing its node, or has just done so. */
+    private @Nullable MessageMove move;
+    /** Where messages wait while the data channels stand still; else null. */
+    private @Nullable Backlog backlog;
     private boolean flushes;
     private boolean closed;
 
@@ -81,12 +90,79 @@ final class SessionMessages {
         return true;
     }
 
+    /** The client is still on another node: what others say is collected for it. */
+    void expect(Backlog collected) {
+        backlog = collected;
+        for (int channel = 0; channel < declared.length; channel++) {
+            opened(channel);
+        }
+        move().expect();
+    }
+
+    boolean isListening() {
+        return move != null && move.isListening();
+    }
+
+    /** It has come, and the data channels are what they were there. {@link #goOn} follows. */
+    void arrive(DataChannelsState.Exchange state, long nowNanos) {
+        for (Declared one : declared) {
+            if (one != null) {
+                one.givenUp = dataChannels.givenUp(one.place);
+            }
+        }
+        move().arrive(state, nowNanos);
+    }
+
+    void prepareToLeave(long nowNanos) {
+        move().prepareToLeave(nowNanos);
+    }
+
+    boolean canLeave() {
+        return !closed && (move == null || move.canLeave());
+    }
+
+    /** @param collected what others say from now on, in case the client stays */
+    DataChannelsState.Exchange freeze(Backlog collected) {
+        backlog = collected;
+        return tally.state(sender.said(), move().leave());
+    }
+
+    /** The client does not leave after all. */
+    void stay() {
+        if (move != null) {
+            move.stay();
+        }
+    }
+
+    /** The data channels take messages again. */
+    void goOn() {
+        backlog = null;
+    }
+
+    private MessageMove move() {
+        if (move == null) {
+            move = loop.move(sender);
+        }
+        return move;
+    }
+
+    /** False: the client has got it on another node. */
+    private boolean isNew(ClientMessage said) {
+        if (move != null && move.isOver()) {
+            move = null;
+        }
+        return move == null || move.isNew(said);
+    }
+
     /** It gets nothing of others any more. */
     void close() {
         if (closed) {
             return;
         }
         closed = true;
+        if (move != null) {
+            move.close();
+        }
         for (Declared one : declared) {
             if (one != null) {
                 loop.remove(one.label, one);
@@ -130,10 +206,24 @@ final class SessionMessages {
         }
 
         @Override
-        public void take(MessageBytes message) {
+        public void take(ClientMessage said, MessageBytes message) {
             if (closed) {
                 return;
             }
+            if (backlog != null) {
+                collect(backlog, said, message);
+            } else if (isNew(said)) {
+                queue(message);
+            }
+        }
+
+        private void collect(Backlog collected, ClientMessage said, MessageBytes message) {
+            if (move().collects() && !collected.add(message, channel.offer().isReliable(), () -> take(said, message))) {
+                dropped();
+            }
+        }
+
+        private void queue(MessageBytes message) {
             if (message == null || message.length() > dataChannels.maxMessageBytes()) {
                 tools.counters().increment(LoopCounter.MESSAGES_TOO_LARGE);
                 dropped();
@@ -176,8 +266,10 @@ final class SessionMessages {
 
     private void flush() {
         flushes = false;
-        dataChannels.flush(tools.nowNanos());
-        tally.settle();
-        session.reschedule();
+        if (backlog == null) {
+            dataChannels.flush(tools.nowNanos());
+            tally.settle();
+            session.reschedule();
+        }
     }
 }

@@ -81,7 +81,7 @@ class CrowdedMessagesTest {
         }
 
         @Override
-        public void take(MessageBytes message) {
+        public void take(ClientMessage said, MessageBytes message) {
             ByteBuffer read = ByteBuffer.wrap(message.bytes());
             int who = read.getInt();
             int number = read.getInt();

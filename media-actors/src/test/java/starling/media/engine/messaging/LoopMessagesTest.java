@@ -75,7 +75,7 @@ class LoopMessagesTest {
         }
 
         @Override
-        public void take(MessageBytes message) {
+        public void take(ClientMessage said, MessageBytes message) {
             taken.add(message.bytes());
         }
 

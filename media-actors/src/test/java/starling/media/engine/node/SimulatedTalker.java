@@ -6,6 +6,7 @@ import java.util.List;
 import starling.core.id.BundleId;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
+import starling.core.messaging.ClientMessage;
 import starling.core.messaging.MessageForm;
 import starling.core.messaging.MessageLabel;
 import starling.core.sctp.MessageBytes;
@@ -64,7 +65,7 @@ final class SimulatedTalker implements MessageReader {
     }
 
     @Override
-    public void take(MessageBytes message) {
+    public void take(ClientMessage said, MessageBytes message) {
         taken.add(message.bytes());
     }
 }
