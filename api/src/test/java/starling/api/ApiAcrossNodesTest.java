@@ -36,7 +36,8 @@ class ApiAcrossNodesTest {
     private static final String LIMIT = "starling.member-call-limit";
 
     /** What any node can answer for all. */
-    private static final Set<String> ANYWHERE = Set.of("Starling_20261222.GetDiagnosis");
+    private static final Set<String> ANYWHERE = Set.of("Starling_20261222.GetDiagnosis",
+            "Starling_20261225.MoveChannel");
 
     @TempDir
     private static Path dir;

@@ -13,6 +13,8 @@ import starling.cluster.ChannelOperations;
 import starling.cluster.FilterOperations;
 import starling.cluster.RecordingOperations;
 import starling.cluster.members.AllMembers;
+import starling.cluster.move.MoveTally;
+import starling.cluster.move.MovedChannel;
 import starling.core.health.Finding;
 import starling.core.health.LineState;
 import starling.core.health.Stretch;
@@ -20,6 +22,7 @@ import starling.core.health.Trouble;
 import starling.core.id.BundleId;
 import starling.core.id.ChannelId;
 import starling.core.id.ClientId;
+import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
 import starling.core.media.Codec;
 import starling.core.media.MediaKind;
@@ -32,6 +35,7 @@ import starling.media.members.ConnectionHistory;
 import starling.media.members.ConnectionRtcStats;
 import starling.media.members.ConnectionStats;
 import starling.media.members.ListedConnection;
+import starling.media.members.MemberSelection;
 import starling.media.members.PackedText;
 
 /** A channel with one sender here, another on another node, and no more. */
@@ -75,6 +79,8 @@ public final class FakeChannels implements ChannelOperations {
     public volatile Path archives = Path.of("/archive");
     /** Whether the room has spotlight. */
     public volatile boolean spotlight = true;
+    /** What becomes of a move. */
+    public volatile MovedChannel moved = new MovedChannel(0, MoveTally.NONE.withMoved(), List.of());
     /** Of its members. */
     public final FakeCaptures captures = new FakeCaptures();
     private String recording = "";
@@ -122,6 +128,12 @@ public final class FakeChannels implements ChannelOperations {
     @Override
     public CompletionStage<Optional<String>> apiUrlOf(ChannelId channel) {
         return done(channel.equals(ELSEWHERE) ? Optional.of(OTHER_API) : Optional.empty());
+    }
+
+    @Override
+    public CompletionStage<Optional<MovedChannel>> move(MemberSelection selection, String node) {
+        calls.add("move " + selection.connection().map(ConnectionId::value).orElse("all") + " to " + node);
+        return done(Optional.of(moved).filter(some -> new FakeMembers(this).count(selection) > 0));
     }
 
     @Override

@@ -3,9 +3,11 @@ package starling.cluster;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import starling.cluster.members.AllMembers;
+import starling.cluster.move.MovedChannel;
 import starling.cluster.node.ClusterException;
 import starling.core.id.ChannelId;
 import starling.core.spotlight.SpotlightChange;
+import starling.media.members.MemberSelection;
 
 /**
  * What an application may do with channels, on whichever nodes of the cluster they are. Any thread may call; nothing blocks; what takes
@@ -24,6 +26,14 @@ public interface ChannelOperations {
 
     /** Changes who has the focus in a channel with spotlight, or how many may; on all its nodes. */
     CompletionStage<SpotlightChange.Outcome> change(ChannelId channel, SpotlightChange change);
+
+    /**
+     * Moves members to a node while they talk, from wherever they are; closes nobody. May take half a minute.
+     *
+     * @param selection a channel, or one connection of it
+     * @return empty: there are none
+     */
+    CompletionStage<Optional<MovedChannel>> move(MemberSelection selection, String node);
 
     /** The forwarding filters of channels and connections. */
     FilterOperations filters();

@@ -38,6 +38,7 @@ import starling.cluster.membership.ClusterView;
 import starling.cluster.membership.LocalNode;
 import starling.cluster.membership.MembershipActor;
 import starling.cluster.membership.NodeRef;
+import starling.cluster.move.ClusterMoves;
 import starling.cluster.node.NodeName;
 import starling.cluster.overview.NodeOverview;
 import starling.cluster.overview.OverviewActor;
@@ -70,6 +71,7 @@ final class ClusterSystem {
     private volatile ActorRef<OverviewActor.Command> overview;
     private volatile ActorRef<PurgeReportActor.Command> purgeReport;
     private volatile MemberCalls memberCalls;
+    private volatile ClusterMoves moves;
 
     private record Started(ClusterView view, ActorRef<MembershipActor.Command> membership) {}
 
@@ -142,6 +144,12 @@ final class ClusterSystem {
     /** Lets operations called on other nodes reach this node's members. */
     void serveMembers(MemberPort members) {
         memberCalls = MemberCalls.start(system, view, members);
+        moves = ClusterMoves.start(system, view, memberCalls, members, nanoClock);
+    }
+
+    /** The way for connections to other nodes. */
+    ClusterMoves moves() {
+        return moves;
     }
 
     /** The way to the other nodes' members. */

@@ -170,6 +170,18 @@ final class NodeSupervisor implements ClusterPort, ClusterOperations {
     }
 
     @Override
+    public Optional<String> refusesMoves() {
+        return switch (state()) {
+            case READY -> local.mode() == NodeMode.BLOCK_NEW_CONNECTION
+                    ? Optional.of("it is being drained, or blocks new connections")
+                    : Optional.empty();
+            case NO_MAJORITY -> Optional.of("it has no majority");
+            case STOPPING -> Optional.of("it is stopping");
+            case STARTING, JOINING, NOT_INITIALIZED -> Optional.of("it is no member of the cluster at the moment");
+        };
+    }
+
+    @Override
     public CompletionStage<Placement> place(ChannelId channel, boolean redirected, boolean gathered) {
         return ask(system -> system.place(channel, redirected, gathered, this::serves));
     }

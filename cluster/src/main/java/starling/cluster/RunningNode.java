@@ -99,7 +99,8 @@ final class RunningNode implements StarlingNode {
         this.channels = new ClusterChannels(members, new ClusterFilters(node.registry().filters(), members, cluster),
                 new ClusterRecordings(recording, cluster),
                 (channel, change) -> ClusterSystem.change(cluster.get(), channel,
-                        (self, replyTo) -> new ChannelActor.ChangeSpotlight(self, change, replyTo)));
+                        (self, replyTo) -> new ChannelActor.ChangeSpotlight(self, change, replyTo)),
+                () -> cluster.get().map(ClusterSystem::moves));
         this.journal = journal;
         this.recorder = recorder;
         recorder.collectFrom(new RecordingParts(others));

@@ -22,6 +22,8 @@ import starling.cluster.membership.MembershipActor;
 import starling.cluster.membership.NodeFacts;
 import starling.cluster.membership.NodeRef;
 import starling.cluster.membership.RelayFacts;
+import starling.cluster.move.MoveTally;
+import starling.cluster.move.MovesActor;
 import starling.cluster.node.NodeMembership;
 import starling.cluster.node.NodeMode;
 import starling.cluster.node.NodePlaces;
@@ -78,6 +80,8 @@ import starling.media.members.MemberSelection;
 import starling.media.members.PackedText;
 import starling.media.members.RtcStatsPage;
 import starling.media.members.SpotlightWish;
+import starling.media.move.MoveAnswer;
+import starling.media.move.MoveRequest;
 import starling.media.port.Branch;
 import starling.media.port.ResourceAnswer;
 import starling.media.port.ResourceRequest;
@@ -92,7 +96,7 @@ final class MessageExamples {
             new NodeUrls("ws://127.0.0.1:5000/signaling", "http://127.0.0.1:3000/"), "2026.1.0",
             new NodeFacts.Sharing(
                     Optional.of(new RelayFacts(Long.MIN_VALUE, "::1", List.of(49010, 49011), "c2VjcmV0")),
-                    PlacementRule.ANY_NODE),
+                    PlacementRule.ANY_NODE, true),
             Map.of("cluster_relay", "true", "api_token", "salt:hash"));
     private static final ChannelCounts COUNTS = new ChannelCounts(1, 2, 3);
     private static final NodeLife LIFE = new NodeLife("node-02@127.0.0.2", Long.MAX_VALUE);
@@ -215,6 +219,11 @@ final class MessageExamples {
                         SpotlightChange.of(SpotlightChange.Kind.FOCUS_FIXED, MEMBER.connectionId()), asker()),
                 new ChannelActor.ChangeSpotlight(NODE, SpotlightChange.number(3), asker()),
                 new SpotlightChanged(SpotlightChange.Outcome.DONE),
+                new MovesActor.Take(new MoveRequest(MEMBER.connectionId(), Long.MIN_VALUE, MoveRequest.Step.PART, 2,
+                        new byte[]{'{', '}'}), asker()),
+                new MovesActor.Taken(new MoveAnswer("it is full", new byte[]{'{', '}'})),
+                new MovesActor.Hand(MemberSelection.of(BRANCH.channel(), MEMBER.connectionId()), LIFE.node(), asker()),
+                new MoveTally(3, Map.of("it needs its WebSocket", 2)),
                 new MembersActor.StartCapture(
                         new CaptureOrder(MEMBER.connectionId(), "c0ffee", 600, true, "alice at 192.0.2.7"), asker()),
                 new MembersActor.TakeCapture(MEMBER.connectionId(), "c0ffee", true, asker()),

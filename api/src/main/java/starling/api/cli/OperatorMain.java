@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The commands of {@code scripts/starling} that talk to a running node: {@code status}, {@code cluster}, {@code drain}, {@code record}, {@code why} and
+ * The commands of {@code scripts/starling} that talk to a running node: {@code status}, {@code cluster}, {@code drain}, {@code move}, {@code record}, {@code why} and
  * {@code capture}.
  */
 public final class OperatorMain {
@@ -63,6 +63,7 @@ public final class OperatorMain {
         if (words.contains("--help") || words.contains("-h")) {
             out.print(switch (command) {
                 case "cluster" -> ClusterCommand.USAGE;
+                case "move" -> MoveCommand.USAGE;
                 case "record" -> RecordCommand.USAGE;
                 case "why" -> WhyCommand.USAGE;
                 case "capture" -> CaptureCommand.USAGE;
@@ -73,6 +74,9 @@ public final class OperatorMain {
         switch (command) {
             case "cluster" -> new ClusterCommand(api, out).run(words);
             case "record" -> new RecordCommand(api, out).run(words);
+            case "move" -> {
+                return new MoveCommand(api, out).run(words);
+            }
             case "why" -> {
                 return new WhyCommand(api, out, InstantSource.system(), ZoneId.systemDefault()).run(words);
             }

@@ -62,7 +62,8 @@ public final class TargetDispatcher {
                 new ForwardingCalls(owner, node.forwarding()).all(), new CaptureCalls(members).all(),
                 new StatisticsCalls(owner, members, node, clock).all(), new RtcStatsCalls(owner, members, node).all(),
                 new DiagnosisCalls(members, clock).all(),
-                List.of(new StatsReport(cluster, node, webhooks).operation())).flatMap(List::stream).toList();
+                List.of(new MoveCalls(channels).operation(), new StatsReport(cluster, node, webhooks).operation()))
+                .flatMap(List::stream).toList();
     }
 
     /** Whether a request for this target tells something and changes nothing. */

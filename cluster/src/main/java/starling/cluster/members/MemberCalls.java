@@ -19,6 +19,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import starling.cluster.membership.ClusterView;
 import starling.cluster.membership.MemberNode;
+import starling.cluster.node.ClusterMessage;
 import starling.core.id.ConnectionId;
 import starling.media.members.MemberPort;
 
@@ -69,11 +70,12 @@ public final class MemberCalls {
     }
 
     /** @param patience how long an answer may take that is not there yet */
-    <T> CompletionStage<List<Answer<T>>> askAll(Class<T> type, Duration patience,
+    public <T> CompletionStage<List<Answer<T>>> askAll(Class<T> type, Duration patience,
             Function<ActorRef<T>, ? extends MembersActor.Command> question) {
         List<CompletableFuture<Answer<T>>> answers = new ArrayList<>();
         for (MemberNode node : others()) {
-            answers.add(ask(node, type, patience, question).thenApply(value -> new Answer<>(node, Optional.of(value)))
+            answers.add(ask(node, MembersActor.NAME, type, patience, question)
+                    .thenApply(value -> new Answer<>(node, Optional.of(value)))
                     .exceptionally(silent -> new Answer<>(node, Optional.empty())).toCompletableFuture());
         }
         return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
@@ -83,18 +85,23 @@ public final class MemberCalls {
     /** Fails after two seconds, at once if the node is known to be out of reach. */
     public <T> CompletionStage<T> ask(MemberNode node, Class<T> type,
             Function<ActorRef<T>, ? extends MembersActor.Command> question) {
-        return ask(node, type, limit, question);
+        return ask(node, MembersActor.NAME, type, limit, question);
     }
 
-    private <T> CompletionStage<T> ask(MemberNode node, Class<T> type, Duration patience,
-            Function<ActorRef<T>, ? extends MembersActor.Command> question) {
+    /** The same with the actor of this name there, and another time. */
+    public <T> CompletionStage<T> ask(MemberNode node, String actor, Class<T> type, Duration patience,
+            Function<ActorRef<T>, ? extends ClusterMessage> question) {
         if (!node.reachable()) {
             return CompletableFuture.failedFuture(new IllegalStateException(node.name() + " cannot be reached"));
         }
         ActorSelection there = Adapter.toClassic(system)
-                .actorSelection(node.address() + "/system/" + MembersActor.NAME);
-        return Patterns.askWithReplyTo(there, replyTo -> question.apply(Adapter.toTyped(replyTo)), patience)
-                .thenApply(type::cast);
+                .actorSelection(node.address() + "/system/" + actor);
+        try {
+            return Patterns.askWithReplyTo(there, replyTo -> question.apply(Adapter.toTyped(replyTo)), patience)
+                    .thenApply(type::cast);
+        } catch (IllegalStateException ended) { // a move may outlast this life of the clustered half
+            return CompletableFuture.failedFuture(ended);
+        }
     }
 
     /**

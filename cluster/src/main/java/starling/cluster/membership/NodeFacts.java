@@ -2,6 +2,7 @@ package starling.cluster.membership;
 
 import static java.util.Objects.requireNonNull;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.Map;
 import java.util.Optional;
@@ -41,8 +42,10 @@ public record NodeFacts(String nodeName, @JsonUnwrapped NodeMembership membershi
      *
      * @param relay how to exchange media with the node; empty if it does not, or is of a release that cannot
      * @param rule how far its channels may spread; an older release does not say so, only how to exchange media
+     * @param moves whether it can move connections, and follow those that have moved; an older release does not say so
      */
-    public record Sharing(Optional<RelayFacts> relay, PlacementRule rule) {
+    public record Sharing(Optional<RelayFacts> relay, PlacementRule rule,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean moves) {
         public Sharing {
             relay = relay == null ? Optional.empty() : relay;
             rule = rule != null ? rule : relay.isPresent() ? PlacementRule.GATHER : PlacementRule.ONE_NODE;

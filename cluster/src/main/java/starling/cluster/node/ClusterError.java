@@ -24,7 +24,7 @@ public enum ClusterError {
     NODE_NOT_READY("ClusterNodeNotReady"),
     /** Half of the registered nodes or less are in contact: the list of registered nodes cannot be changed. */
     NO_MAJORITY("ClusterNoMajority"),
-    /** The node to be purged is not registered. */
+    /** The node to be purged is not registered; the node to move to is none that runs. */
     NODE_UNKNOWN("ClusterNodeUnknown"),
     /** The node to be purged is alive, and force was not asked for. */
     NODE_ALIVE("ClusterNodeAlive"),
@@ -34,6 +34,8 @@ public enum ClusterError {
     LAST_NODE("ClusterLastNode"),
     /** A temporary node cannot be one of the first nodes, nor be purged. */
     TEMPORARY_NODE("ClusterTemporaryNode"),
+    /** No connection can move to this node at present; the message says why. */
+    MOVE_REFUSED("MoveRefused"),
     /** It is not known whether the change took effect, or still will. */
     OUTCOME_UNKNOWN("ClusterOutcomeUnknown");
 

@@ -53,7 +53,7 @@ public record NodeLoad(String node, NodePlaces places, int pending, int unsettle
     }
 
     /** Whether another client of a channel in use may be put here. */
-    boolean takesConnection() {
+    public boolean takesConnection() {
         return reachable && mode != NodeMode.BLOCK_NEW_CONNECTION && !full();
     }
 

@@ -50,7 +50,7 @@ public final class PlannedView {
     public PlannedView node(NodeRef node, int connections, NodeMode mode, boolean reachable) {
         NodeFacts facts = new NodeFacts(node.name(), new NodeMembership(node.incarnation(), 1, Instant.EPOCH, false),
                 mode, new NodePlaces(connections, 0, 10), urls(node), "2026.1.0",
-                new NodeFacts.Sharing(Optional.empty(), rule), Map.of());
+                new NodeFacts.Sharing(Optional.empty(), rule, true), Map.of());
         nodes.put(node.name(),
                 new MemberNode(new NodeName(node.name()), node, address, true, reachable, Optional.of(facts)));
         view.publish(NodeTable.of(nodes));

@@ -20,7 +20,7 @@ class RelayPeersTest {
     private static NodeFacts facts(String name, Optional<RelayFacts> relay) {
         return new NodeFacts(name, new NodeMembership(1, 1, Instant.EPOCH, false), NodeMode.NORMAL,
                 new NodePlaces(0, 0, 10), new NodeUrls("ws://x", "http://x"), "2026.1.0",
-                new NodeFacts.Sharing(relay, null), null);
+                new NodeFacts.Sharing(relay, null, false), null);
     }
 
     private static NodeFacts facts(String name, long life) {

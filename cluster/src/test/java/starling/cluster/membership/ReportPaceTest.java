@@ -62,6 +62,6 @@ class ReportPaceTest {
     private static NodeFacts facts(NodeMode mode, int connections, int most) {
         return new NodeFacts("a@127.0.0.1", new NodeMembership(1, 1, Instant.EPOCH, false), mode,
                 new NodePlaces(connections, 0, most), new NodeUrls("", ""), "2026.1.0",
-                new NodeFacts.Sharing(Optional.empty(), PlacementRule.GATHER), Map.of());
+                new NodeFacts.Sharing(Optional.empty(), PlacementRule.GATHER, true), Map.of());
     }
 }

@@ -74,7 +74,7 @@ class SharedSettingsTest {
                     settings("true", TOKEN))) {
                 watch.heard(new NodeFacts("b@127.0.0.2", new NodeMembership(1, 1, Instant.EPOCH, false),
                         NodeMode.NORMAL, new NodePlaces(0, 0, 10), new NodeUrls("", ""), "",
-                        new NodeFacts.Sharing(Optional.empty(), PlacementRule.GATHER), other.told()));
+                        new NodeFacts.Sharing(Optional.empty(), PlacementRule.GATHER, true), other.told()));
             }
 
             String advice = "; make them the same in sora.conf and restart the node that is wrong";

@@ -1,5 +1,7 @@
 package starling.media.move;
 
+import java.util.Arrays;
+
 /**
  * The answer to a {@link MoveRequest}. Crosses nodes.
  *
@@ -15,5 +17,21 @@ public record MoveAnswer(String refusal, byte[] body) {
 
     public boolean refuses() {
         return !refusal.isEmpty();
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof MoveAnswer that && refusal.equals(that.refusal) && Arrays.equals(body, that.body);
+    }
+
+    @Override
+    public int hashCode() {
+        return refusal.hashCode();
+    }
+
+    /** Without the body, which holds passwords. */
+    @Override
+    public String toString() {
+        return refuses() ? "refused: " + refusal : "done, " + body.length + " bytes";
     }
 }

@@ -1,5 +1,7 @@
 package starling.media.move;
 
+import java.util.Arrays;
+import java.util.Objects;
 import starling.core.id.ConnectionId;
 
 /**
@@ -29,5 +31,22 @@ public record MoveRequest(ConnectionId connection, long move, Step step, int num
         LATE,
         /** It stays where it is. */
         CANCEL
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof MoveRequest that && connection.equals(that.connection) && move == that.move
+                && step == that.step && number == that.number && Arrays.equals(body, that.body);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(connection, move, step, number);
+    }
+
+    /** Without the body, which holds keys. */
+    @Override
+    public String toString() {
+        return step + " " + connection + ", " + body.length + " bytes";
     }
 }

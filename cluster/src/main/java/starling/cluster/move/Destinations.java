@@ -1,0 +1,24 @@
+package starling.cluster.move;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import starling.cluster.placement.NodeLoad;
+import starling.core.id.ChannelId;
+import starling.media.move.MoveTarget;
+
+/** The other nodes, as one sees them that hands over connections. Any thread; never blocks. */
+public interface Destinations {
+    /** Why nothing can move to any of them at this moment, for operators; empty: it can. */
+    Optional<String> obstacle();
+
+    /** How busy they are. */
+    List<NodeLoad> others();
+
+    /** How many members a channel has on them, by name; completes normally, and soon. */
+    CompletionStage<Map<String, Integer>> company(ChannelId channel);
+
+    /** The way to one of them. */
+    MoveTarget target(String node);
+}

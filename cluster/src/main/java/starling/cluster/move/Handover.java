@@ -1,0 +1,221 @@
+package starling.cluster.move;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import starling.cluster.placement.NodeLoad;
+import starling.core.id.ChannelId;
+import starling.core.id.ConnectionId;
+import starling.media.move.MoveOutcome;
+import starling.media.move.MovePort;
+import starling.media.move.MoveTarget;
+
+/**
+ * Moves some connections of this node to others: those of a channel to the same node and at the same time, as they share key frames, and
+ * several channels side by side. Does something only in {@link #step}; not thread safe.
+ */
+public final class Handover {
+    /** From one {@link #step} to the next. */
+    public static final Duration TICK = Duration.ofMillis(50);
+    /** Why nobody moves, if the other nodes could take them in principle. */
+    public static final String NO_ROOM = "no other node takes connections: they are full, block new ones, or cannot be reached";
+    /** While so many connections are under way no more set out: each move that waits for a processor has a longer pause. */
+    static final int SIDE_BY_SIDE = 48;
+    /** A larger channel goes in portions. */
+    static final int PORTION = 128;
+    /** A move that takes longer waits for its client, which costs nothing: it keeps no other one back. */
+    static final long OVERDUE_NANOS = Duration.ofSeconds(2).toNanos();
+    static final long AGAIN_NANOS = Duration.ofMillis(500).toNanos();
+    /** For a connection that is busy. */
+    static final long PATIENCE_NANOS = Duration.ofSeconds(10).toNanos();
+
+    /** Is told once of each connection. */
+    public interface Results {
+        void moved(ConnectionId connection);
+
+        /** It has ended meanwhile. */
+        void gone(ConnectionId connection);
+
+        /** It cannot move, to whichever node. */
+        void stays(ConnectionId connection, String why);
+
+        /** No node takes it at the moment. */
+        void unplaced(ConnectionId connection, String why);
+    }
+
+    /** What is left to do for a channel. */
+    private static final class Group {
+        private final ChannelId channel;
+        private final Deque<ConnectionId> waiting;
+        private final Map<ConnectionId, Long> busySinceNanos = new HashMap<>();
+        private final Map<String, String> refusals = new TreeMap<>();
+        private @Nullable CompletableFuture<Map<String, Integer>> company;
+        /** Where the first have gone; empty before. */
+        private String node = "";
+        private long notBeforeNanos;
+
+        Group(Party party, long nowNanos) {
+            channel = party.channel();
+            waiting = new ArrayDeque<>(party.connections());
+            notBeforeNanos = nowNanos;
+        }
+
+        /** Where it has gone counts for more than any company. */
+        Map<String, Integer> preferences(Map<String, Integer> members) {
+            Map<String, Integer> all = new HashMap<>(members);
+            if (!node.isEmpty()) {
+                all.put(node, Integer.MAX_VALUE);
+            }
+            return all;
+        }
+    }
+
+    private record Attempt(ConnectionId connection, Group group, String node, long sinceNanos,
+            CompletableFuture<MoveOutcome> outcome) {}
+
+    private final MovePort port;
+    private final Destinations destinations;
+    private final Optional<String> wanted;
+    private final Results results;
+    private final TargetChoice choice = new TargetChoice();
+    private final Set<Group> groups = new LinkedHashSet<>();
+    private final List<Attempt> underWay = new ArrayList<>();
+
+    /** @param wanted the only node to move to; empty: the best for each channel */
+    public Handover(MovePort port, Destinations destinations, Optional<String> wanted, List<Party> parties,
+            Results results, long nowNanos) {
+        this.port = port;
+        this.destinations = destinations;
+        this.wanted = wanted;
+        this.results = results;
+        parties.forEach(party -> groups.add(new Group(party, nowNanos)));
+    }
+
+    /** Looks what has become of the moves under way, and begins others; false: all is told. */
+    public boolean step(long nowNanos) {
+        for (Iterator<Attempt> each = underWay.iterator(); each.hasNext();) {
+            Attempt attempt = each.next();
+            if (attempt.outcome().isDone()) {
+                each.remove();
+                ended(attempt, attempt.outcome().join(), nowNanos);
+            }
+        }
+        long active = underWay.stream().filter(attempt -> nowNanos - attempt.sinceNanos() < OVERDUE_NANOS).count();
+        for (Iterator<Group> each = groups.iterator(); each.hasNext() && active < SIDE_BY_SIDE;) {
+            Group group = each.next();
+            if (nowNanos - group.notBeforeNanos >= 0) {
+                active += advance(group, nowNanos);
+            }
+            if (group.waiting.isEmpty()) {
+                each.remove();
+            }
+        }
+        return !groups.isEmpty() || !underWay.isEmpty();
+    }
+
+    /** Connections that have not set out yet. */
+    int waiting() {
+        return groups.stream().mapToInt(group -> group.waiting.size()).sum();
+    }
+
+    int underWay() {
+        return underWay.size();
+    }
+
+    /** Returns how many have set out, or are about to. */
+    private int advance(Group group, long nowNanos) {
+        Optional<String> obstacle = destinations.obstacle();
+        if (obstacle.isPresent()) {
+            return giveUp(group, obstacle.get());
+        }
+        if (wanted.isPresent()) {
+            return group.refusals.isEmpty()
+                    ? send(group, wanted.get(), PORTION, nowNanos)
+                    : giveUp(group, refusals(group));
+        }
+        if (group.company == null) {
+            group.company = destinations.company(group.channel).toCompletableFuture();
+        }
+        if (!group.company.isDone()) {
+            return Math.min(PORTION, group.waiting.size());
+        }
+        List<NodeLoad> nodes = destinations.others().stream().filter(node -> !group.refusals.containsKey(node.node()))
+                .toList();
+        return choice.choose(nodes, group.preferences(group.company.join()), group.waiting.size(), nowNanos)
+                .map(chosen -> send(group, chosen.node(), Math.min(PORTION, chosen.room()), nowNanos))
+                .orElseGet(() -> giveUp(group, group.refusals.isEmpty() ? NO_ROOM : refusals(group)));
+    }
+
+    private int send(Group group, String node, int most, long nowNanos) {
+        MoveTarget target = destinations.target(node);
+        int count = Math.min(most, group.waiting.size());
+        for (int i = 0; i < count; i++) {
+            ConnectionId connection = group.waiting.remove();
+            underWay.add(new Attempt(connection, group, node, nowNanos, port.move(connection, target)
+                    .exceptionally(fault -> new MoveOutcome(MoveOutcome.Kind.REFUSED, fault.toString()))
+                    .toCompletableFuture()));
+        }
+        group.node = node;
+        choice.sent(node, count);
+        return count;
+    }
+
+    private int giveUp(Group group, String why) {
+        group.waiting.forEach(connection -> results.unplaced(connection, why));
+        group.waiting.clear();
+        return 0;
+    }
+
+    private static String refusals(Group group) {
+        return group.refusals.entrySet().stream()
+                .map(refusal -> refusal.getValue().contains(refusal.getKey())
+                        ? refusal.getValue()
+                        : refusal.getKey() + ": " + refusal.getValue())
+                .collect(Collectors.joining("; "));
+    }
+
+    private void ended(Attempt attempt, MoveOutcome outcome, long nowNanos) {
+        ConnectionId connection = attempt.connection();
+        Group group = attempt.group();
+        if (outcome.kind() != MoveOutcome.Kind.MOVED) {
+            choice.sent(attempt.node(), -1);
+        }
+        switch (outcome.kind()) {
+            case MOVED -> results.moved(connection);
+            case GONE -> results.gone(connection);
+            case IMMOVABLE, NOT_FOLLOWED -> results.stays(connection, outcome.why());
+            case REFUSED -> {
+                choice.refused(attempt.node(), nowNanos);
+                group.refusals.put(attempt.node(), outcome.why());
+                again(group, connection);
+            }
+            case BUSY -> {
+                if (nowNanos - group.busySinceNanos.computeIfAbsent(connection, first -> nowNanos) >= PATIENCE_NANOS) {
+                    results.stays(connection, outcome.why());
+                } else {
+                    if (group.waiting.isEmpty()) { // a crowd does not wait for one
+                        group.notBeforeNanos = nowNanos + AGAIN_NANOS;
+                    }
+                    again(group, connection);
+                }
+            }
+        }
+    }
+
+    private void again(Group group, ConnectionId connection) {
+        group.waiting.add(connection);
+        groups.add(group);
+    }
+}
