@@ -51,6 +51,12 @@ final class RecordingParts implements Function<RecordingId, CompletionStage<Othe
                         nodes.stream().flatMap(node -> node.pages.stream()).toList()));
     }
 
+    /** Tells all other nodes of files that are done here; completes when they have heard it or had their time. */
+    CompletionStage<?> handOver(RecordingId recording, RecordingPart part) {
+        return cluster.get().<CompletionStage<?>>map(calls -> calls.askAll(MembersActor.Recorded.class,
+                replyTo -> new MembersActor.TellRecorder(recording, part, replyTo))).orElse(DONE);
+    }
+
     /** One node's part, page after page. */
     private static final class FromNode {
         private final MemberCalls calls;

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import starling.cluster.channel.ChannelActor;
+import starling.cluster.drain.MoveLog;
 import starling.cluster.drain.NodeDrain;
 import starling.cluster.formation.FormationTimes;
 import starling.cluster.journal.JournalStore;
@@ -64,6 +65,7 @@ import starling.media.recording.Recorder;
 final class RunningNode implements StarlingNode {
     private static final String NODE_SYSTEM = "sfu-node";
     private static final Duration SHUT_DOWN_LIMIT = Duration.ofSeconds(5);
+    private static final Duration HAND_OVER_LIMIT = Duration.ofSeconds(2);
     private static final Duration CLOSING_PER_CONNECTION = Duration.ofMillis(2);
     private static final Duration CLOSING_LIMIT = Duration.ofSeconds(2);
     /** Who comes back to another node within this time finds out at once where the channel goes on; later ones wait for a successor. */
@@ -103,7 +105,9 @@ final class RunningNode implements StarlingNode {
                 () -> cluster.get().map(ClusterSystem::moves));
         this.journal = journal;
         this.recorder = recorder;
-        recorder.collectFrom(new RecordingParts(others));
+        RecordingParts parts = new RecordingParts(others);
+        recorder.collectFrom(parts);
+        recorder.handOverTo(parts::handOver);
         this.forwardings = forwardings;
         relay.start();
     }
@@ -152,7 +156,13 @@ final class RunningNode implements StarlingNode {
         ThisNode node = new ThisNode(local, registry, media, drain);
         supervisor.describeBy(new LocalOverview(node));
         RpcDesk rpc = new RpcDesk();
-        NodeEvents events = NodeEvents.all(registry, counters, journal.events(), listeners.events());
+        RtpForwardings forwardings = new RtpForwardings(media, registry::connection, settings.forwarding());
+        PacketCaptures captures = new PacketCaptures(media, registry::connection,
+                new PacketCaptures.Node(name.value(), local.version(), settings.capture().decrypted()),
+                Clocks.SYSTEM, CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS));
+        registry.captures(captures);
+        NodeEvents events = NodeEvents.all(registry, counters, journal.events(), forwardings, captures, new MoveLog(),
+                listeners.events());
         Recorder recorder = Recorder.start(Path.of(settings.recording().directory()), settings.webhooks().label(),
                 name.value(), media, events, Clocks.SYSTEM);
         NodeContext context = new NodeContext(forActors(settings, name), Clocks.SYSTEM, random, media, supervisor,
@@ -167,10 +177,6 @@ final class RunningNode implements StarlingNode {
             journal.start(system, () -> alone || supervisor.state() == NodeStatus.State.READY,
                     local::journalFailing);
             RelayExchange relay = new RelayExchange(media, name.value(), () -> members(supervisor), System::nanoTime);
-            RtpForwardings forwardings = new RtpForwardings(media, registry::connection, settings.forwarding());
-            registry.captures(new PacketCaptures(media, registry::connection,
-                    new PacketCaptures.Node(name.value(), local.version(), settings.capture().decrypted()),
-                    Clocks.SYSTEM, CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS)));
             LocalControl control = new LocalControl(node,
                     () -> new NodeStatistics(local.version(), limit.count(), counters.counts(), media.totals(),
                             listeners.auth().counts(), recorder.counts()),
@@ -281,7 +287,10 @@ final class RunningNode implements StarlingNode {
         if (stopped == null) {
             stopped = sayGoodbye().thenCompose(told -> AskPattern.<NodeActor.Command, NodeActor.Done>ask(system,
                     NodeActor.ShutDown::new, SHUT_DOWN_LIMIT, system.scheduler()))
-                    .handle((done, late) -> journal.end()).thenCompose(written -> written).thenCompose(written -> {
+                    .handle((done, late) -> journal.end()).thenCompose(written -> written)
+                    .thenCompose(written -> recorder.handedOver().toCompletableFuture().completeOnTimeout(false,
+                            HAND_OVER_LIMIT.toMillis(), TimeUnit.MILLISECONDS))
+                    .thenCompose(told -> {
                         relay.close();
                         return supervisor.stop();
                     })

@@ -390,12 +390,13 @@ class ChannelOperationsTest {
 
             CapturedPart part;
             do {
-                part = ask(() -> members.ask(MembersActor.Captured.class, seen,
-                        to -> new MembersActor.TakeCapture(seen, order.capture(), false, to)), any -> true).part();
+                part = ask(() -> members.takeCapture(seen, order.capture(), false), any -> true);
             } while (part.state() == CapturedPart.State.RUNNING && part.packets() < ScriptedMediaNode.CAPTURED);
             assertEquals(ScriptedMediaNode.CAPTURED, part.packets());
-            assertEquals(CapturedPart.State.STOPPED, ask(() -> members.ask(MembersActor.Captured.class, seen,
-                    to -> new MembersActor.TakeCapture(seen, order.capture(), true, to)), any -> true).part().state());
+            assertEquals(CapturedPart.State.STOPPED,
+                    ask(() -> members.takeCapture(seen, order.capture(), true), any -> true).state());
+            assertEquals(CapturedPart.State.NO_CAPTURE,
+                    ask(() -> members.takeCapture(seen, order.capture(), true), any -> true).state());
         }
     }
 

@@ -229,6 +229,8 @@ final class MessageExamples {
                 new MembersActor.TakeCapture(MEMBER.connectionId(), "c0ffee", true, asker()),
                 new MembersActor.Captured(new CapturedPart(CapturedPart.State.CONNECTION_ENDED, 20_000,
                         new byte[]{0x0A, 0x0D, 0x0D, 0x0A}, 1L << 33, 1)),
+                new MembersActor.TellRecorder(new RecordingId(BRANCH.session().value()),
+                        new RecordingPart(List.of("{\"a\":1}"), List.of("{}"), true), asker()),
                 new MembersActor.AskRecorder(new RecordingId(BRANCH.session().value()), 100, asker()),
                 new MembersActor.Recorded(new RecordingPart(List.of("{\"a\":1}"), List.of("{}"), true)),
                 new ChannelActor.BranchSays(NODE, new BranchNews.SessionState(BRANCH.channel(), 5, 6,

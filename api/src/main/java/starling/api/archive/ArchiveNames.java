@@ -4,8 +4,10 @@ import java.util.regex.Pattern;
 
 /** What files are called that belong to a recording. Names from elsewhere are held against these before they become a path. */
 final class ArchiveNames {
-    /** One for each connection, or for each part of what it sent. */
-    private static final String ARCHIVE = "(?:archive-[0-9A-Z]{26}|split-archive-[0-9A-Z]{26}_[0-9]{4,9})";
+    /** A connection, and how often it had moved to another node if it had. */
+    private static final String STAY = "[0-9A-Z]{26}(?:-move[0-9]{1,9})?";
+    /** One for each of those, or for each part of what it sent. */
+    private static final String ARCHIVE = "(?:archive-" + STAY + "|split-archive-" + STAY + "_[0-9]{4,9})";
     private static final Pattern RECORDING = Pattern.compile("[0-9A-Z]{26}");
     private static final Pattern REPORT = Pattern.compile("report-([0-9A-Z]{26})\\.json");
     private static final Pattern METADATA = Pattern.compile(ARCHIVE + "\\.json");

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -44,12 +45,24 @@ public final class RecordingDirectory {
         }
         JsonNode archives = report.get().path("archives");
         copy(report.get(), summary, "channel_id", "start_timestamp", "stop_timestamp")
-                .put("connections", archives.size()).put("failed", report.get().path("failed_archives").size());
+                .put("connections", connections(archives))
+                .put("failed", connections(report.get().path("failed_archives")));
         long size = 0;
         for (JsonNode archive : archives) {
             size += archive.path("size").asLong();
         }
         return Optional.of(size == 0 ? summary : summary.put("size", size)); // split files are not counted there
+    }
+
+    /** One that has moved is listed once for each node it was on. */
+    private static int connections(JsonNode entries) {
+        List<String> ids = entries.findValuesAsText("connection_id");
+        return entries.size() - (ids.size() - new HashSet<>(ids).size());
+    }
+
+    /** The same for all files that one node has written of a connection while it was there. */
+    public static String stay(JsonNode file) {
+        return file.path("connection_id").asText() + " " + file.path("moves").asInt();
     }
 
     private Path reportPath() {
@@ -81,11 +94,11 @@ public final class RecordingDirectory {
             Entries.attributes(path.resolve(name)).filter(BasicFileAttributes::isRegularFile)
                     .ifPresent(file -> files.add(describe(name, file.size())));
         }
-        Set<String> here = files.stream().map(file -> file.path("connection_id").asText()).collect(Collectors.toSet());
+        Set<String> here = files.stream().map(RecordingDirectory::stay).collect(Collectors.toSet());
         report().ifPresent(report -> report.path("archives").forEach(archive -> {
-            if (files.size() < limit && !here.contains(archive.path("connection_id").asText())) {
+            if (files.size() < limit && !here.contains(stay(archive))) {
                 files.add(copy(archive, JsonNodeFactory.instance.objectNode(), "name", "client_id", "connection_id",
-                        "start_time_offset", "stop_time_offset", "node_name"));
+                        "start_time_offset", "stop_time_offset", "node_name", "moves"));
             }
         }));
         return files;
@@ -95,7 +108,7 @@ public final class RecordingDirectory {
         ObjectNode json = JsonNodeFactory.instance.objectNode().put("filename", name).put("size", size);
         return JsonFiles.read(path.resolve(ArchiveNames.metadataOf(name)))
                 .map(archive -> copy(archive, json, "name", "client_id", "connection_id", "start_time_offset",
-                        "start_timestamp", "stop_time_offset", "video", "video_codec_type"))
+                        "start_timestamp", "stop_time_offset", "video", "video_codec_type", "moves"))
                 .orElse(json);
     }
 

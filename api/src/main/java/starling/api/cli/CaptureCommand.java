@@ -145,6 +145,7 @@ final class CaptureCommand {
     private void conclude(JsonNode last, CaptureFile file) {
         String why = switch (last.path("state").asText()) {
             case "connection_ended" -> "; the connection has ended";
+            case "connection_moved" -> "; the connection has moved to another node";
             case "stopped" -> "; ended early";
             default -> "";
         };

@@ -111,16 +111,16 @@ public final class ComposeMain {
         return clips;
     }
 
-    /** One file of the whole for each connection or, where there is none, its parts. */
+    /** One file of the whole for each connection and node or, where there is none, its parts. */
     private List<ObjectNode> wanted(List<ObjectNode> files) {
         files.stream().filter(file -> !file.has("filename")).forEach(file -> out.println(who(file)
                 + " is left out: the file lies on " + file.path("node_name").asText()
                 + " (copy it into the directory)"));
         List<ObjectNode> media = files.stream().filter(file -> file.has("connection_id") && file.has("filename"))
                 .toList();
-        Set<String> whole = media.stream().filter(ComposeMain::isWhole).map(file -> file.path("connection_id").asText())
+        Set<String> whole = media.stream().filter(ComposeMain::isWhole).map(RecordingDirectory::stay)
                 .collect(Collectors.toSet());
-        return media.stream().filter(file -> isWhole(file) || !whole.contains(file.path("connection_id").asText()))
+        return media.stream().filter(file -> isWhole(file) || !whole.contains(RecordingDirectory.stay(file)))
                 .toList();
     }
 

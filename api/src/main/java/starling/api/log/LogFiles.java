@@ -24,6 +24,7 @@ import java.util.function.Function;
 import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
 import org.slf4j.MarkerFactory;
+import starling.cluster.drain.MoveLog;
 import starling.cluster.journal.VanishedSessions;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
@@ -57,7 +58,7 @@ public final class LogFiles implements AutoCloseable {
     private static final String FORMER_LEADER = "{}: Failed to recognize {} as leader";
 
     /** What must be told is told, however much it is: as much as was open on a node. */
-    private static final String REPORTS = VanishedSessions.class.getName();
+    private static final List<String> REPORTS = List.of(VanishedSessions.class.getName(), MoveLog.class.getName());
 
     private final LogWriter writer = new LogWriter();
     private final ConnectionNames names = new ConnectionNames();
@@ -217,7 +218,7 @@ public final class LogFiles implements AutoCloseable {
     }
 
     private static boolean isReport(ILoggingEvent event) {
-        return event.getLoggerName().equals(REPORTS);
+        return REPORTS.contains(event.getLoggerName());
     }
 
     /** Libraries put what varies into the text, an address a stranger asked for among it: their lines are told apart by how they begin. */

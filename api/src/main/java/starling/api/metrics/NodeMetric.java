@@ -37,6 +37,10 @@ public enum NodeMetric {
             s -> s.counts().sessionsCreated()), //
     SESSIONS_DESTROYED("total_session_destroyed", "sessions_destroyed_total", "Sessions ended on this node.",
             s -> s.counts().sessionsDestroyed()), //
+    MOVED_AWAY("total_connection_moved_away", "connections_moved_away_total",
+            "Connections that have moved from this node to another.", s -> s.counts().movedAway()), //
+    MOVED_HERE("total_connection_moved_here", "connections_moved_here_total",
+            "Connections that have moved from another node to this one.", s -> s.counts().movedHere()), //
     SIGNALING_ERRORS("", "signaling_errors_total",
             "Connections ended because of what the client said, or did not say in time.",
             s -> s.counts().signalingErrors()), //

@@ -66,10 +66,7 @@ record CaptureCalls(AllMembers members) {
     private CompletionStage<JsonNode> next(ObjectNode parameters, boolean stop) {
         ConnectionId connection = connection(parameters);
         String capture = Ids.shown(parameters.get(CAPTURE_ID).textValue());
-        return members
-                .ask(MembersActor.Captured.class, connection,
-                        to -> new MembersActor.TakeCapture(connection, capture, stop, to))
-                .thenApply(answer -> json(connection, capture, answer.part()));
+        return members.takeCapture(connection, capture, stop).thenApply(part -> json(connection, capture, part));
     }
 
     private static ConnectionId connection(ObjectNode parameters) {

@@ -142,4 +142,18 @@ class ArchiveDirectoryTest {
         assertTrue(new ArchiveDirectory(dir.resolve("elsewhere")).file(recording(1), "composed.mp4").isPresent(),
                 "archive_dir itself may be a link");
     }
+
+    @Test
+    void shouldListEachStayOfAConnectionThatHasMoved() throws IOException {
+        String alice = "{'connection_id':'" + ALICE + "'";
+        report(1, "{'archives':[" + alice + ",'node_name':'a@b'}," + alice + ",'moves':1}]}");
+        write(recording(1), "archive-" + ALICE + "-move1.json", alice + ",'moves':1}");
+        write(recording(1), "archive-" + ALICE + "-move1.webm", "media");
+
+        List<ObjectNode> files = archives().files(recording(1), 9);
+
+        assertEquals(List.of("archive-" + ALICE + "-move1.webm", "a@b"),
+                files.stream().map(file -> file.path("filename").asText(file.path("node_name").asText())).toList());
+        assertEquals(1, archives().newest(1).get(0).path("connections").asInt());
+    }
 }

@@ -80,6 +80,23 @@ class ComposeMainTest {
         assertTrue(told.endsWith("Written: " + video + "\n"), told);
     }
 
+    /** Of the second node's files only the split one is left. */
+    @Test
+    void shouldShowWhoHasMovedInOnePlace() throws Exception {
+        assumeTrue(InstalledTool.exists("ffmpeg") && InstalledTool.exists("ffprobe"), "FFmpeg is not installed");
+        String id = "A".repeat(26);
+        record('A', 0, "blue");
+        Files.move(dir.resolve("archive-" + id + ".webm"), dir.resolve("split-archive-" + id + "-move1_0001.webm"));
+        Files.writeString(dir.resolve("split-archive-" + id + "-move1_0001.json"),
+                "{\"connection_id\":\"" + id + "\",\"moves\":1,\"start_time_offset\":2}");
+        record('A', 0, "red");
+
+        compose(dir.toString());
+
+        Path video = dir.resolve("composed.mp4");
+        assertEquals("100 001", colourAt(video, 1, 960, 540) + " " + colourAt(video, 3, 960, 540));
+    }
+
     @Test
     void shouldSayWhatIsWrong() {
         assertEquals("0 arguments (expected: DIR [OUT.mp4|OUT.webm])",

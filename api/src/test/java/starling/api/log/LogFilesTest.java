@@ -16,6 +16,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,13 +25,23 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import starling.cluster.drain.MoveLog;
 import starling.cluster.journal.SessionVanished;
 import starling.cluster.journal.VanishedSessions;
 import starling.cluster.node.NodeName;
+import starling.core.id.BundleId;
 import starling.core.id.ChannelId;
+import starling.core.id.ClientId;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
+import starling.core.media.Codec;
+import starling.core.media.TransportKind;
+import starling.core.member.Member;
+import starling.core.member.Role;
+import starling.core.sdp.CodecFormat;
 import starling.core.settings.LogSettings;
+import starling.media.move.Belonging;
+import starling.media.port.MovedConnection;
 
 class LogFilesTest {
     private static final ObjectMapper MAPPER = new ObjectMapper();
@@ -293,5 +305,37 @@ class LogFilesTest {
                 throw new AssertionError(line, e);
             }
         }).toList();
+    }
+
+    private static MovedConnection moved() {
+        Member member = new Member(
+                new Member.Ids(ConnectionId.random(new Random(1), 1), new ClientId("alice"), new BundleId("b"),
+                        new ChannelId("room")),
+                Role.SENDONLY, true, false, List.of(CodecFormat.standard(Codec.OPUS)), Member.Metadata.NONE, "",
+                Optional.empty());
+        return new MovedConnection(member,
+                new Belonging("a@192.0.2.1", 1, new SessionId("0000000000000000000000002G"), 5_000, Map.of()),
+                "b@192.0.2.2", TransportKind.TURN_UDP);
+    }
+
+    @Test
+    void shouldLeaveNoMoveOut() throws IOException {
+        MoveLog moves = new MoveLog();
+
+        log(() -> {
+            for (int i = 0; i < 200; i++) {
+                moves.connectionMovedAway(moved());
+            }
+            moves.connectionMovedHere(moved());
+        });
+
+        List<JsonNode> lines = beginning("CONNECTION-MOVED", "cluster.jsonl");
+        assertEquals(201, lines.size());
+        assertEquals("connection.moved_away", lines.get(0).path("event").asText());
+        assertEquals(
+                List.of("connection.moved_here", "info", moved().member().connectionId().value(), "alice", "room",
+                        "a@192.0.2.1", "b@192.0.2.2"),
+                Stream.of("event", "level", "connection_id", "name", "channel_id", "from", "to")
+                        .map(member -> lines.get(200).path(member).asText()).toList());
     }
 }

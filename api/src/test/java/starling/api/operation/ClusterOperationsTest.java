@@ -151,7 +151,8 @@ class ClusterOperationsTest {
                 + "'total_successful_connections':10,'total_ongoing_connections':7,'total_failed_connections':2,"
                 + "'total_duration_sec':6,'average_duration_sec':2,'average_setup_time_msec':150,"
                 + "'total_turn_udp_connections':9,'total_turn_tcp_connections':1,'total_session_created':4,"
-                + "'total_session_destroyed':1,"), report);
+                + "'total_session_destroyed':1,'total_connection_moved_away':5,'total_connection_moved_here':2,"),
+                report);
         assertTrue(report.contains("'total_auth_webhook_allowed':20,'total_auth_webhook_denied':5,"
                 + "'total_successful_auth_webhook':25,'total_failed_auth_webhook':3,'total_received_srtp':100,"
                 + "'total_received_srtp_byte_size':110000,'total_sent_srtp':200,'total_sent_srtp_byte_size':220000,"),

@@ -18,6 +18,7 @@ import starling.core.id.ChannelId;
 import starling.core.id.SessionId;
 import starling.core.media.TransportKind;
 import starling.core.member.Member;
+import starling.media.port.MovedConnection;
 import starling.media.port.NodeEvents;
 
 /**
@@ -56,6 +57,21 @@ final class OpenSessions implements NodeEvents {
 
     @Override
     public void connectionCreated(Member member, SessionId session, TransportKind transport, long setupNanos) {
+        opened(member, session);
+    }
+
+    @Override
+    public void connectionMovedHere(MovedConnection moved) {
+        opened(moved.member(), moved.belonging().session());
+    }
+
+    /** Its end is for the other node to tell, whatever becomes of this one. */
+    @Override
+    public void connectionMovedAway(MovedConnection moved) {
+        closed(moved.member().connectionId().value());
+    }
+
+    private void opened(Member member, SessionId session) {
         opened(new OpenEntry(member.connectionId().value(), member.channelId().value(), session.value(),
                 member.connectionId().value(), clock.instant()));
     }

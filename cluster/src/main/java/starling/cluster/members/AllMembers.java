@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -24,6 +25,7 @@ import starling.core.id.ChannelId;
 import starling.core.id.ClientId;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
+import starling.media.members.CapturedPart;
 import starling.media.members.ConnectionRtcStats;
 import starling.media.members.ConnectionStats;
 import starling.media.members.EncodingWish;
@@ -111,6 +113,24 @@ public final class AllMembers {
     public CompletionStage<EncodingWish.Outcome> wish(SpotlightWish wish) {
         return ask(MembersActor.Wished.class, wish.receiver(), to -> new MembersActor.WishSpotlight(wish, to))
                 .thenApply(MembersActor.Wished::outcome);
+    }
+
+    /** The next part of a capture. That stays on the node where it began, so all are asked if the connection's node does not know it. */
+    public CompletionStage<CapturedPart> takeCapture(ConnectionId connection, String capture, boolean stop) {
+        Function<ActorRef<MembersActor.Captured>, MembersActor.TakeCapture> question = to -> new MembersActor.TakeCapture(
+                connection, capture, stop, to);
+        Predicate<CapturedPart> known = part -> part.state() != CapturedPart.State.NO_CAPTURE;
+        return ask(MembersActor.Captured.class, connection, question).thenCompose(first -> {
+            CapturedPart near = known.test(first.part())
+                    ? first.part()
+                    : here.captures().next(connection, capture, stop);
+            Optional<MemberCalls> calls = cluster.get();
+            return known.test(near) || calls.isEmpty()
+                    ? done(near)
+                    : calls.get().askAll(MembersActor.Captured.class, question).thenApply(answers -> answers.stream()
+                            .flatMap(answer -> answer.value().stream()).map(MembersActor.Captured::part).filter(known)
+                            .findFirst().orElse(near));
+        });
     }
 
     /** Passes on what a client without a WebSocket asks of its connection. */

@@ -227,6 +227,16 @@ public final class MembersActor {
         }
     }
 
+    /** Tells of files of a recording that are done, ahead of its report; answered with {@link RecordingPart#NONE}. */
+    public record TellRecorder(RecordingId recording, RecordingPart part,
+            ActorRef<Recorded> replyTo) implements Question<Recorded> {
+        @Override
+        public CompletionStage<Recorded> answer(MemberPort here) {
+            here.recorder().heard(recording, part);
+            return done(new Recorded(RecordingPart.NONE));
+        }
+    }
+
     /** The answer to {@link AskRecorder}. */
     public record Recorded(RecordingPart part) implements ClusterMessage {}
 

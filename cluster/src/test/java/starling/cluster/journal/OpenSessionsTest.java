@@ -7,15 +7,27 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import starling.cluster.journal.JournalRecord.Changed;
 import starling.cluster.journal.JournalRecord.OpenEntry;
+import starling.core.id.BundleId;
 import starling.core.id.ChannelId;
+import starling.core.id.ClientId;
+import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
+import starling.core.media.Codec;
+import starling.core.media.TransportKind;
+import starling.core.member.Member;
+import starling.core.member.Role;
+import starling.core.sdp.CodecFormat;
+import starling.media.move.Belonging;
+import starling.media.port.MovedConnection;
 
 /** What is written is the difference between what is open and what the journal knows, however it came about. */
 class OpenSessionsTest {
@@ -123,5 +135,28 @@ class OpenSessionsTest {
     private static void apply(Changed change, Set<String> journal) {
         journal.removeAll(change.closed());
         change.opened().forEach(entry -> journal.add(entry.key()));
+    }
+
+    private static MovedConnection moved() {
+        Member member = new Member(
+                new Member.Ids(ConnectionId.random(new Random(1), 1), new ClientId("alice"), new BundleId("b"),
+                        new ChannelId("room")),
+                Role.SENDONLY, true, false, List.of(CodecFormat.standard(Codec.OPUS)), Member.Metadata.NONE, "",
+                Optional.empty());
+        return new MovedConnection(member,
+                new Belonging("a@192.0.2.1", 1, new SessionId("0000000000000000000000002G"), 5_000, Map.of()),
+                "b@192.0.2.2", TransportKind.TURN_UDP);
+    }
+
+    @Test
+    void shouldHaveAConnectionOnlyWhileItHasNotMovedOn() {
+        MovedConnection moved = moved();
+        String id = moved.member().connectionId().value();
+
+        open.connectionMovedHere(moved);
+        assertEquals(List.of(new OpenEntry(id, "room", moved.belonging().session().value(), id, Instant.EPOCH)),
+                open.take(10).orElseThrow().opened());
+        open.connectionMovedAway(moved);
+        assertEquals(new Changed(List.of(), List.of(id)), open.take(10).orElseThrow());
     }
 }

@@ -53,21 +53,32 @@ public final class ForwardedConnection {
      * Nothing is sent before {@link #onTime}.
      *
      * @param codecs what the connection sends: one of sound, one of video, or both
+     * @param before the {@link #positions} on the node that the connection comes from; none: forwarding begins here
      * @param keyFrameNanos how often there is a key frame at least
      */
-    public ForwardedConnection(ConnectionId connection, List<Codec> codecs, long keyFrameNanos, Random random,
+    public ForwardedConnection(ConnectionId connection, List<Codec> codecs, List<TrackPosition> before,
+            long keyFrameNanos, Random random,
             Output output, long nowNanos) {
         requireNonNull(output, "output");
         this.codecs = List.copyOf(codecs);
         this.keyFrameNanos = keyFrameNanos;
         this.h264 = codecs.contains(Codec.H264) ? new H264Description() : null;
-        this.tracks = codecs.stream().map(codec -> new ForwardedTrack(connection, codec,
-                Integer.toUnsignedLong(random.nextInt()), random.nextInt(1 << 15), output))
+        this.tracks = codecs.stream().map(codec -> {
+            TrackPosition left = before.stream().filter(each -> each.kind() == codec.kind()).findFirst().orElse(null);
+            return new ForwardedTrack(connection, codec,
+                    left == null ? Integer.toUnsignedLong(random.nextInt()) : left.ssrc(), random.nextInt(1 << 15),
+                    left, output);
+        })
                 .toArray(ForwardedTrack[]::new);
         this.audio = Stream.of(tracks).filter(track -> track.kind() == MediaKind.AUDIO).findFirst().orElse(null);
         this.video = Stream.of(tracks).filter(track -> track.kind() == MediaKind.VIDEO).findFirst().orElse(null);
         this.reportDueNanos = nowNanos;
         this.keyFrameDueNanos = nowNanos;
+    }
+
+    /** Where its tracks stand at this moment. */
+    public List<TrackPosition> positions() {
+        return Stream.of(tracks).map(ForwardedTrack::position).toList();
     }
 
     /** Whether {@link #sdp} tells everything. */
@@ -111,6 +122,9 @@ public final class ForwardedConnection {
     private boolean mayBegin(ForwardedTrack track, PacketBuffer packet) {
         if (packet.isEmpty() || track.isRefused()) {
             return false;
+        }
+        if (track.goesOn()) {
+            return track == audio || packet.keyFrame; // the receiver has both clocks
         }
         boolean alone = track.waitedNanos(packet.arrivalNanos) >= PATIENCE_NANOS;
         if (track == audio) {

@@ -1,5 +1,6 @@
 package starling.core.forwarding;
 
+import org.jspecify.annotations.Nullable;
 import starling.core.buffer.PacketBuffer;
 import starling.core.codec.PayloadDescriptors;
 import starling.core.id.ConnectionId;
@@ -24,6 +25,7 @@ final class ForwardedTrack {
     private final Codec codec;
     private final long ssrc;
     private final SendStream stream;
+    private final Continuation continuation;
     private final ForwardedConnection.Output output;
     private final byte[] packet = new byte[PacketBuffer.MAX_DATAGRAM];
     private final byte[] report = new byte[REPORT_BYTES];
@@ -44,9 +46,13 @@ final class ForwardedTrack {
     private boolean refused;
     private long refusedNanos;
 
-    /** @param firstNumber random, 0..32767 */
-    ForwardedTrack(ConnectionId connection, Codec codec, long ssrc, int firstNumber,
+    /**
+     * @param firstNumber random, 0..32767
+     * @param before where another node has left it; null: it begins here
+     */
+    ForwardedTrack(ConnectionId connection, Codec codec, long ssrc, int firstNumber, @Nullable TrackPosition before,
             ForwardedConnection.Output output) {
+        this.continuation = new Continuation(codec.clockRate(), before);
         this.codec = codec;
         this.ssrc = ssrc;
         this.output = output;
@@ -62,6 +68,15 @@ final class ForwardedTrack {
     /** Whether its packets are sent at present. */
     boolean isFlowing() {
         return flowing;
+    }
+
+    /** Whether its receiver waits for it to go on where another node has left it. */
+    boolean goesOn() {
+        return continuation.isPending();
+    }
+
+    TrackPosition position() {
+        return continuation.position(kind(), ssrc);
     }
 
     /** Whether nobody listens at its port. */
@@ -127,6 +142,7 @@ final class ForwardedTrack {
         if (length == 0) {
             return;
         }
+        continuation.shift(packet, p);
         flowing = true;
         waiting = false;
         if (first) {
@@ -174,15 +190,23 @@ final class ForwardedTrack {
 
     /** Tells the sender's clock, if it is known. */
     void report(long nowNanos) {
-        int length = stream.writeSenderReport(report, 0, nowNanos);
+        int length = writeReport(nowNanos);
         if (length > 0) {
             output.sendRtcp(kind(), report, length);
         }
     }
 
+    private int writeReport(long nowNanos) {
+        int length = stream.writeSenderReport(report, 0, nowNanos);
+        if (length > 0) {
+            continuation.shiftReport(report);
+        }
+        return length;
+    }
+
     /** Tells that nothing more comes. */
     void end(long nowNanos) {
-        int length = stream.writeSenderReport(report, 0, nowNanos);
+        int length = writeReport(nowNanos);
         length = length > 0 ? length : RtcpWriter.receiverReport(report, 0, ssrc, 0);
         output.sendRtcp(kind(), report, length + RtcpWriter.bye(report, length, ssrc));
     }

@@ -10,6 +10,7 @@ import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +27,7 @@ class ForwardedConnectionTest {
     private static final int PICTURE_MILLIS = 40;
 
     private final PlainReceiver receiver = new PlainReceiver();
-    private final ForwardedConnection forwarded = connection(Codec.OPUS, Codec.VP8);
+    private ForwardedConnection forwarded = connection(Codec.OPUS, Codec.VP8);
     private final ForwardedSender audio = new ForwardedSender(MediaKind.AUDIO, 65_500, 4_294_967_000L);
     private final ForwardedSender video = new ForwardedSender(MediaKind.VIDEO, 70_000, 1_000);
     /** When the sender was asked for key frames, milliseconds; it makes one with the next picture. */
@@ -37,7 +38,8 @@ class ForwardedConnectionTest {
     private long millis;
 
     private ForwardedConnection connection(Codec... codecs) {
-        return new ForwardedConnection(ConnectionId.random(new Random(1), 0), List.of(codecs), KEY_FRAME_NANOS,
+        return new ForwardedConnection(ConnectionId.random(new Random(1), 0), List.of(codecs), List.of(),
+                KEY_FRAME_NANOS,
                 new Random(1), receiver, 0);
     }
 
@@ -265,7 +267,8 @@ class ForwardedConnectionTest {
     void shouldAllocateNothingPerPacket() {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         ForwardedConnection quiet = new ForwardedConnection(ConnectionId.random(new Random(1), 0),
-                List.of(Codec.OPUS, Codec.VP8), KEY_FRAME_NANOS, new Random(1), new ForwardedConnection.Output() {
+                List.of(Codec.OPUS, Codec.VP8), List.of(), KEY_FRAME_NANOS, new Random(1),
+                new ForwardedConnection.Output() {
                     @Override
                     public boolean sendRtp(MediaKind kind, byte[] packet, int length) {
                         return true;
@@ -291,5 +294,60 @@ class ForwardedConnectionTest {
         }
 
         assertEquals(0, least);
+    }
+
+    /** Has it flow, and go on on another node, which has heard its position 200 ms before the end. Returns how many packets came before. */
+    private Map<MediaKind, Integer> move() {
+        clock(audio);
+        clock(video);
+        run(1_000);
+        List<TrackPosition> positions = forwarded.positions();
+        run(200);
+        millis += 300;
+        forwarded = new ForwardedConnection(ConnectionId.random(new Random(1), 0), List.of(Codec.OPUS, Codec.VP8),
+                positions,
+                KEY_FRAME_NANOS, new Random(millis), receiver, millis * MILLI);
+        return Map.of(MediaKind.AUDIO, receiver.rtp.get(MediaKind.AUDIO).size(), MediaKind.VIDEO,
+                receiver.rtp.get(MediaKind.VIDEO).size());
+    }
+
+    private void assertGoesOn(MediaKind kind, int from) {
+        byte[] last = receiver.rtp.get(kind).get(from - 1);
+        byte[] next = receiver.rtp.get(kind).get(from);
+        int numbers = (short) (RtpHeader.sequenceNumber(next, 0) - RtpHeader.sequenceNumber(last, 0));
+
+        assertEquals(RtpHeader.ssrc(last, 0), RtpHeader.ssrc(next, 0));
+        assertTrue(numbers > 0 && numbers < 3_000, "ahead by " + numbers);
+        assertEquals(0.34, receiver.seconds(kind, next) - receiver.seconds(kind, last), 0.021,
+                "the pause, and a frame or two");
+    }
+
+    @Test
+    void shouldGoOnAtOnceAsTheSameSenderOnAnotherNode() {
+        for (int i = 0; i < 70; i++) { // until the numbers have wrapped
+            Map<MediaKind, Integer> before = move();
+            run(100);
+
+            before.forEach(this::assertGoesOn);
+            assertEquals(0,
+                    receiver.rtp.get(MediaKind.VIDEO).get(before.get(MediaKind.VIDEO))[RtpHeader.FIXED_SIZE + 4],
+                    "a key frame");
+        }
+    }
+
+    @Test
+    void shouldGoOnInTimeWhereTheOtherNodeHasAnotherEncoding() {
+        int before = move().get(MediaKind.VIDEO);
+        video.restart(5, 90_000);
+        video.encoding = 1;
+        run(100);
+        assertGoesOn(MediaKind.VIDEO, before);
+        double told = receiver.seconds(MediaKind.VIDEO, receiver.rtp.get(MediaKind.VIDEO).get(before));
+
+        clock(video);
+        run(1_000);
+
+        assertEquals(told, receiver.seconds(MediaKind.VIDEO, receiver.rtp.get(MediaKind.VIDEO).get(before)), 0.001,
+                "the new reports agree");
     }
 }

@@ -34,6 +34,8 @@ final class PacketCapture implements DatagramTap {
 
     /** What follows belongs to those who ask, one at a time. */
     final CaptureOrder order;
+    /** Its connection has left for another node. */
+    boolean moved;
     private final PcapngWriter writer = new PcapngWriter();
     private final long epochNanos;
     private long packets;
@@ -113,7 +115,10 @@ final class PacketCapture implements DatagramTap {
             more = queue.poll(writer, epochNanos);
             packets += more ? 1 : 0;
         }
-        return new CapturedPart(more ? CapturedPart.State.RUNNING : state, port, writer.take(), packets,
+        // The node may have missed the connection a moment before it heard where it is.
+        boolean missed = moved && state == CapturedPart.State.CONNECTION_ENDED;
+        CapturedPart.State last = missed ? CapturedPart.State.CONNECTION_MOVED : state;
+        return new CapturedPart(more ? CapturedPart.State.RUNNING : last, port, writer.take(), packets,
                 queue.dropped());
     }
 }

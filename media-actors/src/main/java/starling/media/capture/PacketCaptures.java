@@ -17,9 +17,11 @@ import starling.media.members.CapturedPart;
 import starling.media.members.CapturedPart.State;
 import starling.media.members.ListedConnection;
 import starling.media.port.Clocks;
+import starling.media.port.MovedConnection;
+import starling.media.port.NodeEvents;
 
 /** What is captured of this node's connections: a few at once, each for one who asks for its parts. */
-public final class PacketCaptures implements CapturePort {
+public final class PacketCaptures implements CapturePort, NodeEvents {
     /** Each may take 8 MiB. */
     static final int MAX_AT_ONCE = 4;
     static final int IDLE_SECONDS = 10;
@@ -113,8 +115,19 @@ public final class PacketCaptures implements CapturePort {
         return part;
     }
 
+    @Override
+    public synchronized void connectionMovedAway(MovedConnection moved) {
+        PacketCapture capture = running.get(moved.member().connectionId());
+        if (capture != null) {
+            capture.moved = true;
+            end(capture, State.CONNECTION_MOVED);
+        }
+    }
+
     private void endIfOver(PacketCapture capture, long nowNanos) {
-        if (capture.isOver(nowNanos)) {
+        if (capture.moved) {
+            end(capture, State.CONNECTION_MOVED);
+        } else if (capture.isOver(nowNanos)) {
             end(capture, State.TIME_OVER);
         } else if (connections.apply(capture.order.connection()).isEmpty()) {
             end(capture, State.CONNECTION_ENDED);

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import starling.core.buffer.PacketBuffer;
 import starling.core.forwarding.ForwardedConnection;
 import starling.core.forwarding.ForwardingTarget;
+import starling.core.forwarding.TrackPosition;
 import starling.core.id.ConnectionId;
 import starling.core.media.Codec;
 import starling.core.media.MediaKind;
@@ -34,18 +35,27 @@ final class RtpForwarder implements MediaTap, ForwardedConnection.Output {
     private final CompletableFuture<Tapping> tapping = new CompletableFuture<>();
     private final CompletableFuture<String> sdp = new CompletableFuture<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    /** As they were a tick ago at most. */
+    private volatile List<TrackPosition> positions;
+    /** Its connection has been on the move. */
+    private volatile boolean travels;
+    private volatile boolean goesOnElsewhere;
 
     /**
      * Opens its sockets.
      *
+     * @param before where another node has left the tracks; none: forwarding begins here
      * @param check called on the loop several times a second
      * @throws IOException if there is no way to the target
      */
-    RtpForwarder(ConnectionId connection, List<Codec> codecs, ForwardingTarget target, long keyFrameNanos,
+    RtpForwarder(ConnectionId connection, List<Codec> codecs, ForwardingTarget target, List<TrackPosition> before,
+            long keyFrameNanos,
             Runnable check, long nowNanos) throws IOException {
         this.target = target;
         this.check = check;
-        this.forwarded = new ForwardedConnection(connection, codecs, keyFrameNanos, RANDOM, this, nowNanos);
+        this.forwarded = new ForwardedConnection(connection, codecs, before, keyFrameNanos, RANDOM, this, nowNanos);
+        this.positions = forwarded.positions();
+        this.travels = !before.isEmpty();
         try {
             for (MediaKind kind : MediaKind.values()) {
                 rtp.add(PlainPort.connect(new InetSocketAddress(target.address(), target.port(kind))));
@@ -78,6 +88,28 @@ final class RtpForwarder implements MediaTap, ForwardedConnection.Output {
         return ended;
     }
 
+    /** Any thread: for the node that its connection is about to move to. */
+    ForwardingLuggage pack() {
+        travels = true;
+        return new ForwardingLuggage(target.address().getHostAddress(), target.audioPort(), target.videoPort(),
+                positions);
+    }
+
+    /** Whether it has come with its connection, or was packed to go with it. */
+    boolean travels() {
+        return travels;
+    }
+
+    /**
+     * Any thread: its connection has moved away.
+     *
+     * @param handedOver whether the other node goes on: then the receiver must hear of no end
+     */
+    void leave(boolean handedOver) {
+        goesOnElsewhere = handedOver;
+        end();
+    }
+
     @Override
     public void onPacket(MediaKind kind, PacketBuffer packet) {
         forwarded.onPacket(kind, packet);
@@ -91,6 +123,7 @@ final class RtpForwarder implements MediaTap, ForwardedConnection.Output {
     @Override
     public long onTime(long nowNanos) {
         check.run();
+        positions = forwarded.positions();
         if (!sdp.isDone() && forwarded.isDescribed()) {
             String described = forwarded.sdp(target);
             sdp.completeAsync(() -> described); // whoever waits for it has no business on this loop
@@ -118,7 +151,9 @@ final class RtpForwarder implements MediaTap, ForwardedConnection.Output {
 
     @Override
     public void onClosed(long nowNanos) {
-        forwarded.end(nowNanos);
+        if (!goesOnElsewhere) {
+            forwarded.end(nowNanos);
+        }
         closePorts();
         ended.complete(null);
     }

@@ -11,19 +11,28 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import starling.core.forwarding.ForwardingTarget;
+import starling.core.forwarding.TrackPosition;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
+import starling.core.id.SessionId;
 import starling.core.media.Codec;
+import starling.core.member.Member;
+import starling.core.sdp.CodecFormat;
 import starling.core.settings.AddressRange;
 import starling.core.settings.ForwardingSettings;
 import starling.media.engine.MediaNode;
 import starling.media.engine.Tapping;
 import starling.media.members.ListedConnection;
+import starling.media.port.MovedConnection;
+import starling.media.port.NodeEvents;
 import starling.media.port.RtpForwardingPort;
 
-/** What is forwarded of this node's connections: each to one receiver at most. */
-public final class RtpForwardings implements RtpForwardingPort, AutoCloseable {
+/** What is forwarded of this node's connections: each to one receiver at most, and from whichever node it moves to. */
+public final class RtpForwardings implements RtpForwardingPort, NodeEvents, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(RtpForwardings.class);
     private static final long CLOSE_MILLIS = 1_000;
 
     private final MediaNode media;
@@ -52,11 +61,16 @@ public final class RtpForwardings implements RtpForwardingPort, AutoCloseable {
         }
         ListedConnection.Media sent = found.get().media();
         List<Codec> codecs = Stream.of(sent.audioCodec(), sent.videoCodec()).flatMap(Optional::stream).toList();
+        return start(connection, codecs, target, List.of());
+    }
+
+    private Outcome start(ConnectionId connection, List<Codec> codecs, ForwardingTarget target,
+            List<TrackPosition> before) {
         if (codecs.isEmpty()) {
             return new Refused(Refusal.NOTHING_SENT, "");
         }
         try {
-            return start(connection, new RtpForwarder(connection, codecs, target,
+            return start(connection, new RtpForwarder(connection, codecs, target, before,
                     settings.keyFrameInterval().toNanos(), () -> endWith(connection), System.nanoTime()));
         } catch (IOException e) {
             return new Refused(Refusal.NO_WAY, String.valueOf(e.getMessage()));
@@ -82,10 +96,54 @@ public final class RtpForwardings implements RtpForwardingPort, AutoCloseable {
         return connections.apply(connection).filter(found -> found.channel().equals(channel));
     }
 
-    /** Asked again and again, it misses no end, not even that of a connection that has just begun to be forwarded. */
+    /**
+     * Asked again and again, it misses no end, not even that of a connection that has just begun to be forwarded. One that moves is missing on
+     * both nodes for a moment: its end is taken from events.
+     */
     private void endWith(ConnectionId connection) {
-        if (connections.apply(connection).isEmpty()) {
+        RtpForwarder forwarder = running.get(connection);
+        if (forwarder != null && connections.apply(connection).isEmpty() && !forwarder.travels()) {
             end(connection);
+        }
+    }
+
+    @Override
+    public void connectionDestroyed(Member member, SessionId session, long durationNanos) {
+        end(member.connectionId());
+    }
+
+    @Override
+    public Map<String, String> luggage(ConnectionId connection) {
+        RtpForwarder forwarder = running.get(connection);
+        return forwarder == null ? Map.of() : Map.of(ForwardingLuggage.NAME, forwarder.pack().text(System.nanoTime()));
+    }
+
+    @Override
+    public void connectionMovedAway(MovedConnection moved) {
+        RtpForwarder forwarder = running.remove(moved.member().connectionId());
+        if (forwarder != null) {
+            forwarder.leave(moved.belonging().luggage().containsKey(ForwardingLuggage.NAME));
+        }
+    }
+
+    /** This node's own settings say where it may send to. */
+    @Override
+    public void connectionMovedHere(MovedConnection moved) {
+        String text = moved.belonging().luggage().get(ForwardingLuggage.NAME);
+        if (text == null) {
+            return;
+        }
+        ConnectionId connection = moved.member().connectionId();
+        ForwardingLuggage luggage = ForwardingLuggage.read(text, System.nanoTime());
+        ForwardingTarget.Reading reading = ForwardingTarget.read(luggage.address(), luggage.audioPort(),
+                luggage.videoPort(), addresses());
+        List<Codec> codecs = moved.member().formats().stream().map(CodecFormat::codec).toList();
+        String problem = reading.target().map(target -> start(connection, codecs, target, luggage.tracks()))
+                .map(outcome -> outcome instanceof Refused refused ? refused.refusal() + " " + refused.cause() : "")
+                .orElse(reading.problem());
+        if (!problem.isEmpty()) {
+            LOG.warn("RTP-FORWARDING-ENDED | connection_id={} has moved here, and is not forwarded any more: {}",
+                    connection, problem);
         }
     }
 

@@ -18,6 +18,8 @@ public record CapturedPart(State state, int port, byte[] pcapng, long packets, l
     /** Where the capture stands; once it has ended this part is the last. */
     public enum State {
         RUNNING, TIME_OVER, STOPPED, CONNECTION_ENDED,
+        /** The connection goes on on another node. */
+        CONNECTION_MOVED,
         /** There is no such capture, or it ended as nobody asked for its parts. */
         NO_CAPTURE,
         /** There is no such connection on the node. */

@@ -25,6 +25,8 @@ public final class NodeCounters implements NodeEvents {
     private final LongAdder sessionsDestroyed = new LongAdder();
     private final LongAdder updated = new LongAdder();
     private final LongAdder signalingErrors = new LongAdder();
+    private final LongAdder movedAway = new LongAdder();
+    private final LongAdder movedHere = new LongAdder();
     private final LongAdder[] successfulClients = perType();
     private final LongAdder[] failedClients = perType();
 
@@ -32,16 +34,18 @@ public final class NodeCounters implements NodeEvents {
      * The counters at one moment; they are read one after the other, while others count on.
      *
      * @param created connections whose media came up, and {@code turnUdp} and {@code turnTcp} those of them that came through TURN
-     * @param destroyed those of them that have ended, after {@code durationNanos} together
+     * @param destroyed those that have ended here, wherever they were created, after {@code durationNanos} together
      * @param failed connections that entered a channel and ended before their media came up
      * @param setupNanos from {@code connect} to connected media, of all created ones together
      * @param updated how often was told that a connection goes on
      * @param signalingErrors connections that ended because of what the client said, or did not say in time
+     * @param movedAway connections that go on on another node, and {@code movedHere} those of others that go on here; in no other number
      * @param clients which software those were that are counted in {@code created} and in {@code failed}
      */
     public record Counts(long created, long destroyed, long failed, long turnUdp, long turnTcp, long durationNanos,
             long setupNanos,
-            long sessionsCreated, long sessionsDestroyed, long updated, long signalingErrors, Clients clients) {}
+            long sessionsCreated, long sessionsDestroyed, long updated, long signalingErrors, long movedAway,
+            long movedHere, Clients clients) {}
 
     /** Connections by their client's software; every kind is there. */
     public record Clients(Map<SoraClientType, Long> successful, Map<SoraClientType, Long> failed) {
@@ -58,6 +62,7 @@ public final class NodeCounters implements NodeEvents {
         return new Counts(created.sum(), destroyed.sum(), failed.sum(), turnUdp.sum(), turnTcp.sum(),
                 durationNanos.sum(),
                 setupNanos.sum(), sessionsCreated.sum(), sessionsDestroyed.sum(), updated.sum(), signalingErrors.sum(),
+                movedAway.sum(), movedHere.sum(),
                 new Clients(read(successfulClients), read(failedClients)));
     }
 
@@ -105,6 +110,16 @@ public final class NodeCounters implements NodeEvents {
     public void connectionFailed(Member member) {
         failed.increment();
         failedClients[SoraClientType.of(member.soraClient()).ordinal()].increment();
+    }
+
+    @Override
+    public void connectionMovedAway(MovedConnection moved) {
+        movedAway.increment();
+    }
+
+    @Override
+    public void connectionMovedHere(MovedConnection moved) {
+        movedHere.increment();
     }
 
     @Override

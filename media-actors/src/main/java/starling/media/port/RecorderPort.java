@@ -14,7 +14,7 @@ public interface RecorderPort {
     /** Of a node that records nothing. */
     RecorderPort NONE = new RecorderPort() {
         @Override
-        public void begin(Recording recording, Member member) {}
+        public void begin(Recording recording, Member member, int moves) {}
 
         @Override
         public void end(ConnectionId connection) {}
@@ -28,11 +28,23 @@ public interface RecorderPort {
         }
     };
 
-    /** A member of this node is recorded from now on. */
-    void begin(Recording recording, Member member);
+    /**
+     * A member of this node is recorded from now on.
+     *
+     * @param moves how often it has moved from node to node
+     */
+    void begin(Recording recording, Member member, int moves);
 
     /** A member is gone; nothing happens if it is not recorded. */
     void end(ConnectionId connection);
+
+    /** The same, but it goes on on another node: the others are told of its files, as this one may be gone when the report is written. */
+    default void movedAway(ConnectionId connection) {
+        end(connection);
+    }
+
+    /** Another node tells of files that are done; of no interest unless the recording goes on here. */
+    default void heard(RecordingId recording, RecordingPart part) {}
 
     /** Somebody is recorded by another node: the report names everybody, even if that node has nothing to say any more. */
     default void elsewhere(Recording recording, RecordedElsewhere who) {}

@@ -25,6 +25,7 @@ final class Archive {
     private final RecordingClock clock;
     private final ObjectNode begun;
     private final String id;
+    private final Stay stay;
     private final TappedFrames frames;
     private final Losses lostPictures;
     private final FrameMemory memory;
@@ -55,6 +56,7 @@ final class Archive {
         this.clock = clock;
         this.begun = begun;
         this.id = begun.path("connection_id").asText();
+        this.stay = Stay.of(begun);
         this.frames = frames;
         this.lostPictures = memory.pictures;
         this.memory = new FrameMemory(memory.frames, id, this::giveWay);
@@ -64,7 +66,7 @@ final class Archive {
         this.keyFrameNanos = nowNanos;
         long beginNanos = clock.secondOf(nowNanos);
         attempt(() -> {
-            String name = ArchiveEnding.wholeName(id);
+            String name = stay.wholeName();
             place.note(name, begun);
             if (!terms.splitOnly()) {
                 whole = writer(name, begun.deepCopy(), beginNanos);
@@ -111,9 +113,9 @@ final class Archive {
         parts++;
         partEndNanos = firstNanos + terms.splitSeconds() * SECOND;
         partAsked = false;
-        String name = ArchiveEnding.partName(id, parts);
+        String name = stay.partName(parts);
         ObjectNode json = ArchiveMetadata.moment(begun.deepCopy(), "start", clock.begin(), clock.instant(beginNanos))
-                .put("split_index", ArchiveEnding.index(parts));
+                .put("split_index", Stay.index(parts));
         place.note(name, json);
         part = writer(name, json, beginNanos);
     }
@@ -221,8 +223,12 @@ final class Archive {
         }
     }
 
-    /** Nothing more comes. */
-    void end(long nowNanos) {
+    /**
+     * Nothing more comes.
+     *
+     * @param moved whether that is because the connection goes on on another node
+     */
+    void end(long nowNanos, boolean moved) {
         attempt(() -> {
             frames.finish();
             writeFrames(nowNanos);
@@ -233,6 +239,6 @@ final class Archive {
         EndedFile endedWhole = whole == null ? null : whole.end(frames.stats());
         boolean complete = !failed;
         ArchiveEnding last = ending; // what waits must not hold all of this archive
-        finishing.execute(() -> last.over(endedPart, endedWhole, complete));
+        finishing.execute(() -> last.over(endedPart, endedWhole, complete, moved));
     }
 }

@@ -23,12 +23,14 @@ final class ArchiveEnding {
     private final Member member;
     private final ObjectNode begun;
     private final String id;
+    private final Stay stay;
     private int lastIndex;
     /** Of the file that was finished last. */
     private ObjectNode last;
     /** What the recording's report will say. */
     private ObjectNode entry;
     private boolean failed;
+    private boolean movedAway;
     /** A file could not be finished: another process may be able to. */
     private boolean unfinished;
 
@@ -43,18 +45,7 @@ final class ArchiveEnding {
         this.member = member;
         this.begun = begun;
         this.id = begun.path("connection_id").asText();
-    }
-
-    static String wholeName(String connection) {
-        return "archive-" + connection;
-    }
-
-    static String partName(String connection, int index) {
-        return "split-archive-" + connection + "_" + index(index);
-    }
-
-    static String index(int number) {
-        return String.format("%04d", number);
+        this.stay = Stay.of(begun);
     }
 
     private interface Work {
@@ -97,7 +88,7 @@ final class ArchiveEnding {
         }
         last = ArchiveMetadata.finished(file.begun(), recording.begin(), finished.get(), media,
                 place.metadata(file.name()));
-        place.publish(file.name(), last);
+        place.publish(file.name(), withMove(last));
         return Optional.of(last);
     }
 
@@ -107,9 +98,11 @@ final class ArchiveEnding {
      * @param part the last split file; null: there is none
      * @param whole the file of all; null: there is none
      * @param complete false: not everything could be written
+     * @param moved whether it goes on on another node
      */
-    void over(EndedFile part, EndedFile whole, boolean complete) {
+    void over(EndedFile part, EndedFile whole, boolean complete, boolean moved) {
         failed |= !complete;
+        movedAway = moved;
         if (part != null) {
             attempt(() -> finishPart(part));
         }
@@ -126,16 +119,16 @@ final class ArchiveEnding {
                 if (part != null) {
                     place.forget(part.name());
                 }
-                place.forget(wholeName(id));
+                place.forget(stay.wholeName());
             });
         }
     }
 
     private void endParts() throws IOException {
-        String name = "split-archive-end-" + id;
-        ObjectNode json = withStop(begun.deepCopy()).put("split_last_index", index(lastIndex));
+        String name = stay.endName();
+        ObjectNode json = withStop(begun.deepCopy()).put("split_last_index", Stay.index(lastIndex));
         place.publish(name, ArchiveMetadata.file(json, place.metadata(name)));
-        entry = ArchiveMetadata.entry(json, true).put("split_last_index", index(lastIndex));
+        entry = ArchiveMetadata.entry(json, true).put("split_last_index", Stay.index(lastIndex));
         tell("split-archive.end", json);
     }
 
@@ -144,7 +137,7 @@ final class ArchiveEnding {
         if (json.isPresent()) {
             entry = ArchiveMetadata.entry(json.get(), false);
             if (lastIndex > 0) {
-                entry.put("split_last_index", index(lastIndex));
+                entry.put("split_last_index", Stay.index(lastIndex));
             }
             if (!failed) {
                 tell("archive.available", json.get());
@@ -159,7 +152,7 @@ final class ArchiveEnding {
             failed = true;
         }
         if (failed) {
-            tell("archive.failed", ArchiveMetadata.file(withStop(begun.deepCopy()), place.media(wholeName(id))));
+            tell("archive.failed", ArchiveMetadata.file(withStop(begun.deepCopy()), place.media(stay.wholeName())));
         }
     }
 
@@ -171,7 +164,12 @@ final class ArchiveEnding {
         if (last != null && last.has("stats")) {
             json.set("stats", last.get("stats"));
         }
-        return ArchiveMetadata.moment(json, "stop", recording.begin(), stop);
+        return ArchiveMetadata.moment(withMove(json), "stop", recording.begin(), stop);
+    }
+
+    /** So that nobody takes the end of these files for that of the connection. */
+    private ObjectNode withMove(ObjectNode json) {
+        return movedAway ? json.put(ArchiveMetadata.MOVED_AWAY, true) : json;
     }
 
     private void tell(String type, ObjectNode json) {

@@ -18,9 +18,11 @@ import starling.media.channel.Recording;
 final class ArchiveMetadata {
     /** Of whom it is, in files only. */
     static final String NAME = "name";
+    /** The connection goes on in other files; only if it does. */
+    static final String MOVED_AWAY = "moved_away";
 
     private static final List<String> PERSON = List.of("label", "node_name", "client_id", "bundle_id", "connection_id",
-            NAME);
+            NAME, Stay.MOVES, MOVED_AWAY);
     private static final List<String> TIMES = List.of("start_time_offset", "start_timestamp", "stop_time_offset",
             "stop_timestamp");
     private static final List<String> FILES = List.of("file_path", "filename", "metadata_file_path",
@@ -32,8 +34,8 @@ final class ArchiveMetadata {
     record NodeLabel(String label, String nodeName) {}
 
     /** As far as it is known when a connection's first file begins. */
-    static ObjectNode begun(Recording recording, Member member, NodeLabel node, Instant start) {
-        ObjectNode json = ids(recording, member).put("label", node.label()).put("node_name", node.nodeName());
+    static ObjectNode begun(Recording recording, Member member, int moves, NodeLabel node, Instant start) {
+        ObjectNode json = ids(recording, member, moves).put("label", node.label()).put("node_name", node.nodeName());
         member.details().ifPresent(details -> details.media().putInto(json));
         json.put("created_at", recording.order().created().getEpochSecond());
         return moment(json, "start", recording.order().created(), start);
@@ -45,14 +47,15 @@ final class ArchiveMetadata {
     }
 
     /** Whose it is. */
-    static ObjectNode ids(Recording recording, Member member) {
-        return member.putName(JsonNodeFactory.instance.objectNode()
+    static ObjectNode ids(Recording recording, Member member, int moves) {
+        ObjectNode json = member.putName(JsonNodeFactory.instance.objectNode()
                 .put("recording_id", recording.order().id().value())
                 .put("channel_id", recording.channel().value())
                 .put("session_id", recording.order().session().value())
                 .put("client_id", member.clientId().value())
                 .put("bundle_id", member.bundleId().value())
                 .put("connection_id", member.connectionId().value()));
+        return moves == 0 ? json : json.put(Stay.MOVES, moves);
     }
 
     /**

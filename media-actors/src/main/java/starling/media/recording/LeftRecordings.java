@@ -12,7 +12,6 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import starling.core.id.ConnectionId;
 
 /**
  * Finishes what processes that died have left behind: at most the last two seconds are lost. One connection at a time, as a long file has to
@@ -78,43 +77,37 @@ final class LeftRecordings {
         }
         NodeRecording recording = left.get();
         List<String> names = place.notedNames();
-        List<String> connections = names.stream().flatMap(name -> connection(name).stream()).toList();
+        List<Stay> connections = names.stream().flatMap(name -> Stay.named(name).stream()).toList();
         if (!connections.isEmpty()) {
             LOG.warn("ARCHIVES-LEFT | recording_id={}: finishing what {} connections had sent when a node died",
                     recording.recording.order().id(), connections.size());
         }
-        connections.forEach(id -> work.add(() -> finish(recording, id, names)));
+        connections.forEach(stay -> work.add(() -> finish(recording, stay, names)));
         work.add(() -> {
             finished.accept(recording);
             recording.close(recording.lastStop(), recording.owesReport() ? news : null);
         });
     }
 
-    private static Optional<String> connection(String name) {
-        String id = name.substring(name.lastIndexOf('-') + 1);
-        return Optional.of(id).filter(each -> ConnectionId.isValid(each) && ArchiveEnding.wholeName(each).equals(name));
-    }
-
-    private void finish(NodeRecording recording, String id, List<String> names) throws IOException {
-        Optional<ObjectNode> begun = recording.place.noted(ArchiveEnding.wholeName(id))
-                .filter(json -> json.path("connection_id").asText().equals(id));
+    private void finish(NodeRecording recording, Stay stay, List<String> names) throws IOException {
+        Optional<ObjectNode> begun = recording.place.noted(stay.wholeName())
+                .filter(json -> Stay.of(json).equals(stay));
         if (begun.isEmpty()) {
             return; // nothing of ours
         }
         ArchiveEnding ending = new ArchiveEnding(recording, news, begun.get(), null);
-        List<LeftFile> parts = parts(recording.place, id, names);
+        List<LeftFile> parts = parts(recording.place, stay, names);
         EndedFile last = parts.isEmpty() ? null : parts.remove(parts.size() - 1);
         parts.forEach(ending::part);
         boolean splitOnly = recording.recording.order().terms().splitOnly();
-        ending.over(last, splitOnly ? null : new LeftFile(ArchiveEnding.wholeName(id), begun.get(), recording.place),
-                true);
+        ending.over(last, splitOnly ? null : new LeftFile(stay.wholeName(), begun.get(), recording.place), true, false);
     }
 
     /** In their order. */
-    private static List<LeftFile> parts(RecordingPlace place, String id, List<String> names) throws IOException {
+    private static List<LeftFile> parts(RecordingPlace place, Stay stay, List<String> names) throws IOException {
         List<LeftFile> parts = new ArrayList<>();
         for (String name : names) {
-            if (name.startsWith("split-" + ArchiveEnding.wholeName(id) + "_")) {
+            if (name.startsWith(stay.partPrefix())) {
                 place.noted(name).ifPresent(begun -> parts.add(new LeftFile(name, begun, place)));
             }
         }

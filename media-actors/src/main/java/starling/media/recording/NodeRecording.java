@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,6 +45,11 @@ final class NodeRecording {
     private final List<JsonNode> failed = new ArrayList<>();
     /** Whom other nodes record that have not told of it. */
     private final List<JsonNode> elsewhere = new ArrayList<>();
+    /** Of both lists, so many were handed over. */
+    private int toldArchives;
+    private int toldFailed;
+    /** Whether connections have left a node during this recording, as far as is known here. */
+    private boolean moved;
     private boolean shared;
     private boolean reported;
 
@@ -125,15 +131,52 @@ final class NodeRecording {
     /** Another node records somebody. */
     void elsewhere(RecordedElsewhere who) {
         ObjectNode line = JsonNodeFactory.instance.objectNode();
-        line.set("elsewhere", ArchiveMetadata.ids(recording, who.member()).put("node_name", who.node().node())
-                .put("node_life", who.node().incarnation()));
+        line.set("elsewhere",
+                ArchiveMetadata.ids(recording, who.member(), who.moves()).put("node_name", who.node().node())
+                        .put("node_life", who.node().incarnation()));
         change(line);
+    }
+
+    /** Another node has handed this over; nodes pass on what they have heard, so some of it may be known. */
+    void heard(RecordingPart part) {
+        moved = true;
+        Set<Stay> known = Stream.concat(archives.stream(), failed.stream()).map(Stay::of)
+                .collect(Collectors.toCollection(HashSet::new));
+        adoptUnknown("archive", part.archives(), known);
+        adoptUnknown("failed", part.failed(), known);
+    }
+
+    private void adoptUnknown(String list, List<String> entries, Set<Stay> known) {
+        entries.stream().flatMap(entry -> JsonText.parse(entry).stream()).map(JsonText::tree)
+                .filter(entry -> entry.isObject() && known.add(Stay.of(entry)))
+                .forEach(entry -> change(JsonNodeFactory.instance.objectNode().set(list, entry)));
+    }
+
+    /** A connection has left for another node: what the others were not told yet. */
+    List<RecordingPart> afterMove() {
+        moved = true;
+        List<RecordingPart> news = pages(archives.subList(toldArchives, archives.size()),
+                failed.subList(toldFailed, failed.size()));
+        toldArchives = archives.size();
+        toldFailed = failed.size();
+        return news;
+    }
+
+    /** This node has no part any more: everything, for nodes that have got one since; nothing where nobody has moved. */
+    List<RecordingPart> legacy() {
+        return moved ? pages(archives, failed) : List.of();
+    }
+
+    private static List<RecordingPart> pages(List<JsonNode> whole, List<JsonNode> notWhole) {
+        return IntStream.iterate(0, from -> from < whole.size() + notWhole.size(), from -> from + PAGE)
+                .mapToObj(from -> page(whole, notWhole, from)).toList();
     }
 
     /** This part goes on where the other one ended. */
     void resume(NodeRecording before) {
         archives.addAll(0, before.archives);
         failed.addAll(0, before.failed);
+        moved |= before.moved;
     }
 
     /** What other nodes have to say. Where one is silent, whom it has recorded has failed, unless it is back and tells of the files. */
@@ -150,6 +193,10 @@ final class NodeRecording {
 
     /** For another node's report: so many entries as fit into a message. */
     RecordingPart page(int from) {
+        return page(archives, failed, from);
+    }
+
+    private static RecordingPart page(List<JsonNode> archives, List<JsonNode> failed, int from) {
         int to = Math.min(archives.size() + failed.size(), from + PAGE);
         return new RecordingPart(texts(archives, from, to), texts(failed, from - archives.size(), to - archives.size()),
                 to == archives.size() + failed.size());
@@ -219,12 +266,11 @@ final class NodeRecording {
         recording.order().putInto(json);
         json.put("stop_timestamp", Notify.timestamp(end));
         ArchiveMetadata.file(json, reportFile());
-        archives.forEach(json.putArray("archives")::add);
-        // A node that died may have come back and told of its files.
-        Set<String> named = archives.stream().map(each -> each.path("connection_id").asText())
-                .collect(Collectors.toCollection(HashSet::new));
+        // Several nodes may tell of the same files, and one that died may have come back and told of its own.
+        Set<Stay> named = new HashSet<>();
+        archives.stream().filter(each -> named.add(Stay.of(each))).forEach(json.putArray("archives")::add);
         Stream.concat(failed.stream(), elsewhere.stream().map(ArchiveMetadata::failed))
-                .filter(each -> named.add(each.path("connection_id").asText()))
+                .filter(each -> named.add(Stay.of(each)))
                 .forEach(json.putArray("failed_archives")::add);
         return json;
     }

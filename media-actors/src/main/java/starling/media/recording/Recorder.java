@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.slf4j.Logger;
@@ -76,6 +77,7 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
     private final Map<Integer, Recorded> byTap = new HashMap<>();
     private final Map<RecordingId, Here> recordings = new HashMap<>();
     private final ClosedRecordings closed = new ClosedRecordings();
+    private final HandOver handOver = new HandOver();
     private final Thread thread = new Thread(this::run, "recorder");
     private volatile Function<RecordingId, CompletionStage<OtherParts>> others = id -> CompletableFuture
             .completedStage(OtherParts.NONE);
@@ -131,15 +133,49 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
         others = nodes;
     }
 
+    /** What is done here is told to these nodes where connections move; see {@link #heard}. */
+    public void handOverTo(BiFunction<RecordingId, RecordingPart, CompletionStage<?>> nodes) {
+        handOver.to(nodes);
+    }
+
+    /** Completes when the others know of the files of all who have moved away by now, or are not going to. */
+    public CompletionStage<Boolean> handedOver() {
+        CompletableFuture<Boolean> told = new CompletableFuture<>();
+        order(() -> finishing.execute(() -> handOver.done().thenAccept(told::complete)));
+        return told;
+    }
+
     @Override
-    public void begin(Recording recording, Member member) {
-        order(() -> beginHere(recording, member));
+    public void begin(Recording recording, Member member, int moves) {
+        order(() -> beginHere(recording, member, moves));
     }
 
     @Override
     public void end(ConnectionId connection) {
-        order(() -> byTap.entrySet().stream().filter(each -> each.getValue().connection().equals(connection))
-                .map(Map.Entry::getKey).toList().forEach(this::endHere));
+        order(() -> tapsOf(connection).forEach(this::endHere));
+    }
+
+    @Override
+    public void movedAway(ConnectionId connection) {
+        order(() -> tapsOf(connection).forEach(tap -> {
+            NodeRecording files = endHere(tap, true).files();
+            finishing.execute(() -> handOver.tell(files.recording.order().id(), files.afterMove()));
+        }));
+    }
+
+    private List<Integer> tapsOf(ConnectionId connection) {
+        return byTap.entrySet().stream().filter(each -> each.getValue().connection().equals(connection))
+                .map(Map.Entry::getKey).toList();
+    }
+
+    @Override
+    public void heard(RecordingId recording, RecordingPart told) {
+        order(() -> {
+            Here part = recordings.get(recording);
+            if (part != null) {
+                finishing.execute(() -> part.files().heard(told));
+            }
+        });
     }
 
     @Override
@@ -234,7 +270,7 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
         }
     }
 
-    private void beginHere(Recording recording, Member member) {
+    private void beginHere(Recording recording, Member member, int moves) {
         ConnectionId connection = member.connectionId();
         if (byTap.values().stream().anyMatch(each -> each.isOf(recording, connection))) {
             return;
@@ -248,7 +284,7 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
         }
         long nowNanos = clocks.nanos();
         Here part = part(recording);
-        ObjectNode begun = ArchiveMetadata.begun(recording, member, label,
+        ObjectNode begun = ArchiveMetadata.begun(recording, member, moves, label,
                 part.clock().instant(part.clock().secondOf(nowNanos)));
         ArchiveEnding ending = new ArchiveEnding(part.files(), news, begun, member);
         Archive archive = new Archive(part.files(), part.clock(), begun, new TappedFrames(member, lostHere), memory,
@@ -274,9 +310,14 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
     }
 
     private void endHere(int tap) {
+        endHere(tap, false);
+    }
+
+    private Here endHere(int tap, boolean moved) {
         Recorded ended = byTap.remove(tap);
         ended.tapping().close();
-        ended.archive().end(clocks.nanos());
+        ended.archive().end(clocks.nanos(), moved);
+        return ended.part();
     }
 
     private void closeHere(Recording recording, boolean reports) {
@@ -291,6 +332,7 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
         if (!reports) {
             finishing.execute(() -> {
                 closed.add(part.files());
+                handOver.tell(recording.order().id(), part.files().legacy());
                 part.files().close(end, null);
             });
             return;

@@ -30,13 +30,22 @@ public final class ScriptedRecorder implements RecorderPort {
     }
 
     @Override
-    public void begin(Recording recording, Member member) {
-        wanted.add("begin " + member.connectionId());
+    public void begin(Recording recording, Member member, int moves) {
+        wanted.add("begin " + member.connectionId() + afterMoves(moves));
     }
 
     @Override
     public void end(ConnectionId connection) {
         wanted.add("end " + connection);
+    }
+
+    @Override
+    public void movedAway(ConnectionId connection) {
+        wanted.add("moved " + connection);
+    }
+
+    private static String afterMoves(int moves) {
+        return moves == 0 ? "" : " after " + moves;
     }
 
     @Override
@@ -46,7 +55,7 @@ public final class ScriptedRecorder implements RecorderPort {
 
     @Override
     public void elsewhere(Recording recording, RecordedElsewhere who) {
-        wanted.add("elsewhere " + who.member().connectionId() + " on " + who.node().node());
+        wanted.add("elsewhere " + who.member().connectionId() + " on " + who.node().node() + afterMoves(who.moves()));
     }
 
     @Override

@@ -24,15 +24,20 @@ import starling.core.id.ChannelId;
 import starling.core.id.ClientId;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
+import starling.core.media.Codec;
 import starling.core.media.TransportKind;
+import starling.core.member.Member;
 import starling.core.member.Role;
+import starling.core.sdp.CodecFormat;
 import starling.media.engine.DatagramTap;
 import starling.media.engine.MediaNode;
 import starling.media.members.CaptureOrder;
 import starling.media.members.CapturedPart;
 import starling.media.members.CapturedPart.State;
 import starling.media.members.ListedConnection;
+import starling.media.move.Belonging;
 import starling.media.port.Clocks;
+import starling.media.port.MovedConnection;
 
 /** Captures whose loop, clock and callers are the test. */
 class PacketCapturesTest {
@@ -280,5 +285,34 @@ class PacketCapturesTest {
         loop.join();
 
         assertEquals(0, dropped);
+    }
+
+    private static MovedConnection moved(ConnectionId id) {
+        Member member = new Member(new Member.Ids(id, new ClientId("alice"), new BundleId("b"), new ChannelId("room")),
+                Role.SENDONLY, true, false, List.of(CodecFormat.standard(Codec.OPUS)), Member.Metadata.NONE, "",
+                Optional.empty());
+        return new MovedConnection(member,
+                new Belonging("a@192.0.2.1", 1, new SessionId("0000000000000000000000002G"), 5_000, Map.of()),
+                "b@192.0.2.2", TransportKind.TURN_UDP);
+    }
+
+    /** The second one was missed before anybody said where it is. */
+    @Test
+    void shouldEndWhenItsConnectionMovesAway() {
+        PacketCaptures captures = captures();
+        captures.start(order(0, 600));
+        captures.start(order(1, 600));
+        send(0, "last");
+        established.remove(ids.get(1));
+        pass(1);
+
+        captures.connectionMovedAway(moved(ids.get(0)));
+        captures.connectionMovedAway(moved(ids.get(1)));
+
+        assertEquals(null, taps.get(ids.get(0)));
+        CapturedPart last = next(captures, 0);
+        each(blocks(last.pcapng(), PACKET), "last");
+        assertEquals(State.CONNECTION_MOVED, last.state());
+        assertEquals(State.CONNECTION_MOVED, next(captures, 1).state());
     }
 }

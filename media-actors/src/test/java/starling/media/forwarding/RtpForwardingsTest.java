@@ -14,6 +14,7 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.IntFunction;
@@ -28,13 +29,19 @@ import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
 import starling.core.media.Codec;
 import starling.core.media.MediaKind;
+import starling.core.media.TransportKind;
+import starling.core.member.Member;
 import starling.core.member.Role;
 import starling.core.rtp.RtpHeader;
+import starling.core.sdp.CodecFormat;
+import starling.core.settings.AddressRange;
 import starling.core.settings.ForwardingSettings;
 import starling.media.engine.MediaNode;
 import starling.media.engine.MediaTap;
 import starling.media.engine.Tapping;
 import starling.media.members.ListedConnection;
+import starling.media.move.Belonging;
+import starling.media.port.MovedConnection;
 import starling.media.port.RtpForwardingPort.Begun;
 import starling.media.port.RtpForwardingPort.Outcome;
 import starling.media.port.RtpForwardingPort.Refusal;
@@ -188,5 +195,83 @@ class RtpForwardingsTest {
 
     private static void assertRefused(Refusal refusal, Outcome outcome) {
         assertEquals(refusal, assertInstanceOf(Refused.class, outcome).refusal());
+    }
+
+    private static MovedConnection moved(Map<String, String> luggage) {
+        Member member = new Member(
+                new Member.Ids(SENDER, new ClientId("alice"), new BundleId("b"), new ChannelId("room")),
+                Role.SENDONLY, true, false, List.of(CodecFormat.standard(Codec.OPUS)), Member.Metadata.NONE, "",
+                Optional.empty());
+        return new MovedConnection(member,
+                new Belonging("a@192.0.2.1", 1, new SessionId("0000000000000000000000002G"), 5_000, luggage),
+                "b@192.0.2.2", TransportKind.TURN_UDP);
+    }
+
+    private RtpForwardings otherNode(List<AddressRange> allowed) {
+        return new RtpForwardings(media, id -> connection, new ForwardingSettings(allowed, Duration.ofSeconds(4)));
+    }
+
+    private static byte[] next(DatagramSocket socket) throws IOException {
+        DatagramPacket packet = new DatagramPacket(new byte[2_000], 2_000);
+        do {
+            socket.receive(packet);
+        } while (packet.getData()[1] != 109);
+        return packet.getData();
+    }
+
+    /** Neither node lists the connection meanwhile. */
+    @Test
+    void shouldGoOnFromTheNodeThatTheConnectionMovesTo() throws IOException {
+        int port = freePorts();
+        try (DatagramSocket rtp = listen(port);
+                DatagramSocket rtcp = listen(port + 1);
+                RtpForwardings other = otherNode(List.of())) {
+            forwardings.start(ROOM, SENDER, to(port));
+            tap.onClock(MediaKind.AUDIO, 1L << 40, 1, nowNanos);
+            sound(1);
+            byte[] before = next(rtp);
+            MovedConnection moved = moved(forwardings.luggage(SENDER));
+            connection = Optional.empty();
+            tap.onTime(nowNanos);
+            forwardings.connectionMovedAway(moved);
+            assertEquals(1, closed);
+
+            other.connectionMovedHere(moved);
+            sound(3);
+
+            byte[] after = next(rtp);
+            assertEquals(RtpHeader.ssrc(before, 0), RtpHeader.ssrc(after, 0));
+            assertEquals(RtpHeader.timestamp(before, 0) + 4_800, RtpHeader.timestamp(after, 0));
+            assertEquals(RtpHeader.sequenceNumber(before, 0) + 1_000, RtpHeader.sequenceNumber(after, 0));
+            assertFalse(received(rtcp).contains(BYE));
+            other.connectionDestroyed(moved.member(), moved.belonging().session(), 0);
+            assertEquals(List.of(BYE), received(rtcp));
+        }
+    }
+
+    @Test
+    void shouldTellTheReceiverOfAnEndWhereForwardingBeganTooLateToMove() throws IOException {
+        int port = freePorts();
+        try (DatagramSocket rtcp = listen(port + 1)) {
+            MovedConnection moved = moved(forwardings.luggage(SENDER));
+            forwardings.start(ROOM, SENDER, to(port));
+
+            forwardings.connectionMovedAway(moved);
+
+            assertEquals(List.of(BYE), received(rtcp));
+        }
+    }
+
+    @Test
+    void shouldNotGoOnToWhereThisNodeMayNotSend() throws IOException {
+        forwardings.start(ROOM, SENDER, to(freePorts()));
+        try (RtpForwardings other = otherNode(List.of(AddressRange.parse("127.0.0.2/32").orElseThrow()))) {
+            other.connectionMovedHere(moved(forwardings.luggage(SENDER)));
+            for (String damaged : List.of("", "[", "7", "{\"audio\":{},\"ip_address\":[]}")) {
+                other.connectionMovedHere(moved(Map.of(ForwardingLuggage.NAME, damaged)));
+            }
+
+            assertFalse(other.stop(ROOM, SENDER));
+        }
     }
 }

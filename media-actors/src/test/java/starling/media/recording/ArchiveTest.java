@@ -45,7 +45,7 @@ class ArchiveTest {
 
     private TestSender join(Codec... codecs) {
         TestSender sender = node.sender(codecs);
-        node.recorder.begin(recording, sender.member);
+        node.recorder.begin(recording, sender.member, 0);
         node.turn();
         return sender;
     }
@@ -129,7 +129,7 @@ class ArchiveTest {
         node.pass(1_500);
         TestSender elsewhere = node.sender(Codec.OPUS);
 
-        node.recorder.elsewhere(recording, new RecordedElsewhere(elsewhere.member, OTHER_NODE));
+        node.recorder.elsewhere(recording, new RecordedElsewhere(elsewhere.member, OTHER_NODE, 0));
         node.recorder.close(recording, true);
         node.turn();
 
@@ -157,7 +157,7 @@ class ArchiveTest {
                         List.of(entry(elsewhere.get(1))), true)))));
 
         elsewhere.forEach(sender -> node.recorder.elsewhere(recording,
-                new RecordedElsewhere(sender.member, elsewhere.indexOf(sender) < 3 ? answers : OTHER_NODE)));
+                new RecordedElsewhere(sender.member, elsewhere.indexOf(sender) < 3 ? answers : OTHER_NODE, 0)));
         node.recorder.close(recording, true);
         node.turn();
 
@@ -208,7 +208,7 @@ class ArchiveTest {
         List<Long> pictures = new ArrayList<>();
         int last = json("split-archive-end-" + sender.id()).path("split_last_index").asInt();
         for (int i = 1; i <= last; i++) {
-            String name = ArchiveEnding.partName(sender.id(), i);
+            String name = new Stay(sender.id(), 0).partName(i);
             RecordedMedia media = media(name);
             assertTrue(media.blocks().stream().filter(block -> block.track() == VIDEO).findFirst().get().keyFrame());
             assertEquals(endMs / 1_000, json(name).path("start_time_offset").asInt());

@@ -37,7 +37,7 @@ class CrowdedRecorderTest {
         List<TestSender> joined = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             joined.add(node.sender(Codec.OPUS, Codec.VP8));
-            node.recorder.begin(recording, joined.get(i).member);
+            node.recorder.begin(recording, joined.get(i).member, 0);
         }
         node.turn();
         return joined;

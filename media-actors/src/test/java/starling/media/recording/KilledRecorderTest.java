@@ -95,8 +95,8 @@ class KilledRecorderTest {
                 .asInt();
         int packets = 0;
         for (int i = 1; i <= last; i++) {
-            assertTrue(Files.exists(place.resolve(ArchiveEnding.partName(id, i) + ".json")), when);
-            packets += RecordedMedia.read(place.resolve(ArchiveEnding.partName(id, i) + ".webm")).times(AUDIO).length;
+            assertTrue(Files.exists(place.resolve(new Stay(id, 0).partName(i) + ".json")), when);
+            packets += RecordedMedia.read(place.resolve(new Stay(id, 0).partName(i) + ".webm")).times(AUDIO).length;
         }
         assertEquals(whole.times(AUDIO).length, packets, LOST_MS / 20, when);
         assertEquals(last, entry.path("split_last_index").asInt(), when);
@@ -108,8 +108,8 @@ class KilledRecorderTest {
         recording = node.recording(3, false);
         TestSender first = node.sender(Codec.OPUS, Codec.VP8);
         TestSender second = node.sender(Codec.OPUS, Codec.VP8);
-        node.recorder.begin(recording, first.member);
-        node.recorder.begin(recording, second.member);
+        node.recorder.begin(recording, first.member, 0);
+        node.recorder.begin(recording, second.member, 0);
         node.turn();
         node.pass(LOST_MS + 200);
         moments.clear();

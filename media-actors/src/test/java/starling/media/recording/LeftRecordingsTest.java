@@ -36,7 +36,7 @@ class LeftRecordingsTest {
         killed = new TestRecorder(Files.createDirectory(temporary.resolve("archive")));
         recording = killed.recording(0, false);
         sender = killed.sender(Codec.OPUS, Codec.VP8);
-        killed.recorder.begin(recording, sender.member);
+        killed.recorder.begin(recording, sender.member, 0);
         killed.turn();
         killed.pass(5_000);
         left = copy("left");
@@ -96,7 +96,7 @@ class LeftRecordingsTest {
         TestRecorder other = startAgain(killed.directory);
         killed.recorder.close(); // lets go of the disk without having had a turn
 
-        other.recorder.begin(other.recording(0, false), other.sender(Codec.OPUS).member);
+        other.recorder.begin(other.recording(0, false), other.sender(Codec.OPUS).member, 0);
         other.turn();
 
         assertEquals(List.of("archive.started", "archive.available", "recording.report"), other.types());
@@ -139,7 +139,7 @@ class LeftRecordingsTest {
     @Test
     void shouldNameInItsReportWhomOtherNodesHadRecorded() throws IOException {
         Member elsewhere = killed.sender(Codec.OPUS).member;
-        killed.recorder.elsewhere(recording, new RecordedElsewhere(elsewhere, new NodeLife("node@2.example", 1)));
+        killed.recorder.elsewhere(recording, new RecordedElsewhere(elsewhere, new NodeLife("node@2.example", 1), 0));
         killed.turn();
 
         JsonNode report = startAgain(copy("last")).event("recording.report");
@@ -232,7 +232,7 @@ class LeftRecordingsTest {
         next.finishes = false;
         next.finishNext();
         TestSender newcomer = next.sender(Codec.OPUS);
-        next.recorder.begin(next.recording(0, false), newcomer.member);
+        next.recorder.begin(next.recording(0, false), newcomer.member, 0);
         next.pass(2_000);
         next.recorder.end(newcomer.member.connectionId());
         next.turn();

@@ -45,7 +45,7 @@ class RecorderThreadsTest {
                 new RecordingMemory(new TapPages(10), 1 << 30),
                 WorkFile::new, new FinishingThread());
         recorder.launch();
-        recorder.begin(new TestRecorder(directory).recording(0, false), sender.member);
+        recorder.begin(new TestRecorder(directory).recording(0, false), sender.member, 0);
         tapped.await();
         for (int i = 0; i < 500; i++) {
             sender.send(nanos.addAndGet(TestSender.STEP_MS * 1_000_000L));

@@ -58,7 +58,7 @@ class RecorderTroubleTest {
 
     private TestSender join(Codec... codecs) {
         TestSender sender = node.sender(codecs);
-        node.recorder.begin(recording, sender.member);
+        node.recorder.begin(recording, sender.member, 0);
         node.turn();
         return sender;
     }
@@ -209,14 +209,14 @@ class RecorderTroubleTest {
         assertEquals("" + SPLITS, node.event("split-archive.end").path("split_last_index").asText());
         assertTrue(
                 Files.exists(node.place(recording).resolve("split-archive-" + sender.id() + "_" + SPLITS + ".webm")));
-        assertEquals("split-archive-x_10000", ArchiveEnding.partName("x", 10_000));
+        assertEquals("split-archive-x_10000", new Stay("x", 0).partName(10_000));
     }
 
     @Test
     void shouldIgnoreWhoHasJustGone() {
         TestSender gone = new TestSender(node.random, TestRecorder.CHANNEL, Codec.OPUS);
 
-        node.recorder.begin(recording, gone.member);
+        node.recorder.begin(recording, gone.member, 0);
         node.recorder.end(gone.member.connectionId());
         node.pass(1_000);
         close();
@@ -230,7 +230,7 @@ class RecorderTroubleTest {
         TestSender sender = join(Codec.OPUS);
         node.pass(1_000);
 
-        node.recorder.begin(recording, sender.member);
+        node.recorder.begin(recording, sender.member, 0);
         node.pass(1_000);
         close();
 

@@ -55,7 +55,7 @@ class StalledDiskTest {
         List<TestSender> senders = new ArrayList<>();
         for (int i = 0; i < MEMBERS; i++) {
             TestSender sender = node.sender(Codec.OPUS, Codec.VP8);
-            node.recorder.begin(recording, sender.member);
+            node.recorder.begin(recording, sender.member, 0);
             senders.add(sender);
         }
         node.turn();

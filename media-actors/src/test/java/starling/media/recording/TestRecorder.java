@@ -126,6 +126,19 @@ final class TestRecorder {
         return sender;
     }
 
+    /** Somebody who comes from another node, or back. */
+    TestSender arrives(TestSender sender) {
+        sender.closed = false;
+        sender.tap = null;
+        sender.requestKeyFrame(); // as a loop does for a new tap
+        senders.put(sender.member.connectionId(), sender);
+        return sender;
+    }
+
+    void leaves(TestSender sender) {
+        senders.remove(sender.member.connectionId());
+    }
+
     long nanos() {
         return nanos;
     }

@@ -128,7 +128,7 @@ final class BranchRecording {
         tell(entry, "recording.started", order.get());
         Member member = entry.member;
         if (!member.formats().isEmpty() && !member.capabilities().recordingBlock()) {
-            branch.node().recorder().begin(new Recording(branch.channel(), order.get()), member);
+            branch.node().recorder().begin(new Recording(branch.channel(), order.get()), member, 0);
             tellWhoReports();
         }
     }
@@ -144,7 +144,7 @@ final class BranchRecording {
     void announcedElsewhere(ChannelMembers.Known known) {
         if (order.isPresent() && !known.member.formats().isEmpty()) {
             branch.node().recorder().elsewhere(new Recording(branch.channel(), order.get()),
-                    new RecordedElsewhere(known.member, known.node()));
+                    new RecordedElsewhere(known.member, known.node(), 0));
             tellWhoReports();
         }
     }
