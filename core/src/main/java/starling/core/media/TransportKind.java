@@ -6,7 +6,7 @@ public enum TransportKind {
     DIRECT_UDP("udp"),
     /** Through the built-in TURN server, over UDP. */
     TURN_UDP("udp"),
-    /** The same over TCP, with TLS or without. */
+    /** The same over TCP, with TLS or without; also TCP to the host candidate, for which older nodes know no value. */
     TURN_TCP("tcp");
 
     private final String text;

@@ -13,7 +13,7 @@ public enum LoopCounter {
     RECEIVED_TCP_MESSAGES("messages received over TCP: what is a datagram elsewhere"), //
     SENT_TCP_MESSAGES("messages sent over TCP"), //
     TCP_CLIENT_TOO_SLOW("messages lost because their client takes too little over TCP"), //
-    TURN_TCP_INVALID("TCP connections of clients closed because what they sent was no TURN"), //
+    TURN_TCP_INVALID("TCP connections of clients closed because what they sent was neither TURN nor ICE"), //
     TURN_TCP_REFUSED("TCP connections of clients closed because too many had not told who they are"), //
     UNKNOWN_FLOW("datagrams from addresses that belong to no connection, dropped"), //
     MALFORMED("datagrams of no known protocol, or malformed, dropped"), //

@@ -7,14 +7,18 @@ import java.nio.channels.ByteChannel;
 import java.nio.channels.SocketChannel;
 import java.util.Arrays;
 import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 import starling.core.buffer.PacketBuffer;
+import starling.core.ice.IceFraming;
 import starling.core.stun.StunAttribute;
+import starling.core.stun.StunHeader;
 import starling.core.stun.StunReader;
 import starling.core.turn.TurnFraming;
 import starling.core.turn.TurnLane;
 import starling.core.turn.TurnServerCore;
+import starling.media.tls.TlsBytes;
 
-/** Who has connected to the TURN server over TCP and not said yet for which session. Gets a nonce, and nothing else. */
+/** Who has connected over TCP and not said yet for which session, by a TURN request or an ICE check. Gets a nonce, and nothing else. */
 final class TcpStranger extends TurnLane implements TcpArrival {
     /** What may be said before a name. */
     static final int MOST_BYTES = 4_096;
@@ -32,6 +36,7 @@ final class TcpStranger extends TurnLane implements TcpArrival {
     private final ByteBuffer said = ByteBuffer.allocate(MOST_BYTES);
     private final StunReader reader = new StunReader();
     private String username;
+    private @Nullable String ufrag;
     private boolean invalid;
     private boolean failed;
     private int answered;
@@ -65,6 +70,9 @@ final class TcpStranger extends TurnLane implements TcpArrival {
     }
 
     private Fate hear(TurnServerCore turn, long nowNanos) {
+        if (IceFraming.beginsWithCheck(said.array(), 0, said.position())) {
+            return hearCheck();
+        }
         while (said.position() > answered) {
             int length = TurnFraming.length(said.array(), answered, said.position() - answered,
                     PacketBuffer.MAX_DATAGRAM);
@@ -91,6 +99,19 @@ final class TcpStranger extends TurnLane implements TcpArrival {
         return Fate.STAYS;
     }
 
+    private Fate hearCheck() {
+        int length = IceFraming.length(said.array(), 0, said.position(), PacketBuffer.MAX_DATAGRAM);
+        if (length == TurnFraming.MORE) {
+            return Fate.STAYS;
+        }
+        if (length != TurnFraming.INVALID) {
+            ufrag = StunHeader.localUfrag(said.array(), IceFraming.HEADER, length - IceFraming.HEADER);
+        }
+        // No candidate stands for the port with TLS.
+        invalid = ufrag == null || bytes instanceof TlsBytes;
+        return invalid ? Fate.LEAVES : Fate.NAMED;
+    }
+
     @Override
     protected void send(byte[] b, int off, int len) {
         try {
@@ -99,6 +120,12 @@ final class TcpStranger extends TurnLane implements TcpArrival {
         } catch (IOException e) {
             failed = true;
         }
+    }
+
+    /** What its first check calls the session; null: it has sent none. */
+    @Nullable
+    String ufrag() {
+        return ufrag;
     }
 
     String username() {

@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,7 +35,7 @@ import starling.media.engine.LoopCounter;
 import starling.media.tls.TlsBytes;
 
 /**
- * Takes the TCP connections of TURN clients and brings each to the loop that its session lives on, once it has told its name. A thread of
+ * Takes the TCP connections of clients, for TURN or for ICE without it, and brings each to the loop that its session lives on, once it has told its name. A thread of
  * its own, so that a crowd of strangers takes no time from media.
  */
 final class TurnTcpListener implements Runnable, AutoCloseable {
@@ -44,7 +45,8 @@ final class TurnTcpListener implements Runnable, AutoCloseable {
     static final int MAX_STRANGERS = 2_000;
     /** So that one address leaves room for others; behind a proxy on this machine all have one. */
     static final int MAX_PER_ADDRESS = 200;
-    private static final long CHECK_MILLIS = 1_000;
+    /** How often deadlines are looked at, and names that no session had. */
+    private static final long CHECK_MILLIS = 50;
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final MediaLoop[] loops;
@@ -55,12 +57,15 @@ final class TurnTcpListener implements Runnable, AutoCloseable {
     /** Those say who their clients are. */
     private final List<AddressRange> proxies;
     private final boolean everywhere;
+    private final boolean hostCandidate;
     private final Selector selector;
     private final Set<TcpArrival> arrivals = new LinkedHashSet<>();
     private final Map<Object, Integer> byAddress = new HashMap<>();
     private final AtomicLong invalid = new AtomicLong();
     private final AtomicLong refused = new AtomicLong();
+    private final AtomicLong directRefused = new AtomicLong();
     private final Thread thread;
+    private long reviewedNanos = System.nanoTime();
     private volatile boolean running = true;
 
     private TurnTcpListener(List<ServerSocketChannel> servers, MediaLoop[] loops, EngineSettings settings,
@@ -70,6 +75,7 @@ final class TurnTcpListener implements Runnable, AutoCloseable {
         this.thread = new Thread(this, tls == null ? "turn-tcp" : "turn-tls");
         this.proxies = settings.turnTcp().map(TurnTcpSettings::proxies).orElse(List.of());
         this.loops = loops;
+        this.hostCandidate = settings.hostCandidate();
         // The JDK's socket for all addresses takes those of both families.
         this.everywhere = settings.listenAddress().isAnyLocalAddress();
         this.selector = Selector.open();
@@ -151,6 +157,7 @@ final class TurnTcpListener implements Runnable, AutoCloseable {
         return switch (counter) {
             case TURN_TCP_INVALID -> invalid.get();
             case TURN_TCP_REFUSED -> refused.get();
+            case DIRECT_REFUSED -> directRefused.get();
             default -> 0;
         };
     }
@@ -160,16 +167,25 @@ final class TurnTcpListener implements Runnable, AutoCloseable {
         while (running) {
             try {
                 selector.select(this::onSelected, arrivals.isEmpty() ? 0 : CHECK_MILLIS); // 0: until somebody comes
-                long nowNanos = System.nanoTime();
-                for (TcpArrival arrival : List.copyOf(arrivals)) {
-                    if (nowNanos >= arrival.deadlineNanos()) {
-                        dismiss(arrival);
-                    }
-                }
+                review(System.nanoTime());
             } catch (IOException | UncheckedIOException e) {
                 LOG.warn("TURN over TCP: {}", e.getMessage(), e);
             } catch (RuntimeException | Error e) {
                 LOG.error("TURN over TCP goes on after a defect; please report this", e);
+            }
+        }
+    }
+
+    private void review(long nowNanos) {
+        if (nowNanos - reviewedNanos < TimeUnit.MILLISECONDS.toNanos(CHECK_MILLIS)) {
+            return;
+        }
+        reviewedNanos = nowNanos;
+        for (TcpArrival arrival : List.copyOf(arrivals)) {
+            if (nowNanos >= arrival.deadlineNanos()) {
+                dismiss(arrival);
+            } else if (arrival instanceof TcpStranger stranger && stranger.ufrag() != null) {
+                place(stranger);
             }
         }
     }
@@ -267,7 +283,7 @@ final class TurnTcpListener implements Runnable, AutoCloseable {
 
     private void decide(TcpStranger stranger, TcpStranger.Fate fate) {
         switch (fate) {
-            case NAMED -> handOver(stranger);
+            case NAMED -> place(stranger);
             case LEAVES -> dismiss(stranger);
             case STAYS -> {
                 // not everything is said
@@ -275,8 +291,24 @@ final class TurnTcpListener implements Runnable, AutoCloseable {
         }
     }
 
-    private void handOver(TcpStranger stranger) {
-        int loop = TurnUsernames.loop(stranger.username());
+    /**
+     * A check for a name that no session has waits for it: when ICE begins anew it may be here before the client's answer, and Firefox
+     * repeats nothing over TCP.
+     */
+    private void place(TcpStranger stranger) {
+        String ufrag = stranger.ufrag();
+        if (ufrag == null) {
+            handOver(stranger, TurnUsernames.loop(stranger.username()));
+        } else if (hostCandidate) {
+            IntStream.range(0, loops.length).filter(loop -> loops[loop].sessions().flows().knows(ufrag)).findFirst()
+                    .ifPresent(loop -> handOver(stranger, loop));
+        } else {
+            directRefused.incrementAndGet();
+            dismiss(stranger);
+        }
+    }
+
+    private void handOver(TcpStranger stranger, int loop) {
         if (loop < 0 || loop >= loops.length) {
             dismiss(stranger);
             return;
@@ -333,7 +365,7 @@ final class TurnTcpListener implements Runnable, AutoCloseable {
     }
 
     /** Without users nobody gets an allocation here. */
-    private static final class Nobody implements TurnServerCore.Listener {
+    static final class Nobody implements TurnServerCore.Listener {
         @Override
         public void allocated(TurnAllocation allocation) {
             throw new IllegalStateException("an allocation without users");

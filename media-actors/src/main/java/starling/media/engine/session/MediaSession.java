@@ -198,7 +198,7 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
             lent.counters().heardCheck();
             heard();
         }
-        if (ours && from.kind().isTurn()) {
+        if (ours && from.isTurn()) {
             lent.counters().receivedCheck(packet.bytes, packet.offset);
         }
         afterIce(nowNanos);

@@ -21,6 +21,8 @@ public final class ClientPaths implements IceAgent.Output {
     private List<String> ufrags = List.of();
     /** Those that the ICE agent keeps, so no more than it can have. */
     private final List<MediaPath.Direct> direct = new ArrayList<>(2);
+    /** The same over TCP, and those that were closed since the latest has come. */
+    private final List<MediaPath.Streamed> streamed = new ArrayList<>(0);
 
     public ClientPaths(FlowTable flows, MediaPath.Owner owner, SessionTools session, String turnUsername) {
         this.flows = flows;
@@ -55,13 +57,14 @@ public final class ClientPaths implements IceAgent.Output {
         ufrags.forEach(this::unname);
         flows.turn().removeUser(turnUsername);
         direct.forEach(flows::forget);
+        streamed.forEach(flows::forget);
     }
 
     @Override
     public void send(IcePath to, byte[] bytes, int offset, int length) {
         byte[] packet = session.loop().scratch();
         System.arraycopy(bytes, offset, packet, PacketBuffer.HEADROOM, length);
-        if (((MediaPath) to).kind().isTurn()) {
+        if (((MediaPath) to).isTurn()) {
             session.counters().sentCheck(bytes, offset);
         }
         session.out().send((MediaPath) to, packet, PacketBuffer.HEADROOM, length);
@@ -72,6 +75,10 @@ public final class ClientPaths implements IceAgent.Output {
         if (kept instanceof MediaPath.Direct path) {
             direct.add(path);
             flows.keep(path);
+        } else if (kept instanceof MediaPath.Streamed path && !path.isTurn()) {
+            streamed.removeIf(former -> former.lane.direct == null);
+            streamed.add(path);
+            flows.keep(path);
         } else if (kept instanceof MediaPath.Relayed relayed && relayed.isElsewhere()) {
             flows.moved().keep(relayed);
         }
@@ -81,6 +88,9 @@ public final class ClientPaths implements IceAgent.Output {
     public void dropped(IcePath gone) {
         if (gone instanceof MediaPath.Direct path) {
             direct.remove(path);
+            flows.forget(path);
+        } else if (gone instanceof MediaPath.Streamed path && !path.isTurn()) {
+            streamed.remove(path);
             flows.forget(path);
         } else if (gone instanceof MediaPath.Relayed relayed) {
             flows.moved().forget(relayed);

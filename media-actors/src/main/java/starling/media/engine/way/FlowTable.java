@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import starling.core.buffer.PacketBuffer;
@@ -49,12 +50,14 @@ public final class FlowTable implements TimerWheel.Expiry {
     private final TurnServerCore turn;
     private final SharedRate strangers;
     private final TcpPort streams;
-    /** Connections without an allocation, the oldest first: whoever names a session gets so far, without any password. */
+    /** Connections without an allocation or a path, the oldest first: whoever names a session gets so far, without any password. */
     private final Set<TcpLane> unallocated = new LinkedHashSet<>();
     private final MovedClients moved;
+    private final DirectStreams directStreams;
     /** By the socket that clients come by, since answers go out there, and by where they are. */
     private final IdentityHashMap<DatagramPort, Map<InetSocketAddress, Flow>> flows = new IdentityHashMap<>();
-    private final Map<String, MediaPath.Owner> byUfrag = new HashMap<>();
+    /** Other threads look for names here; media never does. */
+    private final Map<String, MediaPath.Owner> byUfrag = new ConcurrentHashMap<>();
     private final TimerWheel.Timer turnTimer = new TimerWheel.Timer(this);
     /** Of the last datagram, or null: clients send several at once. */
     private @Nullable Flow latest;
@@ -75,6 +78,7 @@ public final class FlowTable implements TimerWheel.Expiry {
                 settings.advertisedAddress(), TurnSettings.DEFAULT_ALLOCATIONS_PER_USER, MAX_ALLOCATIONS), nonceKey,
                 new Allocations());
         this.moved = new MovedClients(turn, byUfrag, counters);
+        this.directStreams = new DirectStreams(byUfrag, counters);
     }
 
     /** Clients are told that address from now on. */
@@ -97,6 +101,11 @@ public final class FlowTable implements TimerWheel.Expiry {
         return byUfrag;
     }
 
+    /** Any thread: whether a client calls one of the sessions here by this name. */
+    public boolean knows(String ufrag) {
+        return byUfrag.containsKey(ufrag);
+    }
+
     TurnServerCore turn() {
         return turn;
     }
@@ -111,6 +120,19 @@ public final class FlowTable implements TimerWheel.Expiry {
         Flow flow = at(path.port).get(path.remote());
         flow.forget(path);
         removeIfUnused(flow);
+    }
+
+    /** The agent of a session keeps a connection without TURN, which stays open from now on. */
+    void keep(MediaPath.Streamed path) {
+        path.lane.direct = path;
+        settle(path.lane);
+    }
+
+    /** It gave it up, and is told nothing more of it. */
+    void forget(MediaPath.Streamed path) {
+        path.lane.direct = null;
+        streams.flush(); // a session's last words
+        close(path.lane);
     }
 
     MovedClients moved() {
@@ -180,11 +202,21 @@ public final class FlowTable implements TimerWheel.Expiry {
         tools.timers().schedule(lane.idle, tools.nowNanos() + TcpLane.IDLE_NANOS);
     }
 
+    private void settle(TcpLane lane) {
+        unallocated.remove(lane);
+        tools.timers().cancel(lane.idle);
+    }
+
     private void close(TcpLane lane) {
         lane.close();
         turn.close(lane);
         unallocated.remove(lane);
         tools.timers().end(lane.idle);
+        MediaPath direct = (MediaPath) lane.direct;
+        if (direct != null) {
+            lane.direct = null;
+            direct.owner.forget(direct, tools.nowNanos());
+        }
     }
 
     /** Handles what {@link TcpPort#receive} gave; true if somebody keeps the buffer. */
@@ -193,6 +225,9 @@ public final class FlowTable implements TimerWheel.Expiry {
         if (packet.isEmpty()) {
             close(lane);
             return false;
+        }
+        if (link.isDirect()) {
+            return directStreams.onFrame(lane, packet, nowNanos);
         }
         return Protocol.of(packet) == Protocol.TURN_CHANNEL
                 ? onChannelData(lane, packet, nowNanos)
@@ -331,8 +366,7 @@ public final class FlowTable implements TimerWheel.Expiry {
             } else {
                 TcpLane lane = (TcpLane) allocation.lane();
                 allocation.attachment = new MediaPath.Streamed(session, allocation, lane);
-                unallocated.remove(lane);
-                tools.timers().cancel(lane.idle);
+                settle(lane);
             }
             session.heard();
         }

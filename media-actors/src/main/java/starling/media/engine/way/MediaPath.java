@@ -9,7 +9,7 @@ import starling.core.turn.TurnAllocation;
 import starling.media.engine.wire.DatagramPort;
 import starling.media.engine.wire.Target;
 
-/** One way to a client of one session: straight over UDP, or through a TURN allocation. Owned by the loop's thread. */
+/** One way to a client of one session: straight over UDP or TCP, or through a TURN allocation. Owned by the loop's thread. */
 public abstract sealed class MediaPath implements IcePath {
     final Owner owner;
 
@@ -51,6 +51,11 @@ public abstract sealed class MediaPath implements IcePath {
     }
 
     public abstract TransportKind kind();
+
+    /** Whether it leads through the TURN server, which {@link #kind} does not tell of TCP. */
+    public boolean isTurn() {
+        return kind().isTurn();
+    }
 
     /** Whether nothing more can be sent for the moment without waiting here. */
     boolean isBlocked() {
@@ -159,12 +164,16 @@ public abstract sealed class MediaPath implements IcePath {
         }
     }
 
-    /** The same for a client that came over TCP. */
+    /**
+     * A client's TCP connection, to the TURN server or to the node's own candidate. One class for both: the compiler inlines a call that
+     * meets two classes, and one more here would slow the packets of all clients.
+     */
     static final class Streamed extends MediaPath {
-        private final TurnAllocation allocation;
-        private final TcpLane lane;
+        /** Null: without TURN. */
+        private final @Nullable TurnAllocation allocation;
+        final TcpLane lane;
 
-        Streamed(Owner owner, TurnAllocation allocation, TcpLane lane) {
+        Streamed(Owner owner, @Nullable TurnAllocation allocation, TcpLane lane) {
             super(owner);
             this.allocation = allocation;
             this.lane = lane;
@@ -172,7 +181,7 @@ public abstract sealed class MediaPath implements IcePath {
 
         @Override
         public InetSocketAddress remote() {
-            return allocation.relayed();
+            return allocation == null ? client() : allocation.relayed();
         }
 
         @Override
@@ -188,6 +197,11 @@ public abstract sealed class MediaPath implements IcePath {
         @Override
         public TransportKind kind() {
             return TransportKind.TURN_TCP;
+        }
+
+        @Override
+        public boolean isTurn() {
+            return allocation != null;
         }
 
         @Override
@@ -207,13 +221,16 @@ public abstract sealed class MediaPath implements IcePath {
 
         @Override
         long touch() {
-            return allocation.headerLength();
+            return allocation == null ? 0 : allocation.headerLength();
         }
 
         @Override
         void send(byte[] bytes, int offset, int length) {
-            int start = offset - allocation.headerLength();
-            lane.send(bytes, start, allocation.frame(bytes, offset, length));
+            if (allocation == null) {
+                lane.sendFramed(bytes, offset, length);
+            } else {
+                lane.send(bytes, offset - allocation.headerLength(), allocation.frame(bytes, offset, length));
+            }
         }
     }
 }

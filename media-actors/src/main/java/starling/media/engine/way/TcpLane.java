@@ -3,22 +3,28 @@ package starling.media.engine.way;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import starling.core.ice.IceFraming;
+import starling.core.ice.IcePath;
 import starling.core.turn.TurnFraming;
 import starling.core.turn.TurnLane;
 import starling.media.engine.loop.TimerWheel;
 import starling.media.engine.wire.TcpLink;
 import starling.media.engine.wire.TcpPort;
 
-/** A client's TCP connection to the TURN server. Without an allocation it is closed after a while. */
+/** A client's TCP connection to the TURN server, or to the node's candidate on the same port. Without an allocation or a path it is closed after a while. */
 final class TcpLane extends TurnLane {
-    /** Without an allocation nobody may stay longer. */
+    /** Without either nobody may stay longer. */
     static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final TcpPort port;
     private final TcpLink link;
     final TimerWheel.Timer idle;
+    /** The path without TURN that a session's ICE agent keeps here; null: none. */
+    @Nullable
+    IcePath direct;
 
-    /** @param onIdle what happens when it had no allocation for too long */
+    /** @param onIdle what happens when it had neither for too long */
     TcpLane(TcpPort port, TcpLink link, Consumer<TcpLane> onIdle) {
         super(link.client());
         this.port = port;
@@ -48,6 +54,11 @@ final class TcpLane extends TurnLane {
             b[off + i] = 0;
         }
         port.send(link, b, off, padded);
+    }
+
+    /** Sends a datagram without TURN; there is room for its length in front of it. */
+    void sendFramed(byte[] b, int off, int len) {
+        port.send(link, b, off - IceFraming.HEADER, IceFraming.frame(b, off, len));
     }
 
     void rate(long bitsPerSecond, long roundTripNanos, long nowNanos) {

@@ -7,7 +7,8 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
-import java.util.Arrays;
+import starling.core.buffer.PacketBuffer;
+import starling.core.ice.IceFraming;
 import starling.media.tls.TlsBytes;
 
 /**
@@ -27,9 +28,11 @@ public final class TcpLink {
     private final TlsBytes tls;
     private final InetSocketAddress client;
     private final SelectionKey key;
+    private final boolean direct;
     /** What it belongs to. */
     private Object owner;
-    private byte[] partial = NOTHING;
+    private byte[] partial;
+    private int partialLength;
     private byte[] waiting = NOTHING;
     private int waitingFrom;
     private int waitingTo;
@@ -48,13 +51,20 @@ public final class TcpLink {
         this.bytes = bytes;
         this.tls = bytes instanceof TlsBytes encrypted ? encrypted : null;
         this.client = client;
+        this.direct = IceFraming.beginsWithCheck(received, 0, received.length);
         this.partial = received;
+        this.partialLength = received.length;
         this.key = key;
         limitAhead();
     }
 
     public InetSocketAddress client() {
         return client;
+    }
+
+    /** Whether it carries datagrams without TURN, each behind its length; its first bytes have told. */
+    public boolean isDirect() {
+        return direct;
     }
 
     /** Where it has connected to. */
@@ -131,8 +141,8 @@ public final class TcpLink {
     /** Puts what has come behind the beginning that was kept; false at the end of the stream. */
     boolean read(ByteBuffer into) {
         ready = false;
-        into.put(partial);
-        partial = NOTHING;
+        into.put(partial, 0, partialLength);
+        partialLength = 0;
         try {
             int length = bytes.read(into);
             ended |= length < 0;
@@ -146,9 +156,13 @@ public final class TcpLink {
         return !ended;
     }
 
-    /** The beginning of a message. */
+    /** The beginning of a message, which is shorter than a datagram may be. */
     void keep(byte[] b, int from, int to) {
-        partial = from == to ? NOTHING : Arrays.copyOfRange(b, from, to);
+        partialLength = to - from;
+        if (partialLength > partial.length) {
+            partial = new byte[PacketBuffer.MAX_DATAGRAM];
+        }
+        System.arraycopy(b, from, partial, 0, partialLength);
     }
 
     /** Sends whole messages; what the socket does not take waits. */

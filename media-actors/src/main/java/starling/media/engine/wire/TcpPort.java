@@ -12,6 +12,7 @@ import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.Set;
 import starling.core.buffer.PacketBuffer;
+import starling.core.ice.IceFraming;
 import starling.core.turn.TurnFraming;
 import starling.media.engine.LoopCounter;
 import starling.media.engine.loop.LoopCounters;
@@ -23,7 +24,7 @@ import starling.media.engine.loop.LoopCounters;
 public final class TcpPort implements AutoCloseable {
     private static final int MAX_READS = 256;
     private static final int BUFFER_BYTES = 64 << 10;
-    /** Of a message: the longest that fits into a packet, with its padding. */
+    /** Of a message: the longest that fits into a packet, with its header and padding. */
     private static final int LONGEST = PacketBuffer.MAX_DATAGRAM;
 
     private final Selector selector;
@@ -131,9 +132,7 @@ public final class TcpPort implements AutoCloseable {
                 in.flip();
             }
             int from = in.position();
-            int length = in.hasRemaining()
-                    ? TurnFraming.length(in.array(), from, in.remaining(), LONGEST)
-                    : TurnFraming.MORE;
+            int length = in.hasRemaining() ? length(from) : TurnFraming.MORE;
             if (length == TurnFraming.INVALID) {
                 counters.increment(LoopCounter.TURN_TCP_INVALID);
                 return end(packet);
@@ -148,6 +147,12 @@ public final class TcpPort implements AutoCloseable {
             reading.keep(in.array(), from, in.limit());
             reading = null;
         }
+    }
+
+    private int length(int from) {
+        return reading.isDirect()
+                ? IceFraming.length(in.array(), from, in.remaining(), LONGEST)
+                : TurnFraming.length(in.array(), from, in.remaining(), LONGEST);
     }
 
     private TcpLink end(PacketBuffer packet) {

@@ -32,6 +32,7 @@ import starling.core.srtp.SrtpReceiver;
 import starling.core.srtp.SrtpSender;
 import starling.core.stun.StunAttribute;
 import starling.core.stun.StunKey;
+import starling.core.stun.StunReader;
 import starling.core.stun.StunType;
 import starling.core.stun.StunWriter;
 import starling.core.turn.TurnClient;
@@ -184,6 +185,15 @@ final class SimulatedClient implements IcePath {
                 .text(StunAttribute.USERNAME, server.ufrag() + ":" + own.ufrag())
                 .number64(controlling ? StunAttribute.ICE_CONTROLLING : StunAttribute.ICE_CONTROLLED, 0)
                 .integrity(StunKey.shortTerm(server.password())).fingerprint();
+        return Arrays.copyOf(writer.bytes(), writer.length());
+    }
+
+    /** Its answer to a check of the node, whichever way that came. */
+    byte[] answer(byte[] check) {
+        StunReader request = new StunReader();
+        request.read(check, 0, check.length);
+        StunWriter writer = new StunWriter(256).begin(StunType.BINDING_SUCCESS, request)
+                .integrity(StunKey.shortTerm(own.password())).fingerprint();
         return Arrays.copyOf(writer.bytes(), writer.length());
     }
 

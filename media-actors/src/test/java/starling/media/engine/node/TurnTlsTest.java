@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import starling.core.ice.IceCredentials;
 import starling.core.ice.IceTimers;
 import starling.core.settings.SenderLimits;
 import starling.core.settings.TurnTcpSettings;
@@ -66,6 +67,16 @@ class TurnTlsTest extends TurnTcpTest {
         assertEquals(before + 1, node.totals().counters().get("turn_tcp_invalid"));
     }
 
+    @Test
+    void shouldCloseWhoComesWithoutTurn() throws IOException {
+        try (Socket socket = connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))) {
+            socket.getOutputStream().write(FramedWire.check(new IceCredentials("server", "secret")));
+
+            assertTrue(ends(socket));
+        }
+        assertEquals(1, node.totals().counters().get("turn_tcp_invalid"));
+    }
+
     /** It would be found readable again and again, and everybody else wait. */
     @Test
     void shouldCloseWhoAnnouncesALongerRecordThanAnyMayBe() throws IOException {
@@ -79,7 +90,7 @@ class TurnTlsTest extends TurnTcpTest {
         }
     }
 
-    private static boolean ends(Socket socket) throws IOException {
+    static boolean ends(Socket socket) throws IOException {
         try {
             return socket.getInputStream().read() < 0;
         } catch (SocketException e) {
