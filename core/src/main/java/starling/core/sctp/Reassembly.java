@@ -1,6 +1,7 @@
 package starling.core.sctp;
 
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 
@@ -203,6 +204,7 @@ final class Reassembly {
     /** @param ahead what has come behind a gap */
     ReceivingState state(long cumulative, List<Integer> ahead) {
         List<ReceivingState.Fragment> fragments = Arrays.stream(waiting).filter(Objects::nonNull)
+                .sorted(Comparator.comparingLong(Fragment::tsn))
                 .map(one -> new ReceivingState.Fragment((int) (one.tsn - cumulative), one.flags, one.stream, one.ssn,
                         one.payloadId, one.payload))
                 .toList();

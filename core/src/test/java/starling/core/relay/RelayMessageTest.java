@@ -58,6 +58,20 @@ class RelayMessageTest {
         assertSame(message, RelayMessage.read(HexFormat.of().parseHex("002b" + head + "ffff" + "6869")));
     }
 
+    /** It stands where older nodes expect what they do not know. */
+    @Test
+    void shouldCarryTheNumberBehindTheNames() {
+        ClientMessage without = message("b", "room", "#chat", "hi".getBytes(StandardCharsets.US_ASCII));
+        byte[] written = RelayMessage
+                .write(new ClientMessage(without.label(), SENDER, without.bundle(), 0x01_8283_8485L, without.bytes()));
+
+        String head = "51435030303154423339345a48395035385038303234325a3257" + "0162" + "04726f6f6d" + "052363686174";
+        assertEquals("002f" + head + "000182838485" + "6869", HexFormat.of().formatHex(written));
+        assertSame(without, RelayMessage.read(written));
+        assertEquals(0x01_8283_8485L, RelayMessage.read(written).number());
+        assertEquals(0, RelayMessage.read(RelayMessage.write(without)).number());
+    }
+
     @Test
     void shouldRefuseWhatIsNone() {
         byte[] whole = RelayMessage.write(message("b", "room", "#chat", new byte[0]));
