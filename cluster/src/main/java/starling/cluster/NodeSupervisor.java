@@ -232,6 +232,11 @@ final class NodeSupervisor implements ClusterPort, ClusterOperations {
     }
 
     @Override
+    public String nodeName() {
+        return local.name().value();
+    }
+
+    @Override
     public void tell(BranchNews news) {
         lives.current().ifPresent(system -> system.tell(news));
     }

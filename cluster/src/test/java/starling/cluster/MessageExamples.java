@@ -59,6 +59,7 @@ import starling.core.spotlight.FocusCandidate;
 import starling.core.spotlight.FocusState;
 import starling.core.spotlight.HeardSpeaker;
 import starling.core.spotlight.SpotlightChange;
+import starling.media.channel.Arrived;
 import starling.media.channel.Audience;
 import starling.media.channel.BranchNews;
 import starling.media.channel.HubNews;
@@ -106,6 +107,7 @@ final class MessageExamples {
             List.of(new CodecFormat(Codec.OPUS, "minptime=10")), "{\"name\":\"x\"}", "[1]", "{}",
             TransportKind.TURN_UDP,
             1234);
+    private static final Arrived ARRIVED = new Arrived(MEMBER.connectionId(), 2, LIFE.node());
     private static final Audience AUDIENCE = new Audience(new ChannelCounts(0, 1, 1_000_000), 1L << 40,
             Optional.of(new Audience.Passage(MEMBER, true)));
     private static final Branch BRANCH = new Branch(new ChannelId("sora \u00e9\ud83d\ude00"),
@@ -253,6 +255,13 @@ final class MessageExamples {
                         List.of(MEMBER.connectionId()), Optional.of(AUDIENCE))),
                 new BranchesActor.ToBranch(BRANCH.channel(),
                         new HubNews.Checked(1, 3, Long.MIN_VALUE, Optional.of(AUDIENCE))),
+                new ChannelActor.BranchSays(NODE, new BranchNews.Change(BRANCH.channel(), 5, 7, 2, COUNTS,
+                        List.of(MEMBER.moved(2)), List.of(), AUDIENCE.withAway(Optional.of(COUNTS)), List.of(ARRIVED))),
+                new BranchesActor.ToBranch(BRANCH.channel(), new HubNews.Change(1, 2, LIFE, List.of(MEMBER.moved(2)),
+                        List.of(), Optional.of(AUDIENCE.withAway(Optional.of(COUNTS))), List.of(ARRIVED))),
+                new ChannelActor.BranchSays(NODE, new BranchNews.SessionState(BRANCH.channel(), 5, 6, BRANCH.session(),
+                        new BranchNews.Standing(BranchNews.SessionPhase.OPEN, SessionTerms.NONE, false, true, true),
+                        List.of(), NewsPage.ONLY)),
                 new BranchesActor.ToBranch(BRANCH.channel(), new HubNews.AttachAgain(5)),
                 new BranchesActor.ToBranch(BRANCH.channel(), new HubNews.OpenSession(5, BRANCH.session())),
                 new BranchesActor.ToBranch(BRANCH.channel(),

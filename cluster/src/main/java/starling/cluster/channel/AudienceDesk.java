@@ -16,12 +16,14 @@ final class AudienceDesk {
     private static final int MANY = 50;
 
     private final BranchStreams streams;
+    private final MovingAudience moving;
     private final LongSupplier nanoClock;
     private long nextNanos;
     private boolean changed;
     private Optional<BranchStreams.Passed> latest = Optional.empty();
 
-    AudienceDesk(BranchStreams streams, LongSupplier nanoClock) {
+    AudienceDesk(BranchStreams streams, MovingAudience moving, LongSupplier nanoClock) {
+        this.moving = moving;
         this.streams = streams;
         this.nanoClock = nanoClock;
         this.nextNanos = nanoClock.getAsLong();
@@ -45,8 +47,9 @@ final class AudienceDesk {
 
     void tell() {
         nextNanos = nanoClock.getAsLong() + DISTANCE_NANOS * (streams.size() > MANY ? 2 : 1);
+        moving.expire(nanoClock.getAsLong());
         streams.audience(latest);
-        changed = false;
+        changed = !moving.isEmpty();
         latest = Optional.empty();
     }
 }

@@ -14,7 +14,9 @@ import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
 import starling.core.member.MemberFacts;
 import starling.core.member.MemberPages;
+import starling.media.channel.Arrived;
 import starling.media.channel.Audience;
+import starling.media.channel.BranchNews;
 import starling.media.channel.HubNews;
 import starling.media.channel.NewsPage;
 import starling.media.channel.NodeLife;
@@ -79,10 +81,17 @@ final class BranchStreams {
         others(branch, (node, stream) -> list(node, stream, branch, List.of()));
     }
 
-    void change(NodeRef branch, List<MemberFacts> joined, List<ConnectionId> left) {
+    /** That one of the audience has moved is told only where he was. */
+    void change(NodeRef branch, BranchNews.Change change) {
         Audience all = book.audience(relays);
-        others(branch, (node, stream) -> send.accept(node, new HubNews.Change(stream.id, stream.next++, life(branch),
-                joined, left, audienceNews(node, stream, all))));
+        boolean listed = !change.joined().isEmpty() || !change.left().isEmpty();
+        others(branch, (node, stream) -> {
+            List<Arrived> arrived = change.arrived().stream().filter(each -> each.from().equals(node.name())).toList();
+            if (listed || !arrived.isEmpty()) {
+                send.accept(node, new HubNews.Change(stream.id, stream.next++, life(branch), change.joined(),
+                        change.left(), audienceNews(node, stream, all), arrived));
+            }
+        });
     }
 
     /** All branches are known: from now on it is known how many there are, too. */
@@ -114,9 +123,8 @@ final class BranchStreams {
     }
 
     private Audience audienceBesides(NodeRef node, Audience all) {
-        return relays.test(node)
-                ? all.minus(book.branch(node).map(ChannelBook.Held::audience).orElse(Audience.NONE))
-                : Audience.NONE;
+        Audience own = book.branch(node).map(ChannelBook.Held::audience).orElse(Audience.NONE);
+        return relays.test(node) ? all.minus(own).withAway(own.away()) : Audience.NONE;
     }
 
     void metadata(NodeRef branch, ConnectionId connection, String metadata) {

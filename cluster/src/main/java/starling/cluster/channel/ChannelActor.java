@@ -20,11 +20,11 @@ import starling.cluster.membership.ClusterView;
 import starling.cluster.membership.NodeRef;
 import starling.cluster.node.ClusterMessage;
 import starling.core.id.ChannelId;
+import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
 import starling.core.member.ChannelCounts;
 import starling.core.member.CloseReason;
 import starling.core.member.FilterChange;
-import starling.core.member.MemberFacts;
 import starling.core.member.RecordingChange;
 import starling.core.spotlight.SpotlightChange;
 import starling.media.channel.BranchNews;
@@ -143,7 +143,7 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
         this.shard = shard;
         this.nanoClock = nanoClock;
         this.streams = new BranchStreams(book, mail::tell, view::relays);
-        this.audience = new AudienceDesk(streams, nanoClock);
+        this.audience = new AudienceDesk(streams, book.moving(), nanoClock);
         this.desk = new SessionDesk(mail::tell);
         this.shared = new SharedValues(book, mail::tell, desk, here.focusDelay().toNanos(), nanoClock);
         this.home = new ChannelHome(book, view, nanoClock);
@@ -210,7 +210,9 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
             }
         } else if (news instanceof BranchNews.Change change) {
             if (book.change(node, change, now)) {
-                streams.change(node, change.joined(), change.left());
+                streams.change(node, change);
+                desk.arrived(node, change.arrived());
+                home.changed(!change.arrived().isEmpty());
                 audience.heard(node, change.audience());
             } else {
                 mail.tell(node, new HubNews.AttachAgain(change.life()));
@@ -224,6 +226,7 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
         } else if (news instanceof BranchNews.Check check) {
             if (book.check(node, check, now)) {
                 audience.heard(node, check.audience());
+                home.changed(false);
                 if (!check.brief()) {
                     checked(node);
                 }
@@ -363,6 +366,7 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
         shared.attached(held, !roll.isOpen());
         home.attached(held, roll.isOpen()).ifPresent(apart -> getContext().getLog().warn("channel {} has members on {}"
                 + " although it lives on {}: they stay apart until they connect again", id, node.name(), apart.name()));
+        home.changed(held.knowsMoves());
         roll.answered(node);
         streams.attach(held, home.sessionOf(held), roll.pending(), desk.toldBesides(node), now);
         streams.listing(held, now);
@@ -411,16 +415,17 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
 
     /** The branches hear of lost nodes by themselves. A node that is back already tells itself what it had. */
     private void removeGone(Predicate<NodeRef> isGone) {
-        long now = now();
         List<ChannelBook.Held> gone = book.removeGone(isGone);
         for (ChannelBook.Held lost : gone) {
             streams.close(lost.node());
             shared.closed(!roll.isOpen());
             desk.gone(lost.node());
             desk.over(Optional.empty());
-            if (view.table().byName(lost.node().name()).isEmpty()) {
-                here.lost().add(lost.node().name(), new LostSession(id, home.sessionOf(lost), lost.connections(),
-                        lost.members(now).stream().map(MemberFacts::connectionId).toList()));
+            List<ConnectionId> members = book.lostWith(lost);
+            boolean vacated = home.hasSeenMoves() && !book.isEmpty() && lost.connections() == 0 && members.isEmpty();
+            if (!vacated && view.table().byName(lost.node().name()).isEmpty()) {
+                here.lost().add(lost.node().name(),
+                        new LostSession(id, home.sessionOf(lost), lost.connections(), members));
             }
         }
         home.removeGone();

@@ -102,6 +102,11 @@ final class ChannelBook {
                     .aged(TimeUnit.NANOSECONDS.toMillis(nowNanos - listed.sinceNanos()))).toList();
         }
 
+        /** Whether somebody has moved there, or of its audience from there. */
+        boolean knowsMoves() {
+            return audience.away().isPresent() || members.values().stream().anyMatch(each -> each.facts().moves() > 0);
+        }
+
         private void heard(int newConnections, ChannelCounts newCounts, Audience newAudience, long nowNanos) {
             connections = newConnections;
             counts = newCounts;
@@ -111,8 +116,11 @@ final class ChannelBook {
 
         private void add(MemberFacts facts, long nowNanos) {
             long since = nowNanos - TimeUnit.MILLISECONDS.toNanos(facts.ageMillis());
-            if (members.putIfAbsent(facts.connectionId(), new Listed(facts, since)) == null) {
+            Listed before = members.putIfAbsent(facts.connectionId(), new Listed(facts, since));
+            if (before == null) {
                 hash += MembersHash.of(facts.connectionId());
+            } else if (facts.moves() > before.facts().moves()) { // it is back before it was released
+                members.put(facts.connectionId(), new Listed(facts, since));
             }
         }
 
@@ -131,6 +139,7 @@ final class ChannelBook {
     private final Map<String, Held> arriving = new TreeMap<>();
     /** How many there were in the audience of branches that are no more, by their lives. */
     private final Map<Long, Long> former = new LinkedHashMap<>();
+    private final MovingAudience moving = new MovingAudience();
 
     boolean isEmpty() {
         return branches.isEmpty();
@@ -151,6 +160,17 @@ final class ChannelBook {
                 .map(Listed::facts);
     }
 
+    /** Whom a branch that is no more has listed, but for those who had moved on. */
+    List<ConnectionId> lostWith(Held gone) {
+        return gone.members.values().stream().map(Listed::facts)
+                .filter(facts -> member(facts.connectionId()).filter(other -> other.moves() > facts.moves()).isEmpty())
+                .map(MemberFacts::connectionId).toList();
+    }
+
+    MovingAudience moving() {
+        return moving;
+    }
+
     /** The branch with most members; of several, the first by name. */
     Optional<Held> largest() {
         Held largest = null;
@@ -167,7 +187,7 @@ final class ChannelBook {
 
     /** The audience of all branches on these nodes, among its total those of branches that are no more. */
     Audience audience(Predicate<NodeRef> nodes) {
-        Audience all = new Audience(ChannelCounts.NONE, former.values().stream().mapToLong(Long::longValue).sum(),
+        Audience all = new Audience(moving.counts(), former.values().stream().mapToLong(Long::longValue).sum(),
                 Optional.empty());
         for (Held held : branches.values()) {
             all = nodes.test(held.node()) ? all.plus(held.audience) : all;
@@ -179,6 +199,7 @@ final class ChannelBook {
         branches.remove(held.node().name(), held); // another one may be there already
         if (branches.isEmpty()) {
             former.clear();
+            moving.forget();
         } else if (held.audience.total() > 0) {
             former.put(held.life, held.audience.total());
             former.keySet().removeIf(life -> former.size() > MAX_FORMER);
@@ -206,6 +227,9 @@ final class ChannelBook {
         Held before = branches.put(node.name(), held);
         if (before != null) {
             forget(before);
+            if (before.life == held.life) {
+                moving.heard(before.audience, held.audience, nowNanos);
+            }
         }
         former.remove(held.life);
         return Attachment.COMPLETE;
@@ -217,6 +241,7 @@ final class ChannelBook {
                 known -> known.life == change.life() && known.revision + 1 == change.revision());
         held.ifPresent(known -> {
             known.revision++;
+            moving.heard(known.audience, change.audience(), nowNanos);
             known.heard(change.connections(), change.counts(), change.audience(), nowNanos);
             change.left().forEach(known::remove);
             change.joined().forEach(member -> known.add(member, nowNanos));
@@ -241,7 +266,10 @@ final class ChannelBook {
     boolean check(NodeRef node, BranchNews.Check check, long nowNanos) {
         Optional<Held> held = branch(node).filter(known -> known.life == check.life()
                 && known.revision == check.revision() && known.hash == check.hash());
-        held.ifPresent(known -> known.heard(check.connections(), check.counts(), check.audience(), nowNanos));
+        held.ifPresent(known -> {
+            moving.heard(known.audience, check.audience(), nowNanos);
+            known.heard(check.connections(), check.counts(), check.audience(), nowNanos);
+        });
         return held.isPresent();
     }
 
@@ -265,6 +293,9 @@ final class ChannelBook {
             }
         }
         lost.forEach(this::forget);
+        if (lost.stream().anyMatch(held -> held.connections > 0)) {
+            moving.forget(); // it may have had something to say of those on their way
+        }
         return lost;
     }
 

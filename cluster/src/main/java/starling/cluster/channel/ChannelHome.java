@@ -27,6 +27,8 @@ final class ChannelHome {
     private NodeRef node;
     private Optional<SessionId> session = Optional.empty();
     private long claimEndNanos;
+    /** Whether members of this session have gone from node to node. */
+    private boolean moves;
 
     /** Somebody may be on the way to a home that an earlier bookkeeping has chosen. */
     ChannelHome(ChannelBook book, ClusterView view, LongSupplier nanoClock) {
@@ -105,11 +107,28 @@ final class ChannelHome {
         return together ? Optional.empty() : Optional.of(node);
     }
 
+    /**
+     * A branch has told how many it has. Where members move, a home that they have all left is none any more.
+     *
+     * @param moved whether it has told of a move, too
+     */
+    void changed(boolean moved) {
+        moves |= moved;
+        if (moves && node != null && book.branch(node).filter(held -> held.connections() == 0).isPresent()) {
+            book.largest().filter(largest -> largest.connections() > 0).ifPresent(largest -> node = largest.node());
+        }
+    }
+
+    boolean hasSeenMoves() {
+        return moves;
+    }
+
     /** The branch on this node has ended. */
     void closed(NodeRef ended) {
         claimEndNanos = Math.max(claimEndNanos, nanoClock.getAsLong());
         if (book.isEmpty()) {
             session = Optional.empty();
+            moves = false;
         }
         if (ended.equals(node)) {
             book.largest().ifPresent(largest -> node = largest.node());

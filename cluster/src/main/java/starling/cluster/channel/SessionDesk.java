@@ -3,6 +3,7 @@ package starling.cluster.channel;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,11 +11,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import starling.cluster.membership.NodeRef;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
 import starling.core.member.SessionSpotlight;
 import starling.core.member.SessionTerms;
+import starling.media.channel.Arrived;
 import starling.media.channel.BranchNews;
 import starling.media.channel.BranchNews.SessionPhase;
 import starling.media.channel.HubNews;
@@ -33,9 +36,11 @@ final class SessionDesk {
         private long report;
         private SessionPhase phase;
         private boolean teller;
+        private boolean heir;
+        private boolean resigned;
         /** Of the session as it is open there. */
         private SessionTerms terms = SessionTerms.NONE;
-        private Set<ConnectionId> seats = Set.of();
+        private final Set<ConnectionId> seats = new HashSet<>();
         /** Of a report whose pages are still arriving. */
         private Set<ConnectionId> arriving = new HashSet<>();
         private int pages;
@@ -47,6 +52,8 @@ final class SessionDesk {
 
     private final BiConsumer<NodeRef, HubNews> send;
     private final Map<NodeRef, Branch> branches = new LinkedHashMap<>();
+    /** How many branches hold each seat: two while its member moves. */
+    private final Map<ConnectionId, Integer> holders = new HashMap<>();
     private Optional<SessionTerms> terms = Optional.empty();
     private Optional<NodeRef> opener = Optional.empty();
     private Optional<SessionId> over = Optional.empty();
@@ -90,6 +97,7 @@ final class SessionDesk {
     private boolean reported(NodeRef node, BranchNews.SessionState news) {
         Branch branch = branches.get(node);
         if (branch == null || branch.life != news.life()) {
+            Optional.ofNullable(branch).ifPresent(this::freeAll);
             branch = new Branch(news.life());
             branches.put(node, branch);
         }
@@ -109,7 +117,12 @@ final class SessionDesk {
         branch.report = news.report();
         branch.phase = standing.phase();
         branch.teller = standing.teller();
-        branch.seats = branch.arriving;
+        branch.heir = standing.heir();
+        branch.resigned = standing.resigned();
+        freeAll(branch);
+        for (ConnectionId id : branch.arriving) {
+            take(branch, id);
+        }
         branch.arriving = new HashSet<>();
         branch.terms = standing.terms();
         if (standing.phase() == SessionPhase.OPEN) {
@@ -147,15 +160,13 @@ final class SessionDesk {
                 || branch.report != news.report()) {
             return;
         }
-        int taken = branches.values().stream().mapToInt(each -> each.seats.size()).sum();
         List<ConnectionId> given = new ArrayList<>();
         List<ConnectionId> refused = new ArrayList<>();
         for (ConnectionId id : news.connections()) {
             if (branch.seats.contains(id)) {
                 given.add(id);
-            } else if (terms.get().admits(taken)) {
-                branch.seats.add(id);
-                taken++;
+            } else if (terms.get().admits(holders.size())) {
+                take(branch, id);
                 given.add(id);
             } else {
                 refused.add(id);
@@ -167,13 +178,38 @@ final class SessionDesk {
     private void left(NodeRef node, BranchNews.SeatLeft news) {
         Branch branch = branches.get(node);
         if (branch != null && branch.life == news.life()) {
-            branch.seats.remove(news.connection());
+            free(branch, news.connection());
         }
+    }
+
+    /** Who moves has a seat already, which the branch that he has left gives back when it has heard of this. */
+    void arrived(NodeRef node, List<Arrived> members) {
+        Branch branch = branches.get(node);
+        if (branch != null && branch.terms.limited()) {
+            members.forEach(each -> take(branch, each.connection()));
+        }
+    }
+
+    private void take(Branch branch, ConnectionId id) {
+        if (branch.seats.add(id)) {
+            holders.merge(id, 1, Integer::sum);
+        }
+    }
+
+    private void free(Branch branch, ConnectionId id) {
+        if (branch.seats.remove(id)) {
+            holders.merge(id, -1, Integer::sum);
+            holders.remove(id, 0);
+        }
+    }
+
+    private void freeAll(Branch branch) {
+        List.copyOf(branch.seats).forEach(id -> free(branch, id));
     }
 
     /** A branch is no more; {@link #settle} is to follow. */
     void gone(NodeRef node) {
-        branches.remove(node);
+        Optional.ofNullable(branches.remove(node)).ifPresent(this::freeAll);
         opener = opener.filter(other -> !other.equals(node));
         if (branches.isEmpty()) {
             terms = Optional.empty();
@@ -228,13 +264,19 @@ final class SessionDesk {
         }
     }
 
-    /** There is one, and of two that a partition has left the first by name. */
+    private Optional<NodeRef> firstOpen(Predicate<Branch> suits) {
+        return branches.entrySet().stream()
+                .filter(each -> each.getValue().phase == SessionPhase.OPEN && suits.test(each.getValue()))
+                .map(Map.Entry::getKey).findFirst();
+    }
+
+    /** There is one, and of two that a partition has left the first by name. The next one is who knows most of the session. */
     private void chooseTeller() {
         Optional<NodeRef> teller = branches.entrySet().stream().filter(each -> each.getValue().teller)
                 .map(Map.Entry::getKey).min(Comparator.comparing(NodeRef::name));
         if (teller.isEmpty()) {
-            teller = branches.entrySet().stream().filter(each -> each.getValue().phase == SessionPhase.OPEN)
-                    .map(Map.Entry::getKey).findFirst();
+            teller = firstOpen(branch -> branch.heir).or(() -> firstOpen(branch -> branch.resigned))
+                    .or(() -> firstOpen(branch -> true));
         }
         NodeRef chosen = teller.orElse(null);
         branches.forEach((node, branch) -> {

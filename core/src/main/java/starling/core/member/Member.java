@@ -170,6 +170,14 @@ public record Member(Ids ids, Role role, boolean audio, boolean video, List<Code
         return with(new Metadata(metadata.signalingNotify(), metadata.authz(), ext));
     }
 
+    /** The same member, which begins with these filters; one of another node has none. */
+    public Member withFilters(ForwardingFilters filters) {
+        return new Member(ids, role, audio, video, formats, metadata, soraClient,
+                details.map(now -> new Details(now.media(), now.capabilities(), now.simulcast(), now.spotlight(),
+                        now.eventMetadata(), now.notified(), filters)),
+                names);
+    }
+
     private Member with(Metadata other) {
         return new Member(ids, role, audio, video, formats, other, soraClient, details, names);
     }

@@ -2,6 +2,7 @@ package starling.core.member;
 
 import static java.util.Objects.requireNonNull;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -21,10 +22,11 @@ import starling.core.sdp.CodecFormat;
  * @param authzMetadata {@link Member.Metadata#authz()} likewise
  * @param metadataExt {@link Member.Metadata#ext()} likewise
  * @param ageMillis how long ago it was announced when this was written; clocks of nodes need not agree
+ * @param moves how often it had gone on to another node when it came to this one: of two nodes that list it, that with the higher number has it
  */
 public record MemberFacts(ConnectionId connectionId, ClientId clientId, BundleId bundleId, Role role, boolean audio,
         boolean video, List<CodecFormat> formats, String metadata, String authzMetadata, String metadataExt,
-        TransportKind transport, long ageMillis) {
+        TransportKind transport, long ageMillis, @JsonInclude(JsonInclude.Include.NON_DEFAULT) int moves) {
     /** Roughly what a member takes between nodes, in bytes, without its metadata. */
     private static final int BASE_WEIGHT = 900;
     /** Of metadata that is told again and again. */
@@ -40,6 +42,14 @@ public record MemberFacts(ConnectionId connectionId, ClientId clientId, BundleId
         requireNonNull(authzMetadata, "authzMetadata");
         requireNonNull(metadataExt, "metadataExt");
         requireNonNull(transport, "transport");
+    }
+
+    /** Of one that has never moved. */
+    public MemberFacts(ConnectionId connectionId, ClientId clientId, BundleId bundleId, Role role, boolean audio,
+            boolean video, List<CodecFormat> formats, String metadata, String authzMetadata, String metadataExt,
+            TransportKind transport, long ageMillis) {
+        this(connectionId, clientId, bundleId, role, audio, video, formats, metadata, authzMetadata, metadataExt,
+                transport, ageMillis, 0);
     }
 
     /** @param ageNanos since its announcement */
@@ -64,13 +74,19 @@ public record MemberFacts(ConnectionId connectionId, ClientId clientId, BundleId
     /** The same member at another time. */
     public MemberFacts aged(long newAgeMillis) {
         return new MemberFacts(connectionId, clientId, bundleId, role, audio, video, formats, metadata, authzMetadata,
-                metadataExt, transport, newAgeMillis);
+                metadataExt, transport, newAgeMillis, moves);
     }
 
     /** The same member after the application has put this, JSON text. */
     public MemberFacts withMetadataExt(String newMetadata) {
         return new MemberFacts(connectionId, clientId, bundleId, role, audio, video, formats, metadata, authzMetadata,
-                newMetadata, transport, ageMillis);
+                newMetadata, transport, ageMillis, moves);
+    }
+
+    /** The same member after so many moves. */
+    public MemberFacts moved(int newMoves) {
+        return new MemberFacts(connectionId, clientId, bundleId, role, audio, video, formats, metadata, authzMetadata,
+                metadataExt, transport, ageMillis, newMoves);
     }
 
     /** The same, without metadata if that is long: for what is told often. */
@@ -78,7 +94,7 @@ public record MemberFacts(ConnectionId connectionId, ClientId clientId, BundleId
         return weight() - BASE_WEIGHT <= MAX_BRIEF_WEIGHT
                 ? this
                 : new MemberFacts(connectionId, clientId, bundleId, role, audio, video, formats, "", "", "", transport,
-                        ageMillis);
+                        ageMillis, moves);
     }
 
     /** An upper estimate of its size between nodes, bytes. */

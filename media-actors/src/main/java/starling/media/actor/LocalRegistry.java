@@ -12,7 +12,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import starling.core.health.RelayLoss;
 import starling.core.health.Review;
@@ -29,6 +28,7 @@ import starling.media.actor.branch.BranchRegister;
 import starling.media.actor.branch.SessionTally;
 import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.ConnectionCommand;
+import starling.media.actor.command.MemberMove;
 import starling.media.actor.command.NodeCommand;
 import starling.media.actor.command.StreamChange;
 import starling.media.channel.HubNews;
@@ -51,6 +51,7 @@ import starling.media.members.MemberSelection;
 import starling.media.members.PastCalls;
 import starling.media.members.PictureWish;
 import starling.media.members.RtcStatsPage;
+import starling.media.move.Belonging;
 import starling.media.port.Branch;
 import starling.media.port.BranchPort;
 import starling.media.port.NodeEvents;
@@ -67,6 +68,9 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
 
     /** A connection answers at once; one that has just ended does not. */
     private static final int ENDED_SECONDS = 3;
+
+    /** In the luggage of a member that moves. */
+    private static final String CREATED = "registry.created";
 
     private final InstantSource clock;
     private final Map<ConnectionId, ActorRef<ConnectionCommand>> connections = new ConcurrentHashMap<>();
@@ -111,6 +115,47 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
         }
     }
 
+    /** One that is to come from another node; it may have been here, and its actor of then not have ended. */
+    void connectionExpected(ConnectionId id, ActorRef<ConnectionCommand> actor) {
+        if (members.channelOf(id).isEmpty()) {
+            connections.put(id, actor);
+        }
+    }
+
+    /** As {@link #connectionGone(ConnectionId)}, unless the connection has another actor by now. */
+    Optional<ChannelId> connectionGone(ConnectionId id, ActorRef<?> actor) {
+        return actor.equals(connections.get(id)) ? connectionGone(id) : Optional.empty();
+    }
+
+    /** What a step of a move changes here; told by the parent of all connections before the branch hears of it. */
+    void moved(MemberMove step) {
+        Optional<SessionTally> tally = Optional.ofNullable(branches.get(step.channel())).map(Local::tally);
+        if (step instanceof MemberMove.Describe describe) {
+            members.described(describe.id(), clock.instant().plus(MemberMove.DESCRIBED));
+        } else if (step instanceof MemberMove.Stay stay) {
+            members.stays(stay.id());
+        } else if (step instanceof MemberMove.Arrive arrive) {
+            Member member = arrive.moved().member();
+            Belonging belonging = arrive.moved().belonging();
+            connections.put(member.connectionId(), arrive.connection());
+            members.arrived(member, Optional.ofNullable(belonging.luggage().get(CREATED)).map(Instant::parse)
+                    .orElseGet(() -> clock.instant().minusMillis(belonging.ageMillis())));
+            tally.ifPresent(here -> here.arrived(belonging.ties().share()));
+        } else if (step instanceof MemberMove.Depart depart) {
+            ConnectionId id = depart.moved().member().connectionId();
+            rtcStats.remove(id);
+            if (members.left(id).flatMap(MemberTable.Row::created).isPresent()) {
+                tally.ifPresent(here -> here.departed(depart.moved().belonging().ties().share()));
+            }
+        }
+    }
+
+    @Override
+    public Map<String, String> luggage(ConnectionId connection) {
+        return members.row(connection).flatMap(MemberTable.Row::created)
+                .map(created -> Map.of(CREATED, created.toString())).orElse(Map.of());
+    }
+
     /** The channel it was in, if any. */
     Optional<ChannelId> connectionGone(ConnectionId id) {
         connections.remove(id);
@@ -140,10 +185,6 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
     @Override
     public void rtcReported(RtcReport report) {
         rtcStats.put(report.member().connectionId(), report.at(), report.stats());
-    }
-
-    void shutDown(ConnectionId id) {
-        tell(id, new ConnectionCommand.ShutDown());
     }
 
     @Override
@@ -205,7 +246,7 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
         return local != null;
     }
 
-    private boolean tell(ConnectionId connection, ConnectionCommand message) {
+    boolean tell(ConnectionId connection, ConnectionCommand message) {
         ActorRef<ConnectionCommand> actor = connections.get(connection);
         if (actor != null) {
             actor.tell(message);
@@ -382,7 +423,7 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
         if (members.channelOf(connection).filter(channel::equals).isEmpty()) {
             return new NotifyMetadata.NoConnection();
         }
-        return members.edit(connection, edit,
+        return members.edit(connection, edit, clock.instant(),
                 metadata -> tell(channel, new BranchCommand.MetadataChanged(connection, metadata)));
     }
 

@@ -29,12 +29,36 @@ final class MemberTable {
 
     private final Map<ConnectionId, ChannelId> channels = new ConcurrentHashMap<>();
     private final Map<ChannelId, Map<ConnectionId, Row>> rows = new ConcurrentHashMap<>();
+    /** Members that are about to move with the metadata that they have now, and until when. */
+    private final Map<ConnectionId, Instant> described = new ConcurrentHashMap<>();
 
     void joined(Member member, Instant now) {
+        put(new Row(member, now, Optional.empty()));
+    }
+
+    /** One has moved here, whose media came up then. */
+    void arrived(Member member, Instant created) {
+        put(new Row(member, created, Optional.of(created)));
+    }
+
+    /** Its metadata stays as it is until then; a change that is being made is finished first. */
+    void described(ConnectionId connection, Instant until) {
+        channelOf(connection).ifPresent(channel -> rows.computeIfPresent(channel, (id, members) -> {
+            described.put(connection, until);
+            return members;
+        }));
+    }
+
+    void stays(ConnectionId connection) {
+        described.remove(connection);
+    }
+
+    private void put(Row row) {
+        Member member = row.member();
         channels.put(member.connectionId(), member.channelId());
         rows.compute(member.channelId(), (id, present) -> {
             Map<ConnectionId, Row> members = present == null ? new ConcurrentHashMap<>() : present;
-            members.put(member.connectionId(), new Row(member, now, Optional.empty()));
+            members.put(member.connectionId(), row);
             return members;
         });
     }
@@ -61,7 +85,8 @@ final class MemberTable {
      *
      * @param told gets the new metadata before anybody else changes it
      */
-    NotifyMetadata.Outcome edit(ConnectionId connection, NotifyMetadata.Edit edit, Consumer<JsonText> told) {
+    NotifyMetadata.Outcome edit(ConnectionId connection, NotifyMetadata.Edit edit, Instant now,
+            Consumer<JsonText> told) {
         ChannelId channel = channels.get(connection);
         NotifyMetadata.Outcome[] outcome = {new NotifyMetadata.NoConnection()};
         if (channel == null) {
@@ -69,7 +94,7 @@ final class MemberTable {
         }
         rows.computeIfPresent(channel, (id, members) -> {
             members.computeIfPresent(connection, (c, row) -> {
-                if (row.created().isEmpty()) {
+                if (row.created().isEmpty() || now.isBefore(described.getOrDefault(connection, Instant.MIN))) {
                     return row;
                 }
                 outcome[0] = NotifyMetadata.apply(row.member().notifyMetadata(), edit);
@@ -87,6 +112,7 @@ final class MemberTable {
     /** What was known of it. */
     Optional<Row> left(ConnectionId connection) {
         ChannelId channel = channels.remove(connection);
+        described.remove(connection);
         if (channel == null) {
             return Optional.empty();
         }

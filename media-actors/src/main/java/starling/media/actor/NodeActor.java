@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
@@ -25,6 +26,7 @@ import starling.core.terms.SignalingSettings;
 import starling.media.actor.branch.BranchActor;
 import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.ConnectionCommand;
+import starling.media.actor.command.MemberMove;
 import starling.media.actor.command.NodeCommand;
 import starling.media.actor.connection.ConnectionActor;
 import starling.media.actor.connection.ConnectionInput;
@@ -64,14 +66,17 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
         }
     }
 
+    private record Connection(ConnectionId id, ActorRef<ConnectionCommand> actor) {}
+
     private final TimerScheduler<NodeCommand> timers;
     private final NodeContext node;
     private final LocalRegistry registry;
     private final Turnstile turnstile;
-    private final Map<ActorRef<?>, ConnectionId> connections = new HashMap<>();
+    private final Map<ActorRef<?>, Connection> connections = new HashMap<>();
     private final Map<ChannelId, Channel> channels = new HashMap<>();
     private final Map<ActorRef<?>, ChannelId> channelsByActor = new HashMap<>();
     private final Set<ActorRef<Done>> shutDownRequests = new HashSet<>();
+    private long spawned;
     private boolean stopping;
 
     private NodeActor(ActorContext<NodeCommand> context, TimerScheduler<NodeCommand> timers, NodeContext node,
@@ -106,6 +111,7 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
                 .onMessage(Accept.class, this::onAccept)
                 .onMessage(NodeCommand.JoinChannel.class, this::onJoinChannel)
                 .onMessage(NodeCommand.LeaveChannel.class, this::onLeaveChannel)
+                .onMessage(MemberMove.class, this::onMemberMove)
                 .onMessage(NodeCommand.ChannelIdle.class, this::onChannelIdle)
                 .onMessage(NodeCommand.EndSession.class, this::onEndSession)
                 .onMessage(ShutDown.class, this::onShutDown)
@@ -124,12 +130,60 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
         ClientProtocol protocol = message.socket().offers()
                 ? new WhipSession(signaling, id, node.random(), node.clocks().nanos())
                 : new SignalingSession(signaling, id, node.random(), node.clocks().nanos());
-        ActorRef<ConnectionCommand> actor = getContext().spawn(ConnectionActor.create(node, turnstile,
-                getContext().getSelf(), id, protocol, message.socket(), message.input()), "connection-" + id.value());
-        getContext().watch(actor);
-        connections.put(actor, id);
+        ActorRef<ConnectionCommand> actor = startConnection(id, ConnectionActor.create(node, turnstile,
+                getContext().getSelf(), id, protocol, message.socket(), message.input()));
         registry.connectionStarted(id, actor, message.socket());
         return this;
+    }
+
+    /** A connection that moves away and back may have two actors for a moment. */
+    private ActorRef<ConnectionCommand> startConnection(ConnectionId id, Behavior<ConnectionCommand> behavior) {
+        ActorRef<ConnectionCommand> actor = getContext().spawn(behavior, "connection-" + id.value() + "-" + ++spawned);
+        getContext().watch(actor);
+        connections.put(actor, new Connection(id, actor));
+        return actor;
+    }
+
+    private Behavior<NodeCommand> onMemberMove(MemberMove step) {
+        if (step instanceof MemberMove.Expect expect) {
+            expect(expect);
+            return this;
+        }
+        Channel channel = channels.get(step.channel());
+        if (step instanceof MemberMove.Arrive arrive
+                && !takes(channel, arrive.moved().member().connectionId())) {
+            arrive.connection().tell(new ConnectionCommand.Ended(CloseReason.CHANNEL_UNAVAILABLE));
+            return this;
+        }
+        registry.moved(step);
+        if (channel != null) {
+            channel.actor.tell(step);
+            endWithoutMembers(step.channel());
+        } else if (step instanceof MemberMove.Depart depart) {
+            registry.tell(depart.moved().member().connectionId(), new MemberMove.Released());
+        }
+        return this;
+    }
+
+    private void expect(MemberMove.Expect expect) {
+        if (stopping || registry.channelOf(expect.id()).isPresent()) {
+            expect.connection().tell(new ConnectionCommand.Ended(CloseReason.CHANNEL_UNAVAILABLE));
+            return;
+        }
+        Channel channel = channels.computeIfAbsent(expect.channel(),
+                id -> startChannel(id, Optional.of(expect.session())));
+        if (channel.ending) {
+            expect.connection().tell(new ConnectionCommand.Ended(CloseReason.CHANNEL_UNAVAILABLE));
+            return;
+        }
+        registry.connectionExpected(expect.id(), expect.connection());
+        channel.joins++;
+        channel.actor.tell(expect);
+    }
+
+    /** Nobody is here twice, and nobody comes into a session that ends. */
+    private boolean takes(@Nullable Channel channel, ConnectionId id) {
+        return channel != null && !channel.ending && registry.channelOf(id).isEmpty();
     }
 
     private Behavior<NodeCommand> onJoinChannel(NodeCommand.JoinChannel message) {
@@ -187,7 +241,7 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
         shutDownRequests.add(message.replyTo());
         if (!stopping) {
             stopping = true;
-            connections.values().forEach(registry::shutDown);
+            connections.values().forEach(each -> each.actor().tell(new ConnectionCommand.ShutDown()));
             timers.startSingleTimer(ShutDownElapsed.class, new ShutDownElapsed(), SHUTDOWN_LIMIT);
         }
         answerWhenEmpty();
@@ -203,9 +257,9 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
     }
 
     private Behavior<NodeCommand> onTerminated(Terminated signal) {
-        ConnectionId connection = connections.remove(signal.getRef());
+        Connection connection = connections.remove(signal.getRef());
         if (connection != null) {
-            registry.connectionGone(connection).ifPresent(this::endWithoutMembers);
+            registry.connectionGone(connection.id(), connection.actor()).ifPresent(this::endWithoutMembers);
             answerWhenEmpty();
         }
         ChannelId channel = channelsByActor.remove(signal.getRef());

@@ -13,14 +13,22 @@ import starling.core.member.MemberFacts;
  * @param counts how many there are
  * @param total how many there have been, those that are gone included
  * @param latest empty: nobody since this was told last
+ * @param away how many more have moved from a branch than to it; empty: none has done either. The bookkeeping says back what it has heard of that
  */
 public record Audience(ChannelCounts counts, long total,
-        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Passage> latest) {
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Passage> latest,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<ChannelCounts> away) {
     public static final Audience NONE = new Audience(ChannelCounts.NONE, 0, Optional.empty());
 
     public Audience {
         requireNonNull(counts, "counts");
         latest = latest == null ? Optional.empty() : latest;
+        away = away == null ? Optional.empty() : away;
+    }
+
+    /** Of which nobody has moved. */
+    public Audience(ChannelCounts counts, long total, Optional<Passage> latest) {
+        this(counts, total, latest, Optional.empty());
     }
 
     /** Somebody came, or is {@code gone}. */
@@ -41,7 +49,11 @@ public record Audience(ChannelCounts counts, long total,
     }
 
     public Audience withLatest(Optional<Passage> passage) {
-        return new Audience(counts, total, passage);
+        return new Audience(counts, total, passage, away);
+    }
+
+    public Audience withAway(Optional<ChannelCounts> moved) {
+        return new Audience(counts, total, latest, moved);
     }
 
     public Audience withoutLatest() {

@@ -2,6 +2,7 @@ package starling.media.channel;
 
 import static java.util.Objects.requireNonNull;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
@@ -78,15 +79,24 @@ public sealed interface BranchNews {
      * Listed members came and went.
      *
      * @param revision one more than that of the summary or change before
+     * @param arrived who of them, and of the audience, has come over from other nodes
      */
     record Change(ChannelId channel, long life, long revision, int connections, ChannelCounts counts,
-            List<MemberFacts> joined, List<ConnectionId> left, Audience audience) implements BranchNews {
+            List<MemberFacts> joined, List<ConnectionId> left, Audience audience,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Arrived> arrived) implements BranchNews {
         public Change {
             requireNonNull(channel, "channel");
             requireNonNull(counts, "counts");
             joined = List.copyOf(joined);
             left = List.copyOf(left);
             audience = audience == null ? Audience.NONE : audience;
+            arrived = arrived == null ? List.of() : List.copyOf(arrived);
+        }
+
+        /** Nobody has moved. */
+        public Change(ChannelId channel, long life, long revision, int connections, ChannelCounts counts,
+                List<MemberFacts> joined, List<ConnectionId> left, Audience audience) {
+            this(channel, life, revision, connections, counts, joined, left, audience, List.of());
         }
 
         /** In a branch without an audience. */
@@ -220,11 +230,20 @@ public sealed interface BranchNews {
      *
      * @param terms of an open session
      * @param teller whether this branch tells of the session
+     * @param heir whether it knows all of the session's past from the one that does, and is to tell after it
+     * @param resigned whether it knows all that, too, but its members have moved away
      */
-    record Standing(SessionPhase phase, SessionTerms terms, boolean teller) {
+    record Standing(SessionPhase phase, SessionTerms terms, boolean teller,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean heir,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean resigned) {
         public Standing {
             requireNonNull(phase, "phase");
             requireNonNull(terms, "terms");
+        }
+
+        /** Where nobody has moved. */
+        public Standing(SessionPhase phase, SessionTerms terms, boolean teller) {
+            this(phase, terms, teller, false, false);
         }
     }
 

@@ -81,14 +81,23 @@ public sealed interface HubNews {
      * Members of another branch came and went.
      *
      * @param audience of all other branches from now on; empty: as it was
+     * @param arrived who has come there from the branch that is told
      */
     record Change(long stream, long number, NodeLife node, List<MemberFacts> joined, List<ConnectionId> left,
-            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Audience> audience) implements HubNews {
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Audience> audience,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Arrived> arrived) implements HubNews {
         public Change {
             requireNonNull(node, "node");
             joined = List.copyOf(joined);
             left = List.copyOf(left);
             audience = audience == null ? Optional.empty() : audience;
+            arrived = arrived == null ? List.of() : List.copyOf(arrived);
+        }
+
+        /** Nobody has moved. */
+        public Change(long stream, long number, NodeLife node, List<MemberFacts> joined, List<ConnectionId> left,
+                Optional<Audience> audience) {
+            this(stream, number, node, joined, left, audience, List.of());
         }
 
         /** Nothing else has changed. */

@@ -44,6 +44,11 @@ public interface ClusterPort {
         return serves() ? Optional.empty() : Optional.of("it serves nobody at the moment");
     }
 
+    /** By which the other nodes know this one. */
+    default String nodeName() {
+        return "";
+    }
+
     /** For the channel's bookkeeping. Lost while the clustered half is down: it asks for summaries when it is back. */
     void tell(BranchNews news);
 

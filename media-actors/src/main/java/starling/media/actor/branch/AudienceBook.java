@@ -15,6 +15,8 @@ final class AudienceBook {
     private final Map<ConnectionId, ChannelMembers.Entry> members = new LinkedHashMap<>();
     private ChannelCounts counts = ChannelCounts.NONE;
     private long total;
+    /** See {@link Audience#away}. */
+    private Optional<ChannelCounts> away = Optional.empty();
     /** Who came or went last since somebody was told; null: nobody. */
     private ChannelMembers.@Nullable Entry latest;
     private boolean gone;
@@ -23,6 +25,7 @@ final class AudienceBook {
     void add(ChannelMembers.Entry entry) {
         members.put(entry.member.connectionId(), entry);
         counts = counts.plus(ChannelCounts.one(entry.member.role()));
+        entry.counted = true;
         total++;
         passed(entry, false);
     }
@@ -37,6 +40,28 @@ final class AudienceBook {
         return entry != null;
     }
 
+    /** One has moved here, who stays in the total of the node where he began. */
+    void arrived(ChannelMembers.Entry entry) {
+        members.put(entry.member.connectionId(), entry);
+        entry.counted = true;
+        moved(ChannelCounts.one(entry.member.role()));
+    }
+
+    void departed(ChannelMembers.Entry entry) {
+        members.remove(entry.member.connectionId());
+        moved(ChannelCounts.NONE.minus(ChannelCounts.one(entry.member.role())));
+    }
+
+    private void moved(ChannelCounts more) {
+        counts = counts.plus(more);
+        away = Optional.of(away.orElse(ChannelCounts.NONE).minus(more));
+        changed = true;
+    }
+
+    Optional<ChannelCounts> away() {
+        return away;
+    }
+
     /** Takes the oldest out, at most so many: they are listed from now on. */
     Map<ConnectionId, ChannelMembers.Entry> take(int most) {
         Map<ConnectionId, ChannelMembers.Entry> taken = new LinkedHashMap<>();
@@ -44,6 +69,7 @@ final class AudienceBook {
                 && taken.size() < most;) {
             ChannelMembers.Entry entry = each.next();
             each.remove();
+            entry.counted = false;
             taken.put(entry.member.connectionId(), entry);
             counts = counts.minus(ChannelCounts.one(entry.member.role()));
         }
@@ -66,7 +92,7 @@ final class AudienceBook {
                 MemberFacts.of(entry.member, entry.transport(), entry.ageNanos(nowNanos)).brief(), gone));
         latest = null;
         changed = false;
-        return new Audience(counts, total, passage);
+        return new Audience(counts, total, passage, away);
     }
 
     private void passed(ChannelMembers.Entry entry, boolean isGone) {

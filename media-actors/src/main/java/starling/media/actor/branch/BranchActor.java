@@ -18,6 +18,7 @@ import starling.core.terms.SignalingSettings;
 import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.ConnectionCommand;
 import starling.media.actor.command.FilterRequest;
+import starling.media.actor.command.MemberMove;
 import starling.media.actor.command.NodeCommand;
 import starling.media.actor.command.StreamChange;
 import starling.media.channel.HubNews;
@@ -51,6 +52,8 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
     private final SharedBitRate bitRate;
     private final BranchRecording recording;
     private final BranchSpotlight spotlight;
+    private final SenderPlaces places;
+    private final BranchMoves moves;
     private boolean flushing;
     private boolean tracksChanged;
     private boolean stopped;
@@ -70,10 +73,14 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
         this.recording = session.recording();
         this.spotlight = session.spotlight();
         this.voice = new BranchVoice(branch, members, book, filters, session);
+        this.places = new SenderPlaces(node);
+        Onward onward = new Onward();
         this.hearing = new BranchHearing(branch, session, voice,
                 new RemoteArrivals(id, node.settings().signaling().names(), members, events, session.reports(),
-                        recording),
+                        recording, places, onward),
                 this::changed, this::announce);
+        this.moves = new BranchMoves(branch,
+                new BranchParts(members, book, filters, events, places, bitRate, session, voice, hearing), onward);
         session.begin();
         voice.summary();
         voice.armCheck(true);
@@ -97,6 +104,9 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
                 .onMessage(BranchCommand.Join.class, this::onJoin)
                 .onMessage(BranchCommand.Connected.class, this::onConnected)
                 .onMessage(BranchCommand.Leave.class, this::onLeave)
+                .onMessage(MemberMove.class, this::onMove)
+                .onMessage(BranchMoves.Look.class, this::onMovesLook)
+                .onMessage(BranchHearing.SearchOver.class, this::onSearchOver)
                 .onMessage(BranchCommand.MetadataChanged.class, this::onMetadataChanged)
                 .onMessage(BranchCommand.Attach.class, this::onAttach)
                 .onMessage(BranchCommand.HubSaid.class, this::onHubSaid)
@@ -157,6 +167,13 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
     }
 
     private Behavior<BranchCommand> onLeave(BranchCommand.Leave message) {
+        if (book.owesArrivals()) {
+            voice.changes(); // others know who has just moved here, and hear of his end only from where they know him to be
+        }
+        if (moves.going().goesOnElsewhere(message.connection())) {
+            flushLater();
+            return this;
+        }
         ChannelMembers.Entry entry = members.remove(message.connection());
         filters.left(message.connection());
         session.gate().left(message.connection());
@@ -165,6 +182,8 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
             return this;
         }
         recording.left(message.connection());
+        places.forget(message.connection());
+        hearing.remote().moves().left(message.connection(), entry.moves());
         book.left(message.connection());
         session.reports().left(entry, message.end(), branch.now());
         if (entry.announced()) {
@@ -172,8 +191,25 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
             events.destroyed(entry, session.session(), branch.now());
             flushLater();
         }
-        session.idleIfEmpty();
+        moves.going().idleIfEmpty();
         session.register();
+        return this;
+    }
+
+    private Behavior<BranchCommand> onMove(MemberMove step) {
+        tracksChanged |= moves.take(step);
+        flushLater();
+        return this;
+    }
+
+    private Behavior<BranchCommand> onMovesLook(BranchMoves.Look message) {
+        moves.look();
+        flushLater();
+        return this;
+    }
+
+    private Behavior<BranchCommand> onSearchOver(BranchHearing.SearchOver message) {
+        hearing.endSearch();
         return this;
     }
 
@@ -200,6 +236,7 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
             flushLater();
         }
         hearing.heard(message.news());
+        moves.coming().answer();
         return this;
     }
 
@@ -216,10 +253,15 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
 
     private Behavior<BranchCommand> onNodeGone(BranchCommand.NodeGone message) {
         hearing.nodeGone(message.node());
+        if (moves.going().isWaiting()) {
+            moves.going().nodeGone(message.node());
+            flushLater();
+        }
         return this;
     }
 
     private Behavior<BranchCommand> onFlush(Flush message) {
+        moves.going().settle();
         flushing = false;
         filters.takeChanged()
                 .forEach((entry, blocked) -> entry.actor.tell(new StreamChange.Blocked(blocked)));
@@ -229,10 +271,12 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
         members.takeChanged(tracksChanged)
                 .forEach(entry -> entry.actor.tell(new ConnectionCommand.PeersChanged(members.wanted(entry))));
         tracksChanged = false;
+        moves.coming().tracksTold();
         // First, for who hears of a connection by an event may ask the bookkeeping about it at once.
         voice.changes();
         events.flush(branch.now());
         spotlight.flush();
+        moves.going().changesTold();
         armUpdates();
         return this;
     }
@@ -314,11 +358,15 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
             session.reports().left(entry, ConnectionEnd.of(CloseReason.CHANNEL_UNAVAILABLE), branch.now());
         }
         SessionEnd end = stopped ? SessionEnd.TERMINATED_API : SessionEnd.SERVER_SHUTDOWN;
-        recording.end(session.endsWith(end, hearing.isAlone()));
+        boolean alone = hearing.isAlone() && !moves.going().isWaiting();
+        recording.end(session.endsWith(end, alone));
+        places.end();
+        moves.coming().end();
+        moves.going().end();
         spotlight.end();
         session.gate().stop(() -> session.reports().beganTooLate(end));
         branch.node().cluster().tell(book.closed());
-        session.over(end, hearing.isAlone());
+        session.over(end, alone);
         return this;
     }
 

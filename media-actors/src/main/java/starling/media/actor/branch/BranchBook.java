@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToLongFunction;
 import starling.core.id.ChannelId;
@@ -13,6 +14,7 @@ import starling.core.id.SessionId;
 import starling.core.member.ChannelCounts;
 import starling.core.member.MemberFacts;
 import starling.core.member.MemberPages;
+import starling.media.channel.Arrived;
 import starling.media.channel.Audience;
 import starling.media.channel.BranchNews;
 import starling.media.channel.MembersHash;
@@ -25,6 +27,8 @@ import starling.media.channel.NewsPage;
 final class BranchBook {
     /** So many of the audience are listed at a time when the channel is small again. */
     private static final int PORTION = 100;
+    /** In one message, beside a page of members. */
+    private static final int MAX_ARRIVED = 300;
 
     private final ChannelId channel;
     private final long life;
@@ -34,6 +38,11 @@ final class BranchBook {
     private final List<ConnectionId> left = new ArrayList<>();
     private final AudienceBook audience = new AudienceBook();
     private final Set<ConnectionId> metadataChanged = new LinkedHashSet<>();
+    private final List<Arrived> arrived = new ArrayList<>();
+    /** Whether somebody has moved, so that there are more or fewer here than was told. */
+    private boolean moved;
+    /** While members move, two branches have to agree on who is listed: the audience stays as it is. */
+    private boolean steady;
     private long revision;
     private long hash;
     private boolean counted;
@@ -66,6 +75,45 @@ final class BranchBook {
         }
     }
 
+    /** One has moved here, and is listed if he was; the book may still have him from when he moved away. */
+    void arrived(ChannelMembers.Entry entry, boolean isListed, String from) {
+        ConnectionId id = entry.member.connectionId();
+        if (told.remove(id) != null) {
+            metadataChanged.remove(id);
+            hash -= MembersHash.of(id);
+        }
+        if (isListed) {
+            joined.put(id, entry);
+        } else {
+            audience.arrived(entry);
+        }
+        arrived.add(new Arrived(id, entry.moves(), from));
+        moved = true;
+    }
+
+    /** One has moved away. If he is listed, he stays so until he has {@link #left}. */
+    void departed(ChannelMembers.Entry entry) {
+        if (entry.counted) {
+            audience.departed(entry);
+            moved = true;
+        }
+    }
+
+    /** Whether somebody has arrived of whom nobody was told yet. */
+    boolean owesArrivals() {
+        return !arrived.isEmpty();
+    }
+
+    /** See {@link Audience#away}. */
+    Optional<ChannelCounts> away() {
+        return audience.away();
+    }
+
+    /** Whether members are on their way. */
+    void steady(boolean isSteady) {
+        steady = isSteady;
+    }
+
     private boolean lists(int everybody, int most) {
         return mostListed > 0 && (!counted || everybody <= most);
     }
@@ -93,7 +141,7 @@ final class BranchBook {
 
     /** Half as many as before: not everybody who comes and goes is to change who is listed. */
     private boolean isToBeListed(int everybody) {
-        return !audience.isEmpty() && lists(everybody, mostListed / 2);
+        return !steady && !audience.isEmpty() && lists(everybody, mostListed / 2);
     }
 
     /**
@@ -111,7 +159,7 @@ final class BranchBook {
                     told.get(id).member.metadata().ext().toString()));
         }
         metadataChanged.clear();
-        if (joined.isEmpty() && left.isEmpty()) {
+        if (joined.isEmpty() && left.isEmpty() && !moved) {
             return changes;
         }
         List<ConnectionId> gone = List.copyOf(left);
@@ -119,11 +167,22 @@ final class BranchBook {
         boolean first = true;
         for (List<MemberFacts> page : MemberPages.of(facts(joined, entry -> entry.ageNanos(nowNanos)))) {
             changes.add(new BranchNews.Change(channel, life, ++revision, connections, counts, page,
-                    first ? gone : List.of(), first ? others : others.withoutLatest()));
+                    first ? gone : List.of(), first ? others : others.withoutLatest(), List.of()));
             first = false;
         }
+        changes.add(withArrivals((BranchNews.Change) changes.remove(changes.size() - 1)));
         settle();
         return changes;
+    }
+
+    /** For the last page: who hears of an arrival has heard of the member, too. */
+    private BranchNews withArrivals(BranchNews.Change last) {
+        List<Arrived> some = arrived.subList(0, Math.min(arrived.size(), MAX_ARRIVED));
+        BranchNews change = new BranchNews.Change(channel, life, last.revision(), last.connections(), last.counts(),
+                last.joined(), last.left(), last.audience(), some);
+        some.clear();
+        moved = !arrived.isEmpty();
+        return change;
     }
 
     /** Everything, as of now. */
@@ -160,6 +219,8 @@ final class BranchBook {
     private static List<MemberFacts> facts(Map<ConnectionId, ChannelMembers.Entry> entries,
             ToLongFunction<ChannelMembers.Entry> age) {
         return entries.values().stream()
-                .map(entry -> MemberFacts.of(entry.member, entry.transport(), age.applyAsLong(entry))).toList();
+                .map(entry -> MemberFacts.of(entry.member, entry.transport(), age.applyAsLong(entry))
+                        .moved(entry.moves()))
+                .toList();
     }
 }

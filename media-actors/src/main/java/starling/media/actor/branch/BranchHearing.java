@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.function.Consumer;
 import starling.core.id.ConnectionId;
+import starling.core.member.ChannelCounts;
 import starling.media.actor.command.BranchCommand;
 import starling.media.channel.HubNews;
 import starling.media.channel.NodeLife;
@@ -21,6 +22,12 @@ final class BranchHearing {
     /** How long the first members here wait to be announced until it is known who is elsewhere. */
     static final Duration HEARING_LIMIT = Duration.ofSeconds(1);
 
+    /** How long a member that is no longer on its node may turn up on one that has not been heard of yet. */
+    static final Duration SEARCH = Duration.ofSeconds(3);
+
+    /** That time is over. */
+    record SearchOver() implements BranchCommand {}
+
     /** The bookkeeping has not answered. */
     record NothingHeard() implements BranchCommand {}
 
@@ -31,6 +38,7 @@ final class BranchHearing {
     private final Consumer<RemoteArrivals.Change> changed;
     private final Consumer<BranchCommand.Connected> announce;
     private final RemoteMembers remote;
+    private final MissingMembers missing = new MissingMembers();
     /** While nothing is known yet of a channel that others have: who is connected already. */
     private final Queue<BranchCommand.Connected> early = new ArrayDeque<>();
     private boolean waiting;
@@ -68,17 +76,41 @@ final class BranchHearing {
         return remote.isEmpty();
     }
 
+    /** What is known of the other nodes. */
+    RemoteMembers remote() {
+        return remote;
+    }
+
+    /** Of the audience here, others have moved than before; see {@link Audience#away}. */
+    void away(Optional<ChannelCounts> away) {
+        remote.away(away.orElse(ChannelCounts.NONE));
+        arrivals.count(remote.audience());
+    }
+
+    /** A listed member has come here, or gone from here to another node, with so many moves. */
+    void moved(ConnectionId id, int moves) {
+        remote.moves().came(id, moves);
+        missing.found(id);
+    }
+
+    /** A listed member that has gone from here with so many moves is nowhere. */
+    void vanished(ConnectionId id, int moves) {
+        remote.moves().left(id, moves);
+        changed.accept(arrivals.remove(List.of(id), session.session(), branch.now()));
+    }
+
     void heard(HubNews news) {
         if (news instanceof HubNews.Attached attached) {
             remote.attached(attached).ifPresent(difference -> attached(attached, difference));
         } else if (news instanceof HubNews.Listing listing) {
-            apply(listing.node(), remote.listing(listing));
+            apply(listing.node(), remote.listing(listing).map(this::searching));
             session.recording().othersMayHaveEnded();
             if (session.isStaying() && listing.members().isEmpty()) {
                 idle();
             }
         } else if (news instanceof HubNews.Change change) {
             apply(change.node(), remote.changed(change));
+            changed.accept(new RemoteArrivals.Change(arrivals.arrived(change.node(), change.arrived()), false));
         } else if (news instanceof HubNews.Metadata metadata) {
             apply(metadata.node(), remote.metadata(metadata));
         } else if (news instanceof HubNews.Checked checked) {
@@ -95,10 +127,42 @@ final class BranchHearing {
                 session.recording().othersMayHaveEnded();
             }
         }
+        if (remote.knowsAll()) {
+            endSearch();
+        }
         session.recording().others(remote.hasBranches());
         if (waiting && remote.isComplete()) {
             announceEarly();
         }
+    }
+
+    /** Nodes are listed one after the other: who is missing from one list may be in the next. */
+    private RemoteMembers.Difference searching(RemoteMembers.Difference difference) {
+        if (remote.knowsAll()) {
+            return difference;
+        }
+        search(difference.left(), Optional.empty());
+        return new RemoteMembers.Difference(difference.joined(), List.of(), difference.metadata());
+    }
+
+    private void search(List<ConnectionId> members, Optional<NodeLife> lostWith) {
+        if (missing.isEmpty() && !members.isEmpty()) {
+            branch.later(new SearchOver(), SEARCH);
+        }
+        missing.add(members, lostWith);
+    }
+
+    /** Who has not turned up is gone. */
+    void endSearch() {
+        if (!missing.isEmpty()) {
+            branch.timers().cancel(SearchOver.class);
+            changed.accept(arrivals.remove(missing.take(this::lost), session.session(), branch.now()));
+        }
+    }
+
+    /** These members have ended with that node. */
+    void lost(NodeLife node, List<ConnectionId> members) {
+        branch.node().cluster().lost(node, branch.channel(), session.session(), members);
     }
 
     private void attached(HubNews.Attached attached, RemoteMembers.Difference difference) {
@@ -116,11 +180,10 @@ final class BranchHearing {
     /** The bookkeeping may have been on that node: the next one is to know of this branch soon. */
     void nodeGone(NodeLife life) {
         boolean alone = remote.isEmpty();
-        List<ConnectionId> lost = remote.nodeGone(life);
-        if (!lost.isEmpty()) {
-            branch.node().cluster().lost(life, branch.channel(), session.session(), lost);
+        search(remote.nodeGone(life), Optional.of(life));
+        if (remote.knowsAll()) {
+            endSearch();
         }
-        changed.accept(arrivals.remove(lost, session.session(), branch.now()));
         session.recording().others(remote.hasBranches());
         if (session.isStaying()) {
             idle();
@@ -157,7 +220,8 @@ final class BranchHearing {
         branch.later(new NothingHeard(), limit);
     }
 
-    private void announceEarly() {
+    /** Nobody waits to be announced any longer. */
+    void announceEarly() {
         waiting = false;
         for (BranchCommand.Connected member = early.poll(); member != null; member = early.poll()) {
             announce.accept(member);
@@ -167,6 +231,7 @@ final class BranchHearing {
     /** @param difference empty: something was lost */
     private void apply(NodeLife node, Optional<RemoteMembers.Difference> difference) {
         difference.ifPresentOrElse(each -> {
+            each.joined().forEach(member -> missing.found(member.connectionId()));
             boolean audience = arrivals.count(remote.audience()); // first, for events tell how many there are
             told(arrivals.apply(node, each, session.session(), branch.now()), audience);
         }, voice::attach);

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 import starling.core.id.ChannelId;
+import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
 import starling.core.member.FilterReader;
 import starling.core.member.ForwardingFilters;
@@ -103,6 +104,24 @@ final class BranchSession implements SessionGate.Door {
     void join(BranchCommand.Join join) {
         joins++;
         gate.join(join);
+    }
+
+    /** A member is expected from another node. */
+    void expect() {
+        joins++;
+        gate.moveBegins();
+    }
+
+    /** It is here. */
+    void arrived(ConnectionId id) {
+        occupied();
+        gate.arrived(id);
+    }
+
+    /** Members have moved away, and nobody is left: the session is for the others to tell of, and this node may stop. */
+    void vacate() {
+        reports.resign();
+        gate.report();
     }
 
     /** Somebody is gone who had not entered. */
@@ -213,15 +232,19 @@ final class BranchSession implements SessionGate.Door {
 
     /** Whether the session is over with this branch, which tells of it; parameters as with {@link #over}. */
     boolean endsWith(SessionEnd end, boolean alone) {
-        return ending.isLast() || reports.isTeller() && (end == SessionEnd.TERMINATED_API || alone);
+        return ending.isDecided() ? ending.isLast() : reports.isTeller() && (end == SessionEnd.TERMINATED_API || alone);
     }
 
     @Override
     public void enter(BranchCommand.Join join) {
+        occupied();
+        enter.accept(join);
+    }
+
+    private void occupied() {
         used = true;
         branch.timers().cancel(IdleElapsed.class);
         ending.cancel();
-        enter.accept(join);
     }
 
     /** Two nodes may have begun the channel at the same moment: then one of them takes over the other's session. */

@@ -144,6 +144,14 @@ final class BranchSpotlight {
         tellChanges();
     }
 
+    /** One has moved here, who has had the events: his media may know of another focus. */
+    void arrived(ChannelMembers.Entry entry) {
+        if (terms.isPresent()) {
+            entry.actor.tell(new StreamChange.Focused(focused(focus)));
+        }
+        tellChanges();
+    }
+
     /** Members of other nodes have come, or are gone, perhaps with the bookkeeping: who is not there any more takes nobody's place. */
     void othersChanged() {
         List<HeardSpeaker> present = heard.stream().filter(each -> members.announced(each.speaker()) != null).toList();
@@ -179,7 +187,7 @@ final class BranchSpotlight {
                 .forEach(place -> event(place, true).ifPresent(changes::add));
         told = now;
         for (FocusedMember each : changes) {
-            tell(members.announcedHere(), each);
+            tell(members.listeners(), each);
             reports.focusChanged(each);
         }
     }

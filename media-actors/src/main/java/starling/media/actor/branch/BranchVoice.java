@@ -60,8 +60,10 @@ final class BranchVoice {
     }
 
     void changes() {
-        book.takeChanges(members.size(), members.countsHere(), members.announcedSize(), branch.now())
-                .forEach(node.cluster()::tell);
+        do {
+            book.takeChanges(members.size(), members.countsHere(), members.announcedSize(), branch.now())
+                    .forEach(node.cluster()::tell);
+        } while (book.owesArrivals());
         audience();
     }
 

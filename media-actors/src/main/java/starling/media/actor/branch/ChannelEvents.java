@@ -76,6 +76,17 @@ final class ChannelEvents {
         add(member, Notify.created(allowance.pass(member, nowNanos), session, transport, counts, now), nowNanos);
     }
 
+    /** One has moved here, of whom everybody knows. */
+    void arrived(ChannelMembers.Entry entry, long nowNanos) {
+        updates.add(entry.member.connectionId(), entry.ageNanos(nowNanos), nowNanos);
+    }
+
+    /** One who has moved away is told what waits, and nothing more. */
+    void released(ChannelMembers.Entry entry) {
+        round.tellLast(entry, isCrowd());
+        members.released(entry);
+    }
+
     void createdElsewhere(ChannelMembers.Known newcomer, SessionId session, long nowNanos) {
         updates.add(newcomer.member.connectionId(), newcomer.ageNanos(nowNanos), nowNanos);
         if (!isSilent()) {
@@ -123,10 +134,10 @@ final class ChannelEvents {
             return;
         }
         if (isCrowd()) {
-            round.tellCrowd(members.announcedHere(), Math.max(AUDIENCE_INTERVAL.toNanos(), toTellAllNanos()),
+            round.tellCrowd(members.listeners(), Math.max(AUDIENCE_INTERVAL.toNanos(), toTellAllNanos()),
                     nowNanos);
         } else {
-            round.tell(members.announcedHere());
+            round.tell(members.listeners());
         }
     }
 
@@ -170,6 +181,6 @@ final class ChannelEvents {
     }
 
     private boolean isSilent() {
-        return !node.settings().signaling().notifies() || members.announcedHere().isEmpty();
+        return !node.settings().signaling().notifies() || members.listeners().isEmpty();
     }
 }

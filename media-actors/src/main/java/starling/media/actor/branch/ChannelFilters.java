@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.media.MediaKind;
@@ -23,6 +25,7 @@ import starling.media.actor.command.FilterRequest;
 import starling.media.channel.BranchNews;
 import starling.media.channel.HubNews;
 import starling.media.members.FilterPort;
+import starling.media.move.ChannelTies;
 
 /**
  * The forwarding filters of a channel as this node enforces them: those of the channel, which its bookkeeping keeps the same on
@@ -36,9 +39,11 @@ final class ChannelFilters {
         private ForwardingFilters filters = ForwardingFilters.NONE;
         /** Senders whose pictures are kept back. */
         private final Set<ConnectionId> paused = new HashSet<>();
+        /** Kept back on the node that it has come from, of senders that this one has not heard of yet. */
+        private final Set<TrackKey> unknown = new HashSet<>();
 
         private boolean isNothing() {
-            return filters.isEmpty() && paused.isEmpty();
+            return filters.isEmpty() && paused.isEmpty() && unknown.isEmpty();
         }
     }
 
@@ -46,6 +51,10 @@ final class ChannelFilters {
     private final Map<ConnectionId, Own> receivers = new HashMap<>();
     /** What each receiver's media was told last; those without are told nothing. */
     private final Map<ConnectionId, Set<TrackKey>> told = new HashMap<>();
+    /** Who has moved here, and is told also if there is nothing to tell. */
+    private final Set<ConnectionId> arrived = new HashSet<>();
+    /** Who is about to move away with what he has now. */
+    private final Set<ConnectionId> described = new HashSet<>();
     private ForwardingFilters channel = ForwardingFilters.NONE;
     private long revision;
 
@@ -67,8 +76,34 @@ final class ChannelFilters {
         }
     }
 
+    /** A member has moved here. */
+    void arrived(Member member, ChannelTies.Withheld withheld) {
+        ConnectionId receiver = member.connectionId();
+        adopt(new HubNews.Filters(life, withheld.revision(), withheld.channelFilters()));
+        joined(member);
+        own(receiver).paused.addAll(withheld.paused());
+        own(receiver).unknown.addAll(withheld.blocked());
+        own(receiver).unknown.removeIf(source -> members.announced(source.connection()) != null);
+        dropIfNothing(receiver);
+        arrived.add(receiver);
+    }
+
+    /** What a member does not get, but for its {@link #ownFilters}. Neither can be changed until it {@link #stays}. */
+    ChannelTies.Withheld describe(ConnectionId receiver) {
+        described.add(receiver);
+        Own own = receivers.getOrDefault(receiver, new Own());
+        Set<TrackKey> blocked = channel.isEmpty() && own.isNothing() ? Set.of() : blocked(own);
+        return new ChannelTies.Withheld(List.copyOf(own.paused), List.copyOf(blocked), revision, channel.text());
+    }
+
+    void stays(ConnectionId receiver) {
+        described.remove(receiver);
+    }
+
     /** A member of this node is gone. */
     void left(ConnectionId id) {
+        arrived.remove(id);
+        described.remove(id);
         receivers.remove(id);
         told.remove(id);
     }
@@ -109,7 +144,7 @@ final class ChannelFilters {
     }
 
     private Optional<FilterChange.Outcome> change(ConnectionId receiver, FilterChange change) {
-        if (members.here(receiver) == null) {
+        if (!isChangeable(receiver)) {
             return Optional.empty();
         }
         FilterChange.Outcome outcome = change.applyTo(ownFilters(receiver));
@@ -118,8 +153,12 @@ final class ChannelFilters {
         return Optional.of(outcome);
     }
 
+    private boolean isChangeable(ConnectionId receiver) {
+        return members.here(receiver) != null && !described.contains(receiver);
+    }
+
     private FilterPort.Paused pause(ConnectionId receiver, ConnectionId sender, boolean paused) {
-        if (members.here(receiver) == null) {
+        if (!isChangeable(receiver)) {
             return FilterPort.Paused.NO_RECEIVER;
         }
         if (members.announced(sender) == null) {
@@ -152,7 +191,7 @@ final class ChannelFilters {
 
     /** Those whose media is to be told anew what it may not get, with all of that; marks them as told. */
     Map<ChannelMembers.Entry, Set<TrackKey>> takeChanged() {
-        if (channel.isEmpty() && receivers.isEmpty() && told.isEmpty()) {
+        if (channel.isEmpty() && receivers.isEmpty() && told.isEmpty() && arrived.isEmpty()) {
             return Map.of();
         }
         Set<TrackKey> common = blocked(ForwardingFilters.NONE, Set.of());
@@ -162,7 +201,7 @@ final class ChannelFilters {
             Own own = receivers.get(id);
             Set<TrackKey> now = own == null ? common : blocked(own);
             Set<TrackKey> before = told.getOrDefault(id, Set.of());
-            if (entry.member.role().receives() && !now.equals(before)) {
+            if (arrived.remove(id) || entry.member.role().receives() && !now.equals(before)) {
                 changed.put(entry, now);
                 told.put(id, now);
             }
@@ -172,8 +211,13 @@ final class ChannelFilters {
     }
 
     private Set<TrackKey> blocked(Own own) {
-        own.paused.removeIf(sender -> members.announced(sender) == null);
-        return blocked(own.filters, own.paused);
+        own.unknown.removeIf(source -> members.announced(source.connection()) != null);
+        own.paused.removeIf(sender -> members.announced(sender) == null
+                && !own.unknown.contains(new TrackKey(sender, MediaKind.VIDEO)));
+        Set<TrackKey> known = blocked(own.filters, own.paused);
+        return own.unknown.isEmpty()
+                ? known
+                : Stream.concat(known.stream(), own.unknown.stream()).collect(Collectors.toUnmodifiableSet());
     }
 
     private Set<TrackKey> blocked(ForwardingFilters own, Set<ConnectionId> paused) {
@@ -229,7 +273,7 @@ final class ChannelFilters {
                         .map(TrackKey::connection).limit(FilterPort.ReceiverFilters.MAX_BLOCKED).toList();
     }
 
-    private ForwardingFilters ownFilters(ConnectionId receiver) {
+    ForwardingFilters ownFilters(ConnectionId receiver) {
         Own own = receivers.get(receiver);
         return own == null ? ForwardingFilters.NONE : own.filters;
     }

@@ -3,12 +3,14 @@ package starling.media.actor.branch;
 import akka.actor.typed.ActorRef;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import starling.core.id.BundleId;
 import starling.core.id.ConnectionId;
@@ -35,6 +37,7 @@ final class ChannelMembers {
         private TransportKind transport;
         private long connectedNanos;
         private long number;
+        private int moves;
 
         private Known(Member member, @Nullable NodeLife node) {
             this.member = member;
@@ -45,6 +48,11 @@ final class ChannelMembers {
         @Nullable
         NodeLife node() {
             return node;
+        }
+
+        /** How often it had moved when it came to the node where it is. */
+        int moves() {
+            return moves;
         }
 
         boolean announced() {
@@ -75,7 +83,11 @@ final class ChannelMembers {
     static final class Entry extends Known {
         final ActorRef<ConnectionCommand> actor;
         final MediaMeter meter;
+        /** Whether other nodes know only that there is one more; the {@link BranchBook} decides that. */
+        boolean counted;
         private List<RemoteTrack> wanted = List.of();
+        /** The places of the senders in its list on the node that it has come from, as long as they are others here. */
+        private Map<ConnectionId, Integer> order = Map.of();
 
         Entry(Member member, ActorRef<ConnectionCommand> actor, MediaMeter meter) {
             super(member, null);
@@ -91,6 +103,8 @@ final class ChannelMembers {
     private final Map<ConnectionId, Known> announced = new LinkedHashMap<>();
     /** Of those, who may send, whether or not they do. */
     private final Map<ConnectionId, Known> senders = new LinkedHashMap<>();
+    /** Who has moved away, and is still told events. */
+    private final Map<ConnectionId, Entry> departed = new LinkedHashMap<>();
     /** Who has not been told of any tracks yet. */
     private final Set<Entry> newcomers = new LinkedHashSet<>();
     /** How many announced senders each bundle has: who is alone in a bundle shares the list of all tracks. */
@@ -135,13 +149,78 @@ final class ChannelMembers {
     }
 
     /** Takes in a member of another node; null if it is known. */
-    Known addElsewhere(Member member, NodeLife node, TransportKind transport, long connectedNanos) {
+    Known addElsewhere(Member member, NodeLife node, TransportKind transport, long connectedNanos, int moves) {
         if (announced.containsKey(member.connectionId()) || entries.containsKey(member.connectionId())) {
             return null;
         }
         Known known = new Known(member, node);
+        known.moves = moves;
         announce(known, transport, connectedNanos);
         return known;
+    }
+
+    /**
+     * Takes in one who has moved here, in the place that he had as a member of another node. Earlier events he hears there.
+     *
+     * @param order of the senders, as he knows it
+     * @return whether he was known
+     */
+    boolean arrive(Entry entry, TransportKind transport, long connectedNanos, int moves, List<ConnectionId> order) {
+        ConnectionId id = entry.member.connectionId();
+        Known before = announced.get(id);
+        Known known = entry;
+        known.moves = moves;
+        if (before == null) {
+            announce(known, transport, connectedNanos);
+        } else { // every message on the way has made him seem younger
+            known.number = ++announcements;
+            replace(known, transport,
+                    connectedNanos - before.connectedNanos < 0 ? connectedNanos : before.connectedNanos);
+        }
+        entry.order = new HashMap<>();
+        order.forEach(sender -> entry.order.putIfAbsent(sender, entry.order.size()));
+        add(entry);
+        announcedHere.put(id, entry);
+        count(roleCountsHere, entry, 1);
+        return before != null;
+    }
+
+    /** A listed member, of this node or another one, is on that one now, and keeps its place. */
+    Known moved(Known before, Member member, NodeLife node, TransportKind transport, int moves) {
+        if (before instanceof Entry entry) {
+            entries.remove(member.connectionId());
+            announcedHere.remove(member.connectionId());
+            newcomers.remove(entry);
+            count(roleCountsHere, entry, -1);
+        }
+        Known known = new Known(member, node);
+        known.moves = moves;
+        known.number = before.number;
+        replace(known, transport, before.connectedNanos);
+        return known;
+    }
+
+    private void replace(Known known, TransportKind transport, long connectedNanos) {
+        known.transport = transport;
+        known.connectedNanos = connectedNanos;
+        announced.replace(known.member.connectionId(), known);
+        senders.replace(known.member.connectionId(), known);
+    }
+
+    /** One who has moved away is among the {@link #listeners} until he is {@link #released}. */
+    void departed(Entry entry) {
+        departed.put(entry.member.connectionId(), entry);
+    }
+
+    void released(Entry entry) {
+        departed.remove(entry.member.connectionId(), entry);
+    }
+
+    /** Who is told events. */
+    Collection<Entry> listeners() {
+        return departed.isEmpty()
+                ? announcedHere.values()
+                : Stream.concat(announcedHere.values().stream(), departed.values().stream()).toList();
     }
 
     /** So many more there are on other nodes than those that are taken in one by one; whether that is another number than before. */
@@ -243,7 +322,7 @@ final class ChannelMembers {
         }
         List<Entry> changed = new ArrayList<>();
         for (Entry entry : tracksChanged ? entries.values() : newcomers) {
-            List<RemoteTrack> list = wanted(sent, entry);
+            List<RemoteTrack> list = inItsOrder(wanted(sent, entry), entry);
             if (!list.equals(entry.wanted)) {
                 entry.wanted = list;
                 changed.add(entry);
@@ -256,6 +335,20 @@ final class ChannelMembers {
     /** What the member was told last. */
     List<RemoteTrack> wanted(Entry entry) {
         return entry.wanted;
+    }
+
+    /** Branches may have heard of the same senders in another order. */
+    private static List<RemoteTrack> inItsOrder(List<RemoteTrack> tracks, Entry entry) {
+        if (entry.order.isEmpty()) {
+            return tracks;
+        }
+        List<RemoteTrack> sorted = tracks.stream().sorted(Comparator.comparingInt(
+                track -> entry.order.getOrDefault(track.source().connection(), Integer.MAX_VALUE))).toList();
+        if (sorted.equals(tracks)) {
+            entry.order = Map.of();
+            return tracks;
+        }
+        return sorted;
     }
 
     private List<RemoteTrack> wanted(WantedTracks tracks, Entry entry) {

@@ -1,13 +1,18 @@
 package starling.media.actor.branch;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import starling.core.id.ChannelId;
+import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
 import starling.core.member.ChannelCounts;
 import starling.core.member.FocusedMember;
 import starling.core.member.SessionTerms;
 import starling.media.channel.Audience;
+import starling.media.channel.BranchNews;
+import starling.media.move.ChannelTies;
+import starling.media.move.SessionPast;
 import starling.media.port.ChannelReport;
 import starling.media.port.ConnectionEnd;
 import starling.media.port.ConnectionFacts;
@@ -17,10 +22,15 @@ import starling.media.port.SessionFacts;
 
 /**
  * Tells of one channel what {@link ChannelReport} has words for: of connections those of this node, of sessions only if this
- * branch is the <em>teller</em>. That is the branch that was the session's first; it stays until it is the last. If its node
- * dies, the branch that is the last one tells the end. Not thread safe.
+ * branch is the <em>teller</em>. That is the branch that was the session's first; it stays until it is the last, or
+ * until its members have moved to a branch that is its heir. If its node dies, the branch that is the last one tells the end. Not thread safe.
  */
 final class ChannelReports {
+    /** A past with more connections is long: of the members that move, one in a second takes it along, and each of the last few. */
+    private static final int SHORT_PAST = 20;
+    private static final int LAST_FEW = 3;
+    private static final long PAST_DISTANCE_NANOS = Duration.ofSeconds(1).toNanos();
+
     private final NodeContext node;
     private final ChannelId channel;
     private final ChannelMembers members;
@@ -29,7 +39,12 @@ final class ChannelReports {
     private SessionTerms terms = SessionTerms.NONE;
     private Audience audience = Audience.NONE;
     private boolean teller;
+    /** Whether the session began here. */
+    private boolean first;
+    private boolean heir;
+    private boolean resigned;
     private long nextSessionNanos;
+    private long nextPastNanos;
 
     ChannelReports(NodeContext node, ChannelId channel, SessionId session, ChannelMembers members) {
         this.node = node;
@@ -37,18 +52,64 @@ final class ChannelReports {
         this.members = members;
         this.updates = new UpdateSchedule(node.settings().reports().connection());
         this.book = new SessionBook(channel, session, node.clocks().instant());
+        this.nextPastNanos = node.clocks().nanos();
         this.nextSessionNanos = node.clocks().nanos() + node.settings().reports().session().toNanos();
     }
 
     /** No other branch was there before this one. */
     void sessionCreated() {
         teller = true;
+        first = true;
         report(new ChannelReport.SessionCreated(session()));
     }
 
     /** Another branch is the teller now, or this one has to take over. */
     void teller(boolean isTeller) {
         teller = isTeller;
+    }
+
+    /** The members have moved away: a branch that has some is to tell of the session. */
+    void resign() {
+        resigned |= teller || heir;
+        teller = false;
+        heir = false;
+    }
+
+    BranchNews.Standing standing(BranchNews.SessionPhase phase, SessionTerms agreed) {
+        return new BranchNews.Standing(phase, agreed, teller, heir, resigned);
+    }
+
+    /** For a member to take along; empty: this branch does not know all of it, or it is another member's turn. */
+    Optional<SessionPast> past(long nowNanos) {
+        boolean due = book.endedSize() <= SHORT_PAST || members.size() <= LAST_FEW || nextPastNanos - nowNanos <= 0;
+        if (!due || !(teller || heir || resigned)) {
+            return Optional.empty();
+        }
+        nextPastNanos = nowNanos + PAST_DISTANCE_NANOS;
+        return Optional.of(book.past());
+    }
+
+    /** When the media of a member here came up, as it was told. */
+    Optional<Instant> createdAt(ConnectionId id) {
+        return book.createdAt(id);
+    }
+
+    /** One has moved here; whether this branch has become an heir by that. */
+    boolean arrived(ChannelMembers.Entry entry, ChannelTies ties, long nowNanos) {
+        long age = entry.ageNanos(nowNanos);
+        book.arrived(entry.member, ties.created().isEmpty() ? now().minusNanos(age) : Instant.parse(ties.created()),
+                entry.counted);
+        updates.add(entry.member.connectionId(), age, nowNanos);
+        ties.past().ifPresent(past -> book.inherit(past, first));
+        boolean before = heir;
+        heir |= resigned || ties.past().isPresent();
+        resigned = false;
+        return heir && !before;
+    }
+
+    /** One of the audience has moved away. */
+    void departed(ChannelMembers.Entry entry) {
+        book.departed(entry.member.connectionId());
     }
 
     void terms(SessionTerms newTerms) {
@@ -83,6 +144,9 @@ final class ChannelReports {
         Instant now = now();
         long nanos = node.clocks().nanos();
         book = new SessionBook(channel, session, now);
+        first = false;
+        heir = false;
+        resigned = false;
         book.putAudienceElsewhere(audience);
         members.announced().forEach(known -> book.created(known.member, now.minusNanos(known.ageNanos(nanos))));
     }
@@ -108,7 +172,7 @@ final class ChannelReports {
         Instant now = now();
         ConnectionFacts facts = facts(entry, members.counts(), now, nowNanos);
         if (entry.announced()) {
-            book.destroyed(entry.member.connectionId(), now);
+            book.destroyed(entry.member.connectionId(), now, !entry.counted);
             report(new ChannelReport.ConnectionDestroyed(facts, end));
         } else {
             report(new ChannelReport.ConnectionFailed(facts, end));
@@ -130,7 +194,7 @@ final class ChannelReports {
     }
 
     void leftElsewhere(ChannelMembers.Known known) {
-        book.destroyed(known.member.connectionId(), now());
+        book.destroyed(known.member.connectionId(), now(), true);
     }
 
     /** Tells again of the session, and of those of this node whose time has come. */

@@ -49,6 +49,12 @@ final class EventRound {
         return latest == null ? Long.MAX_VALUE : Math.max(0, nextLatestNanos - nowNanos);
     }
 
+    /** Tells one who hears no more after this what the others are still to hear, of a crowd's audience only if he sends. */
+    void tellLast(ChannelMembers.Entry entry, boolean crowd) {
+        boolean all = !crowd || entry.member.role().sends();
+        new Told(bounded().stream().filter(event -> all || !event.isOfAudience()).toList()).to(entry);
+    }
+
     /** Tells everybody everything. */
     void tell(Collection<ChannelMembers.Entry> members) {
         latest = null;

@@ -8,6 +8,7 @@ import starling.core.id.SessionId;
 import starling.core.member.MemberFacts;
 import starling.core.member.MemberNames;
 import starling.core.member.NotifyMetadata;
+import starling.media.channel.Arrived;
 import starling.media.channel.Audience;
 import starling.media.channel.NodeLife;
 
@@ -27,16 +28,20 @@ final class RemoteArrivals {
     private final ChannelEvents events;
     private final ChannelReports reports;
     private final BranchRecording recording;
+    private final SenderPlaces places;
+    private final Onward onward;
 
     RemoteArrivals(ChannelId channel, MemberNames names, ChannelMembers members, ChannelEvents events,
             ChannelReports reports,
-            BranchRecording recording) {
+            BranchRecording recording, SenderPlaces places, Onward onward) {
         this.channel = channel;
         this.names = names;
         this.members = members;
         this.events = events;
         this.reports = reports;
         this.recording = recording;
+        this.places = places;
+        this.onward = onward;
     }
 
     /** @param node whose members have changed */
@@ -45,10 +50,20 @@ final class RemoteArrivals {
         boolean somebody = left.somebody();
         boolean tracks = left.tracks();
         for (MemberFacts facts : difference.joined()) {
+            somebody |= onward.arrived(facts.connectionId(), node, facts.moves());
+            ChannelMembers.Known before = members.announced(facts.connectionId());
+            if (before != null && before.node() != null) {
+                ChannelMembers.Known moved = members.moved(before, facts.member(channel, names), node,
+                        facts.transport(), facts.moves());
+                places.locate(moved);
+                recording.announcedElsewhere(moved);
+                continue;
+            }
             long age = TimeUnit.MILLISECONDS.toNanos(facts.ageMillis());
             ChannelMembers.Known known = members.addElsewhere(facts.member(channel, names), node, facts.transport(),
-                    nowNanos - age);
+                    nowNanos - age, facts.moves());
             if (known != null) {
+                places.locate(known);
                 events.createdElsewhere(known, session, nowNanos);
                 reports.createdElsewhere(known, nowNanos);
                 recording.announcedElsewhere(known);
@@ -58,6 +73,18 @@ final class RemoteArrivals {
         }
         difference.metadata().forEach((id, text) -> members.putMetadata(id, NotifyMetadata.read(text)));
         return new Change(somebody, tracks);
+    }
+
+    /** Members of this node have come to that one; whether that is news. Of a listed one only the list counts, which tells its end, too. */
+    boolean arrived(NodeLife node, List<Arrived> arrived) {
+        boolean news = false;
+        for (Arrived each : arrived) {
+            ChannelMembers.Known known = members.announced(each.connection());
+            if (known == null || known instanceof ChannelMembers.Entry entry && entry.counted) {
+                news |= onward.arrived(each.connection(), node, each.moves());
+            }
+        }
+        return news;
     }
 
     /** So many there are elsewhere that are not known one by one; whether there are more or fewer than before. */
@@ -92,7 +119,9 @@ final class RemoteArrivals {
         boolean tracks = false;
         for (ConnectionId id : left) {
             ChannelMembers.Known known = members.removeElsewhere(id);
+            onward.ended(id);
             if (known != null) {
+                places.forget(id);
                 events.destroyed(known, session, nowNanos);
                 reports.leftElsewhere(known);
                 somebody = true;

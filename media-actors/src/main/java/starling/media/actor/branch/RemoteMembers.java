@@ -5,12 +5,13 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import starling.core.id.ConnectionId;
+import starling.core.member.ChannelCounts;
 import starling.core.member.MemberFacts;
 import starling.media.channel.Audience;
 import starling.media.channel.HubNews;
@@ -19,7 +20,7 @@ import starling.media.channel.NodeLife;
 
 /**
  * Which members of a channel are on which other node, by what the channel's bookkeeping has told. Turns its messages, whole
- * lists among them, into who is new and who is gone, each said once. Pure; not thread safe.
+ * lists among them, into who is new and who is gone, each said once. One who moves is new on the next node, and never gone. Pure; not thread safe.
  */
 final class RemoteMembers {
     /** Lives of nodes that are known to be over; more than a cluster loses while old news may be on its way. */
@@ -40,7 +41,8 @@ final class RemoteMembers {
 
     private static final class Node {
         private long incarnation;
-        private final Set<ConnectionId> members = new LinkedHashSet<>();
+        /** With how often each had moved when it came there. */
+        private final Map<ConnectionId, Integer> members = new LinkedHashMap<>();
         /** Those named by the pages of a listing so far. */
         private final Set<ConnectionId> listed = new HashSet<>();
     }
@@ -53,7 +55,10 @@ final class RemoteMembers {
     private long stream;
     private long next;
     private boolean attached;
+    /** Whether the bookkeeping had not heard from all nodes at the attachment, nor said since that it has. */
+    private boolean pending;
     private long hash;
+    private final LatestMoves moves = new LatestMoves();
     private final AudienceElsewhere audience = new AudienceElsewhere();
     /** Nodes whose lists belong to the attachment and are still to come. */
     private final Set<String> expected = new HashSet<>();
@@ -91,6 +96,26 @@ final class RemoteMembers {
         return attached && expected.isEmpty();
     }
 
+    /** Whether that was of all nodes, and nothing has been lost since: who is not known then is nowhere. */
+    boolean knowsAll() {
+        return isComplete() && !pending;
+    }
+
+    /** The node of this name, in the life in which it has a branch. */
+    Optional<NodeLife> branchOn(String node) {
+        return branches.stream().filter(each -> each.node().equals(node)).findAny();
+    }
+
+    /** To be told of the members that this branch knows more of than the bookkeeping has said. */
+    LatestMoves moves() {
+        return moves;
+    }
+
+    /** See {@link Audience#away}. */
+    void away(ChannelCounts counts) {
+        audience.away(counts);
+    }
+
     /** Whether the branch should attach once more, because a node was not named that has members as far as was known. */
     boolean isInDoubt() {
         return !doubted.isEmpty();
@@ -107,6 +132,7 @@ final class RemoteMembers {
         attached = true;
         stream = news.stream();
         next = 1;
+        pending = !news.pending().isEmpty();
         Set<String> kept = new HashSet<>(news.pending());
         expected.clear();
         branches.clear();
@@ -154,17 +180,16 @@ final class RemoteMembers {
         Map<ConnectionId, String> metadata = new HashMap<>();
         for (MemberFacts member : news.members()) {
             node.listed.add(member.connectionId());
-            if (add(node, member.connectionId())) {
+            if (add(node, member)) {
                 joined.add(member);
-            } else if (!member.metadataExt().isEmpty()) {
+            } else if (!member.metadataExt().isEmpty() && has(node, member.connectionId())) {
                 metadata.put(member.connectionId(), member.metadataExt());
             }
         }
         List<ConnectionId> left = new ArrayList<>();
         if (news.part().last()) {
-            for (ConnectionId id : List.copyOf(node.members)) {
-                if (!node.listed.contains(id)) {
-                    remove(node, id);
+            for (ConnectionId id : List.copyOf(node.members.keySet())) {
+                if (!node.listed.contains(id) && remove(node, id)) {
                     left.add(id);
                 }
             }
@@ -182,14 +207,14 @@ final class RemoteMembers {
         if (!inOrder(news.number())) {
             return Optional.empty();
         }
-        news.audience().ifPresent(audience::count); // of all others, whoever has changed
+        news.audience().ifPresent(this::count); // of all others, whoever has changed
         if (gone.contains(news.node())) {
             return Optional.of(Difference.NONE);
         }
         Node node = nodes.computeIfAbsent(news.node().node(), name -> new Node());
         node.incarnation = news.node().incarnation();
         List<ConnectionId> left = news.left().stream().filter(id -> remove(node, id)).toList();
-        List<MemberFacts> joined = news.joined().stream().filter(member -> add(node, member.connectionId())).toList();
+        List<MemberFacts> joined = news.joined().stream().filter(member -> add(node, member)).toList();
         dropIfEmpty(news.node().node(), node);
         return Optional.of(new Difference(joined, left));
     }
@@ -203,7 +228,7 @@ final class RemoteMembers {
             return Optional.empty();
         }
         Node node = nodes.get(news.node().node());
-        boolean known = node != null && node.members.contains(news.connection());
+        boolean known = node != null && has(node, news.connection());
         return Optional.of(known
                 ? new Difference(List.of(), List.of(), Map.of(news.connection(), news.metadata()))
                 : Difference.NONE);
@@ -216,7 +241,7 @@ final class RemoteMembers {
         }
         boolean agrees = inOrder(news.number()) && news.hash() == hash;
         if (agrees) {
-            news.audience().ifPresent(audience::count);
+            news.audience().ifPresent(this::count);
         }
         return agrees;
     }
@@ -246,23 +271,40 @@ final class RemoteMembers {
         return true;
     }
 
-    private boolean add(Node node, ConnectionId id) {
-        boolean added = node.members.add(id);
-        hash += added ? MembersHash.of(id) : 0;
-        return added;
+    /** The bookkeeping counts when it has heard from all nodes. */
+    private void count(Audience others) {
+        pending = false;
+        audience.count(others);
     }
 
+    private boolean has(Node node, ConnectionId id) {
+        Integer number = node.members.get(id);
+        return number != null && moves.isLatest(id, number);
+    }
+
+    /** Whether it is news that the member is there. */
+    private boolean add(Node node, MemberFacts member) {
+        ConnectionId id = member.connectionId();
+        Integer before = node.members.get(id);
+        if (before != null && before >= member.moves()) {
+            return false;
+        }
+        node.members.put(id, member.moves());
+        hash += before == null ? MembersHash.of(id) : 0;
+        return moves.came(id, member.moves());
+    }
+
+    /** Whether the member is gone with that. */
     private boolean remove(Node node, ConnectionId id) {
-        boolean removed = node.members.remove(id);
-        hash -= removed ? MembersHash.of(id) : 0;
-        return removed;
+        Integer number = node.members.remove(id);
+        hash -= number == null ? 0 : MembersHash.of(id);
+        return number != null && moves.left(id, number);
     }
 
     private List<ConnectionId> removeNode(String name) {
         Node node = nodes.remove(name);
         doubted.remove(name);
-        node.members.forEach(id -> hash -= MembersHash.of(id));
-        return List.copyOf(node.members);
+        return List.copyOf(node.members.keySet()).stream().filter(id -> remove(node, id)).toList();
     }
 
     private void dropIfEmpty(String name, Node node) {

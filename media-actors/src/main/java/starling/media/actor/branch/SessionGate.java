@@ -71,6 +71,8 @@ final class SessionGate {
     private Optional<SessionSpotlight> spotlight = Optional.empty();
     private CompletionStage<Optional<SessionTerms>> asked;
     private long heardNanos;
+    /** Members that are expected from other nodes, or have gone to them and are not released. */
+    private int moving;
     /** Whether this branch has failed to begin the session, and has not heard of the next one. */
     private boolean failed;
 
@@ -90,9 +92,9 @@ final class SessionGate {
         return phase == SessionPhase.OPEN;
     }
 
-    /** Whether the channel may not end yet: somebody waits, or an answer is to come. */
+    /** Whether the channel may not end yet: somebody waits or moves, or an answer is to come. */
     boolean isBusy() {
-        return !waiting.isEmpty() || phase == SessionPhase.ASKING;
+        return !waiting.isEmpty() || phase == SessionPhase.ASKING || moving > 0;
     }
 
     void join(BranchCommand.Join join) {
@@ -107,6 +109,30 @@ final class SessionGate {
             } else {
                 enterOrRefuse(id);
             }
+        }
+    }
+
+    /** A member is on its way to this branch, or from it, until {@link #moveOver}. The session is one that has begun elsewhere. */
+    void moveBegins() {
+        moving++;
+        if (phase == SessionPhase.IDLE && shared) {
+            begin();
+        }
+    }
+
+    void moveOver() {
+        moving--;
+        if (!isBusy() && phase == SessionPhase.WAITING) {
+            phase = SessionPhase.IDLE;
+            report();
+            door.abandoned();
+        }
+    }
+
+    /** Who has moved here keeps his seat; the bookkeeping hears of that with his arrival. */
+    void arrived(ConnectionId id) {
+        if (shared && terms.limited()) {
+            seats.take(id);
         }
     }
 
@@ -130,7 +156,7 @@ final class SessionGate {
         if (!shared && terms.spotlight().isEmpty()) {
             return;
         }
-        seats.report(reports.sessionId(), new BranchNews.Standing(phase, terms, reports.isTeller()));
+        seats.report(reports.sessionId(), reports.standing(phase, terms));
         if (shared && phase == SessionPhase.OPEN && terms.limited() && !waiting.isEmpty()) {
             want(List.copyOf(waiting.keySet()));
         }
@@ -246,6 +272,9 @@ final class SessionGate {
         if (phase != SessionPhase.WAITING) {
             report();
             return;
+        }
+        if (waiting.isEmpty() && moving > 0) {
+            return; // the bookkeeping has not heard yet from the branch that has the session
         }
         door.adopt(session);
         SessionTerms first = begunWith(SessionTerms.NONE);

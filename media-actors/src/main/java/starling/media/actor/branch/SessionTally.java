@@ -6,11 +6,12 @@ import starling.core.member.RecordingOrder;
 import starling.core.member.SessionTerms;
 import starling.media.members.ListedChannel;
 import starling.media.members.ListedSession;
+import starling.media.move.ChannelTies;
 import starling.media.port.Branch;
 
 /** How many connections one session has had on this node. Thread safe. */
 public final class SessionTally {
-    private final Instant created;
+    private Instant created;
     private int connections;
     private int total;
     private int peak;
@@ -29,6 +30,32 @@ public final class SessionTally {
 
     public synchronized void left() {
         connections--;
+    }
+
+    /**
+     * What a member that moves takes along.
+     *
+     * @param withGone whether those who are gone, too: only one of the members that are on their way may
+     */
+    synchronized ChannelTies.Share share(boolean withGone) {
+        return new ChannelTies.Share(1 + (withGone ? total - connections : 0), 1 + (withGone ? peak - connections : 0),
+                created.toString());
+    }
+
+    /** The sums over all nodes stay what they are. */
+    public synchronized void arrived(ChannelTies.Share share) {
+        connections++;
+        total += share.total();
+        peak += share.peak();
+        if (!share.begun().isEmpty() && Instant.parse(share.begun()).isBefore(created)) {
+            created = Instant.parse(share.begun());
+        }
+    }
+
+    public synchronized void departed(ChannelTies.Share share) {
+        connections--;
+        total = Math.max(connections, total - share.total());
+        peak = Math.max(connections, peak - share.peak());
     }
 
     synchronized void terms(SessionTerms newTerms) {

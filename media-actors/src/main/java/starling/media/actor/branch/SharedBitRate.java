@@ -25,7 +25,7 @@ final class SharedBitRate {
     private final BranchContext branch;
     private final ChannelMembers members;
     private final boolean shares;
-    private Map<ConnectionId, Integer> told = Map.of();
+    private Map<ConnectionId, Integer> told = new HashMap<>();
 
     /** @param shares whether they do */
     SharedBitRate(BranchContext branch, ChannelMembers members, boolean shares) {
@@ -41,8 +41,21 @@ final class SharedBitRate {
         }
     }
 
+    /** One has moved here, whose media may have had another limit. */
+    void arrived(ChannelMembers.Entry entry) {
+        if (shares && entry.member.sends(MediaKind.VIDEO)) {
+            int limit = limit(entry.member, senders());
+            told.put(entry.member.connectionId(), limit);
+            entry.actor.tell(new StreamChange.Limited(limit));
+        }
+    }
+
+    private long senders() {
+        return members.senders().stream().filter(known -> known.member.sends(MediaKind.VIDEO)).count();
+    }
+
     void tell() {
-        long senders = members.announced().stream().filter(known -> known.member.sends(MediaKind.VIDEO)).count();
+        long senders = senders();
         Map<ConnectionId, Integer> limits = new HashMap<>();
         for (ChannelMembers.Entry entry : members.announcedHere()) {
             ConnectionId id = entry.member.connectionId();

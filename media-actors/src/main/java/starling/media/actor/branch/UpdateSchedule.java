@@ -3,9 +3,11 @@ package starling.media.actor.branch;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.Set;
 import java.util.function.Predicate;
 import starling.core.id.ConnectionId;
 
@@ -15,14 +17,17 @@ final class UpdateSchedule {
 
     private final long intervalNanos;
     private final Queue<Update> updates = new PriorityQueue<>(Comparator.comparingLong(Update::dueNanos));
+    private final Set<ConnectionId> scheduled = new HashSet<>();
 
     UpdateSchedule(Duration interval) {
         this.intervalNanos = interval.toNanos();
     }
 
-    /** Begins with a connection that has been there for this long already. */
+    /** Begins with a connection that has been there for this long already; one that has moved and is back keeps its time. */
     void add(ConnectionId connection, long ageNanos, long nowNanos) {
-        updates.add(new Update(connection, nowNanos + intervalNanos - ageNanos % intervalNanos));
+        if (scheduled.add(connection)) {
+            updates.add(new Update(connection, nowNanos + intervalNanos - ageNanos % intervalNanos));
+        }
     }
 
     /** Those of which something is due, each once; those that are gone are forgotten. */
@@ -34,6 +39,8 @@ final class UpdateSchedule {
                 due.add(update.connection());
                 long missed = (nowNanos - update.dueNanos()) / intervalNanos;
                 updates.add(new Update(update.connection(), update.dueNanos() + (missed + 1) * intervalNanos));
+            } else {
+                scheduled.remove(update.connection());
             }
         }
         return due;

@@ -1,6 +1,7 @@
 package starling.media.actor.command;
 
 import akka.actor.typed.ActorRef;
+import java.time.Duration;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
@@ -14,11 +15,14 @@ import starling.media.port.MovedConnection;
  * member all the time: nobody is told that it went or came.
  */
 public sealed interface MemberMove extends NodeCommand, BranchCommand {
+    /** Longer than it takes from {@link Describe} to {@link Depart}. */
+    Duration DESCRIBED = Duration.ofSeconds(20);
+
     ChannelId channel();
 
     /**
      * On the next node: a member is going to come. Answered with {@link Expected} once the channel's branch is there, is in that session and knows
-     * who is elsewhere, or with {@link ConnectionCommand.Ended}. The branch stays until {@link Arrive} or {@link Forget}.
+     * who is elsewhere, or, after 5 s at the latest, with {@link ConnectionCommand.Ended}. The branch stays until {@link Arrive} or {@link Forget}.
      */
     record Expect(ChannelId channel, ConnectionId id, SessionId session,
             ActorRef<ConnectionCommand> connection) implements MemberMove {}
@@ -26,8 +30,14 @@ public sealed interface MemberMove extends NodeCommand, BranchCommand {
     /** It does not come. */
     record Forget(ChannelId channel, ConnectionId id) implements MemberMove {}
 
-    /** On its node: answered with {@link Described}. Nothing changes by it. */
+    /**
+     * On its node: answered with {@link Described}, if it is an announced member. What is changed afterwards would not come along, so operations
+     * on its filters, pauses and metadata do not find it until {@link Stay}, for {@link #DESCRIBED} at most.
+     */
     record Describe(ChannelId channel, ConnectionId id) implements MemberMove {}
+
+    /** On its node, after {@link Describe}: it does not move. */
+    record Stay(ChannelId channel, ConnectionId id) implements MemberMove {}
 
     /**
      * On the next node: it is here. Answered with {@link ConnectionCommand.Joined}, then with all that it is kept from and is to get, also if that

@@ -1,0 +1,46 @@
+package starling.media.actor.branch;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import starling.core.id.ConnectionId;
+import starling.media.channel.NodeLife;
+
+/**
+ * Members who are no longer on their node while a branch does not know all other nodes: they may have moved to one that is still to be heard of.
+ * Pure; not thread safe.
+ */
+final class MissingMembers {
+    /** With the node that is gone, if that is why. */
+    private final Map<ConnectionId, Optional<NodeLife>> missing = new LinkedHashMap<>();
+
+    boolean isEmpty() {
+        return missing.isEmpty();
+    }
+
+    void add(List<ConnectionId> members, Optional<NodeLife> lostWith) {
+        members.forEach(id -> missing.put(id, lostWith));
+    }
+
+    void found(ConnectionId id) {
+        missing.remove(id);
+    }
+
+    /**
+     * Those who have not turned up.
+     *
+     * @param lost told who of them was on which node that is gone
+     */
+    List<ConnectionId> take(BiConsumer<NodeLife, List<ConnectionId>> lost) {
+        Map<NodeLife, List<ConnectionId>> byNode = new LinkedHashMap<>();
+        missing.forEach(
+                (id, with) -> with.ifPresent(node -> byNode.computeIfAbsent(node, key -> new ArrayList<>()).add(id)));
+        byNode.forEach(lost);
+        List<ConnectionId> all = List.copyOf(missing.keySet());
+        missing.clear();
+        return all;
+    }
+}

@@ -1,0 +1,39 @@
+package starling.media.move;
+
+import java.util.List;
+import java.util.Optional;
+import starling.core.id.ConnectionId;
+import starling.core.media.TrackKey;
+
+/**
+ * What a branch keeps of a member, and of the session, that the next branch cannot hear from the channel's bookkeeping. Crosses nodes as JSON.
+ *
+ * @param counted whether other nodes know only that there is one more, and not who
+ * @param created when its media came up, as webhooks have told it, by {@link Instant#toString}; empty: its age says that
+ * @param senders whose tracks it was told of, in that order
+ * @param past empty: another branch, or another member, takes care of that
+ */
+public record ChannelTies(boolean counted, String created, List<ConnectionId> senders, Withheld withheld, Share share,
+        Optional<SessionPast> past) {
+    public static final ChannelTies NONE = new ChannelTies(false, "", List.of(),
+            new Withheld(List.of(), List.of(), 0, ""), Share.ONE, Optional.empty());
+
+    /**
+     * What it does not get, beside what its own filters say.
+     *
+     * @param paused whose pictures, by an operation
+     * @param blocked all that was kept from it, for whatever reason
+     * @param revision of the channel's filters; 0: there never were any
+     * @param channelFilters as the text of {@code ForwardingFilters}
+     */
+    public record Withheld(List<ConnectionId> paused, List<TrackKey> blocked, long revision, String channelFilters) {}
+
+    /**
+     * Its part of the numbers that each node has of the session, and that operations add up: itself, and perhaps those who are gone.
+     *
+     * @param begun the session on the node that it leaves, by {@link Instant#toString}; empty: not known
+     */
+    public record Share(int total, int peak, String begun) {
+        public static final Share ONE = new Share(1, 1, "");
+    }
+}
