@@ -34,6 +34,14 @@ const FIREFOX_PREFERENCES = {
   'media.getusermedia.insecure.enabled': true,
 };
 
+// Firefox has no such argument: it goes straight to loopback addresses for pages that may always use the microphone.
+const LOOPBACK = '--allow-loopback-in-peer-connection';
+
+function firefoxOptions(args) {
+  const permitted = args.includes(LOOPBACK) && { 'permissions.default.microphone': 1 };
+  return { firefoxUserPrefs: { ...FIREFOX_PREFERENCES, ...permitted }, args: args.filter((one) => one !== LOOPBACK) };
+}
+
 const browsers = new Map();
 const pages = new Map();
 
@@ -52,7 +60,7 @@ function page(name) {
 const commands = {
   async launch({ browser, kind, executable, args }) {
     const [type, specific] = kind === 'firefox'
-      ? [firefox, { channel: 'moz-firefox', firefoxUserPrefs: FIREFOX_PREFERENCES, args }]
+      ? [firefox, { channel: 'moz-firefox', ...firefoxOptions(args) }]
       : [chromium, { args: [...CHROMIUM_ARGUMENTS, ...args] }];
     const server = await type.launchServer({
       executablePath: executable, headless: true, handleSIGINT: false, handleSIGTERM: false, timeout: 60_000, ...specific,

@@ -9,9 +9,33 @@ export async function answer({ sdp, configuration }) {
   connection = new RTCPeerConnection(configuration);
   channels = new Map();
   connection.ondatachannel = ({ channel }) => channels.set(channel.label, new Channel(channel));
+  return answerAnew({ sdp });
+}
+
+/** Answers one more offer. */
+export async function answerAnew({ sdp }) {
   await connection.setRemoteDescription({ type: 'offer', sdp });
   await connection.setLocalDescription(await connection.createAnswer());
   return connection.localDescription.sdp;
+}
+
+/** Waits until a browser has chosen such a way: `relay` or `direct`, and the protocol. */
+export async function goesBy({ way, milliseconds }) {
+  const end = performance.now() + milliseconds;
+  for (;;) {
+    const report = await connection.getStats();
+    const stats = [...report.values()];
+    const pair = report.get(stats.find((s) => s.type === 'transport')?.selectedCandidatePairId) ?? stats.find((s) => s.selected);
+    const from = pair && report.get(pair.localCandidateId);
+    const present = from && (from.relayProtocol ? `relay ${from.relayProtocol}` : `direct ${from.protocol}`);
+    if (present === way) {
+      return;
+    }
+    if (performance.now() > end) {
+      throw new Error(`not by ${way}, but by ${present}\n${JSON.stringify(stats.filter((s) => s.type.includes('candidate')))}`);
+    }
+    await new Promise((resolve) => setTimeout(resolve, 50));
+  }
 }
 
 /**

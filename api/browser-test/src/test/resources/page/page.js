@@ -51,8 +51,13 @@ function stoodSoFar() {
 // A test may lead TURN through a relay of its own: { "host:port of the node": "host:port of the relay" }.
 const Native = window.RTCPeerConnection;
 window.RTCPeerConnection = class extends Native {
+  // The candidates of its first offer, and the policy that the node has asked for.
+  #first = null;
+  #policy;
+
   constructor(configuration, ...rest) {
     super(redirected(configuration), ...rest);
+    this.#policy = configuration?.iceTransportPolicy ?? 'all';
     this.addEventListener('datachannel', ({ channel }) => {
       channel.addEventListener('message', ({ data }) => channel.label.startsWith('#') && came.push({ label: channel.label, data }));
     });
@@ -69,9 +74,35 @@ window.RTCPeerConnection = class extends Native {
   }
 
   setRemoteDescription({ type, sdp }) {
-    return super.setRemoteDescription({ type, sdp: lacking ? sdp.replaceAll(` ${lacking}/`, ' none/') : sdp });
+    const offer = turnOver && !isLed() ? this.#narrowed(sdp) : sdp;
+    return super.setRemoteDescription({ type, sdp: lacking ? offer.replaceAll(` ${lacking}/`, ' none/') : offer });
+  }
+
+  // TURN needs the UDP candidate of its own node, so there only the policy keeps the browser from going straight. Of the candidates of
+  // another node it gets those that its network lets through.
+  #narrowed(sdp) {
+    const candidates = String(sdp.match(/^a=candidate:.*/gm));
+    this.#first ??= candidates;
+    const moved = candidates !== this.#first;
+    const iceTransportPolicy = moved ? this.#policy : 'relay';
+    if (this.getConfiguration().iceTransportPolicy !== iceTransportPolicy) {
+      this.setConfiguration({ ...this.getConfiguration(), iceTransportPolicy });
+    }
+    return moved ? sdp.replace(/^a=candidate:\S+ \d+ (\S+) .*\r\n/gm, (line, protocol) => (protocol === turnOver ? line : '')) : sdp;
   }
 };
+
+/** What the network lets through to connections that are made from now on. */
+function narrow(options) {
+  turn = options.turn ?? {};
+  turnOver = options.turnOver;
+  turnAt = options.turnAt;
+}
+
+// Whether everything is to go through certain TURN servers.
+function isLed() {
+  return Boolean(turnAt) || Object.keys(turn).length > 0;
+}
 
 function redirected(configuration) {
   if (!configuration?.iceServers) {
@@ -85,7 +116,8 @@ function redirected(configuration) {
     return `turn:${turn[address]}`;
   });
   const lead = (urls) => (Object.keys(turn).length === 0 ? urls : urls.filter((url) => url.endsWith('udp')).map(other));
-  return { ...configuration, iceServers: configuration.iceServers.map((s) => ({ ...s, urls: lead([s.urls].flat().filter(chosen)) })) };
+  const policy = (turnOver || isLed()) && { iceTransportPolicy: 'relay' };
+  return { ...configuration, ...policy, iceServers: configuration.iceServers.map((s) => ({ ...s, urls: lead([s.urls].flat().filter(chosen)) })) };
 }
 
 // Noise makes an encoder spend whatever it may.
@@ -268,9 +300,7 @@ async function attempt(options) {
 }
 
 async function join(options) {
-  turn = options.turn ?? {};
-  turnOver = options.turnOver;
-  turnAt = options.turnAt;
+  narrow(options);
   lacking = options.lacking;
   faulty = options.faulty;
   notifications.length = 0;
@@ -627,4 +657,4 @@ window.sends = (r, rid) => r.outbound.some((s) => s.rid === rid && s.framesSent 
 window.target = (r) => r.outbound.find((s) => s.kind === 'video').targetBitrate / 1000;
 window.notified = (r, event, id) => r.notifications.find((n) => n.event_type === event && n.connection_id === id);
 
-window.session = { join, speak, stopDrawing, attempt, refused, heard, say, said, gather, meet, converse, call, change, rejoin, pause, activate, senderOf, makeNoKeyFrames, leave, report, until, watch };
+window.session = { narrow, join, speak, stopDrawing, attempt, refused, heard, say, said, gather, meet, converse, call, change, rejoin, pause, activate, senderOf, makeNoKeyFrames, leave, report, until, watch };

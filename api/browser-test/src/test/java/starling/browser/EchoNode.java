@@ -7,18 +7,23 @@ import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import starling.core.datachannel.ChannelOffer;
 import starling.core.datachannel.DataChannels;
+import starling.core.ice.IceCredentials;
 import starling.core.ice.IceTimers;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.media.LocalTransport;
+import starling.core.media.RemoteTransport;
 import starling.core.media.TransportKind;
 import starling.core.sdp.Answer;
 import starling.core.sdp.Negotiation;
 import starling.core.sdp.OwnMedia;
+import starling.core.settings.SenderLimits;
+import starling.core.settings.TurnTcpSettings;
 import starling.media.engine.EngineSettings;
 import starling.media.engine.MediaCloseReason;
 import starling.media.engine.MediaEvents;
@@ -39,7 +44,10 @@ final class EchoNode implements AutoCloseable {
     static EchoNode start() throws IOException {
         InetAddress loopback = InetAddress.getByName("127.0.0.1");
         return new EchoNode(EventLoopMediaNode.start(new EngineSettings(loopback, loopback, 1, 0, true, "starling",
-                IceTimers.DEFAULT, TimeUnit.MINUTES.toNanos(1)), InstantSource.system()));
+                IceTimers.DEFAULT, TimeUnit.MINUTES.toNanos(1), Optional.empty(), Optional.empty(),
+                SenderLimits.STANDARD,
+                Optional.of(new TurnTcpSettings(true, 0, true, 0, false, Optional.empty(), 443))),
+                InstantSource.system()));
     }
 
     Connection open(List<ChannelOffer> channels) {
@@ -57,6 +65,7 @@ final class EchoNode implements AutoCloseable {
         private final List<ChannelOffer> channels;
         private final LocalTransport transport;
         private final CompletableFuture<MediaCloseReason> closed = new CompletableFuture<>();
+        private final IceCredentials renewed = IceCredentials.random(RANDOM);
         private Negotiation negotiation;
         private volatile String trouble = "";
 
@@ -99,6 +108,29 @@ final class EchoNode implements AutoCloseable {
         void answer(String sdp) {
             Answer answer = negotiation.answer(sdp).orElseThrow(() -> new AssertionError("refused\n" + sdp));
             node.connect(id, answer.transport(), channels);
+        }
+
+        /** With all TURN servers of the node, which the client need not use. */
+        ObjectNode offerAnyWay() {
+            ObjectNode offer = offer(address(), "");
+            ObjectNode server = offer.withArray("/configuration/iceServers").addObject()
+                    .put("username", transport.turnUsername()).put("credential", transport.turnPassword());
+            transport.turnUrls().forEach(server.putArray("urls")::add);
+            return offer;
+        }
+
+        /** ICE is to begin anew, with a TCP candidate beside that for UDP. */
+        ObjectNode offerAnewWithTcp() {
+            String port = transport.turnUrls().get(1).replaceAll(".*:(\\d+)\\?.*", "$1");
+            negotiation.restartIce(renewed);
+            return Driver.parameters().put("sdp", negotiation.offer().replace("a=end-of-candidates",
+                    "a=candidate:2 1 tcp 1520435199 127.0.0.1 " + port
+                            + " typ host tcptype passive\r\na=end-of-candidates"));
+        }
+
+        void answerAnew(String sdp) {
+            RemoteTransport client = negotiation.answer(sdp).orElseThrow().transport();
+            node.restart(id, renewed, new IceCredentials(client.iceUfrag(), client.icePassword()));
         }
 
         /** Ends it from this side; {@link #closed} follows. */

@@ -164,7 +164,10 @@ final class Participant implements AutoCloseable {
             return this;
         }
 
-        /** TURN over nothing but {@code udp} or {@code tcp}, as if the network let nothing else through. */
+        /**
+         * TURN over nothing but {@code udp} or {@code tcp}, as if the network let nothing else through; after a move, the next node's
+         * candidates of that protocol.
+         */
         Join turnOver(String protocol) {
             options.put("turnOver", protocol);
             return this;
