@@ -2,6 +2,7 @@ package starling.core.messaging;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 import starling.core.datachannel.DataChannels;
 
 /**
@@ -22,7 +23,8 @@ public final class FormedMessage {
      * @param sent the same compressed, if the sender did that; else null
      * @param wanted set of forms, see {@link MessageForm#bit}
      */
-    public static FormedMessage of(ClientMessage message, byte[] sent, int wanted, MessageDeflater deflater) {
+    public static FormedMessage of(ClientMessage message, byte @Nullable [] sent, int wanted,
+            MessageDeflater deflater) {
         FormedMessage formed = new FormedMessage(message);
         byte[] named = isWanted(MessageForm.NAMED, wanted) || isWanted(MessageForm.COMPRESSED_NAMED, wanted)
                 ? named(message)

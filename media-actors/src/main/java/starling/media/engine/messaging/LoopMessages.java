@@ -167,7 +167,8 @@ public final class LoopMessages {
         return forward(sender, label, number, sent, null);
     }
 
-    private boolean forward(MessageSender sender, MessageLabel label, long number, byte[] bytes, byte[] sent) {
+    private boolean forward(MessageSender sender, MessageLabel label, long number, byte[] bytes,
+            byte @Nullable [] sent) {
         ClientMessage message = new ClientMessage(label, sender.connection(), sender.bundle(), number, bytes);
         if (!routes.relay().send(message)) {
             tools.counters().increment(LoopCounter.MESSAGES_NOT_RELAYED);
@@ -179,7 +180,7 @@ public final class LoopMessages {
      * @param sent compressed by the sender, or null
      * @return false: too much waits
      */
-    private boolean handToLoops(ClientMessage message, byte[] sent, WaitingBytes waiting) {
+    private boolean handToLoops(ClientMessage message, byte @Nullable [] sent, WaitingBytes waiting) {
         List<MessageRoutes.Route> ways = routes.of(message.label());
         int forms = MessageForm.NONE;
         for (MessageRoutes.Route way : ways) {
