@@ -11,7 +11,7 @@ public enum LogFile {
     /** Start, stop, problems. */
     SORA("sora.jsonl", "Start, stop, problems: watch this one.", Problem.MEMBERS),
     /** Membership. */
-    CLUSTER("cluster.jsonl", "Membership, mode, drain, vanished sessions.", Problem.MEMBERS),
+    CLUSTER("cluster.jsonl", "Membership, mode, drain, moved connections, vanished sessions.", Problem.MEMBERS),
     /** All of {@link #SORA} and {@link #CLUSTER}, and what libraries tell besides. */
     INTERNAL("internal.jsonl",
             "For support: what sora.jsonl and cluster.jsonl have, more of each kind, and what the libraries tell.",
@@ -19,7 +19,7 @@ public enum LogFile {
     /** The end of a connection that had entered its channel. */
     CONNECTION("connection.jsonl", "A connection that has ended: why, and what it had sent and received.",
             "timestamp created_timestamp destroyed_timestamp channel_id session_id client_id bundle_id connection_id"
-                    + " name? role turn_transport_type? simulcast spotlight audio video data_channel_signaling"
+                    + " name? role turn_transport_type? moves? simulcast spotlight audio video data_channel_signaling"
                     + " ignore_disconnect_websocket recording_block e2ee destroyed_reason disconnect_api_reason?"
                     + " type_disconnect_reason? signaling_terminate_reason websocket_terminated_reason?"
                     + " data_channel_exit_reason? sora_client? local_stats rtc_stats? ..."),

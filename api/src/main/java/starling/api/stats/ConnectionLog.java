@@ -94,6 +94,9 @@ public final class ConnectionLog implements NodeEvents {
                 .put("connection_id", member.connectionId().value());
         member.putName(line).put("role", member.role().text());
         facts.transport().ifPresent(transport -> line.put("turn_transport_type", transport.text()));
+        if (facts.moves() > 0) {
+            line.put("moves", facts.moves());
+        }
         Capabilities capabilities = member.capabilities();
         capabilities.putInto(line);
         line.put("audio", member.audio()).put("video", member.video());

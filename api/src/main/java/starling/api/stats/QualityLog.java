@@ -28,7 +28,7 @@ import starling.media.port.ConnectionFacts;
 import starling.media.port.NodeEvents;
 
 /**
- * {@code quality.jsonl}: once a minute a line for each connection with whose media something was wrong, also if it has ended meanwhile. So it can be told
+ * {@code quality.jsonl}: once a minute a line for each connection with whose media something was wrong, also if it has ended or moved away meanwhile. So it can be told
  * of calls that are over whose picture was frozen. Any thread.
  */
 public final class QualityLog implements NodeEvents, AutoCloseable {
@@ -88,9 +88,15 @@ public final class QualityLog implements NodeEvents, AutoCloseable {
 
     @Override
     public void reported(ChannelReport report) {
-        if (report instanceof ChannelReport.ConnectionDestroyed destroyed
-                && ended.size() + outstanding.size() < MAX_ENDED) {
-            ConnectionFacts facts = destroyed.facts();
+        if (report instanceof ChannelReport.ConnectionDestroyed destroyed) {
+            left(destroyed.facts());
+        } else if (report instanceof ChannelReport.ConnectionMovedAway moved) {
+            left(moved.facts()); // what has flowed here the next node does not know
+        }
+    }
+
+    private void left(ConnectionFacts facts) {
+        if (ended.size() + outstanding.size() < MAX_ENDED) {
             CompletableFuture<?> kept = facts.meter().flows().toCompletableFuture().copy()
                     .completeOnTimeout(Optional.empty(), FLOWS_MILLIS, TimeUnit.MILLISECONDS)
                     .thenAcceptAsync(flows -> flows.ifPresent(flowed -> keep(facts, flowed)));

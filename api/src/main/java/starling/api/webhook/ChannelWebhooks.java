@@ -138,6 +138,9 @@ public final class ChannelWebhooks implements AutoCloseable {
     }
 
     private void take(ChannelReport report) {
+        if (report instanceof ChannelReport.ConnectionMovedAway) {
+            return; // to applications it is one connection all the time
+        }
         if (settings.ignored().contains(ReportFacts.type(report))) {
             delivery(report).ignore();
         } else if (!reports.hasRoom() || !reports.offer(new Taken(report,

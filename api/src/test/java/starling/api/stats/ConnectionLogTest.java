@@ -169,4 +169,19 @@ class ConnectionLogTest {
                 + line.path("session_id").textValue() + " " + line.path("connection_id").textValue() + " "
                 + line.path("destroyed_reason").textValue());
     }
+
+    @Test
+    void shouldWriteOfOneThatMovesOnlyAtItsEndAndHowOften() throws Exception {
+        ConnectionFacts stayed = facts(CompletableFuture.completedFuture(MediaStats.EMPTY));
+        ConnectionFacts moved = new ConnectionFacts(stayed.member(), session, stayed.transport(), stayed.counts(),
+                CREATED, ENDED, 2, stayed.meter(), 3);
+
+        log.reported(new ChannelReport.ConnectionMovedAway(moved));
+        log.reported(new ChannelReport.ConnectionDestroyed(moved, ConnectionEnd.of(CloseReason.SERVER_SHUTDOWN)));
+        log.written().toCompletableFuture().get(20, TimeUnit.SECONDS);
+        log.reported(new ChannelReport.ConnectionDestroyed(stayed, ConnectionEnd.of(CloseReason.SERVER_SHUTDOWN)));
+
+        assertEquals(3, next().path("moves").asInt());
+        assertFalse(next().has("moves"));
+    }
 }

@@ -51,7 +51,7 @@ class QualityLogTest {
             new Member.Ids(ANNA, new ClientId("anna"), new BundleId("bundle"), new ChannelId("room")), Role.SENDRECV,
             true, true, List.of(), Member.Metadata.NONE, "", Optional.empty());
 
-    private void end() {
+    private ConnectionFacts facts() {
         MediaMeter meter = new MediaMeter() {
             @Override
             public CompletionStage<MediaStats> stats() {
@@ -68,10 +68,22 @@ class QualityLogTest {
                 return new IceTroubles(0, 0);
             }
         };
-        log.reported(new ChannelReport.ConnectionDestroyed(
-                new ConnectionFacts(member, SESSION, Optional.empty(), new ChannelCounts(0, 0, 0),
-                        ENDED.minusSeconds(60), ENDED, 1, meter),
-                ConnectionEnd.of(CloseReason.SERVER_SHUTDOWN)));
+        return new ConnectionFacts(member, SESSION, Optional.empty(), new ChannelCounts(0, 0, 0),
+                ENDED.minusSeconds(60), ENDED, 1, meter);
+    }
+
+    private void end() {
+        log.reported(new ChannelReport.ConnectionDestroyed(facts(), ConnectionEnd.of(CloseReason.SERVER_SHUTDOWN)));
+    }
+
+    @Test
+    void shouldWriteOfTheLastMinuteHereOfOneThatHasMovedAway() {
+        flows.complete(Optional.of(SILENT));
+
+        log.reported(new ChannelReport.ConnectionMovedAway(facts()));
+        log.close();
+
+        assertEquals(1, lines.size());
     }
 
     /** When a node stops all its connections end, and how they did is found out meanwhile. */

@@ -310,6 +310,21 @@ class ChannelWebhooksTest {
     }
 
     @Test
+    void shouldTellNothingOfAMove() throws Exception {
+        settings = SettingsReader.read("ignore_session_destroyed_webhook = true", "1").settings().eventWebhook();
+        try (EventReceiver receiver = new EventReceiver(body -> 200)) {
+            start(Optional.of(receiver.url()), Duration.ofSeconds(5));
+
+            tell(new ChannelReport.ConnectionMovedAway(facts(member("room"), LATER)));
+            tell(created(member("room")));
+
+            assertEquals("connection.created", receiver.next().type());
+            await(WebhookCounter.EVENT_IGNORED, 0);
+            await(WebhookCounter.SESSION_IGNORED, 0);
+        }
+    }
+
+    @Test
     void shouldKeepBackEachTypeThatASettingNames() throws Exception {
         settings = SettingsReader
                 .read("ignore_connection_failed_webhook = true\nignore_connection_destroyed_webhook = true"

@@ -10,7 +10,7 @@ import starling.core.member.Member;
 /**
  * Something that happened in a channel, told by the channel itself: its reports come in the order of what happened. Each
  * {@link ConnectionCreated} is followed by one {@link ConnectionDestroyed}, each {@link SessionCreated} by one
- * {@link SessionDestroyed}, as long as the node lives.
+ * {@link SessionDestroyed}, as long as the node lives; the end of a connection that has moved is told by the node where it is then.
  */
 public sealed interface ChannelReport {
 
@@ -34,6 +34,14 @@ public sealed interface ChannelReport {
 
     /** A connection whose media was up is gone. */
     record ConnectionDestroyed(ConnectionFacts facts, ConnectionEnd end) implements ChannelReport {
+        @Override
+        public ChannelId channel() {
+            return facts.member().channelId();
+        }
+    }
+
+    /** A connection goes on on another node, and its meter here has stopped. No webhook tells of it. */
+    record ConnectionMovedAway(ConnectionFacts facts) implements ChannelReport {
         @Override
         public ChannelId channel() {
             return facts.member().channelId();

@@ -16,6 +16,13 @@ import starling.core.member.Member;
  * @param at the moment
  * @param minutes whole minutes since {@code created}
  * @param meter of its media
+ * @param moves how often it has moved from node to node
  */
 public record ConnectionFacts(Member member, SessionId session, Optional<TransportKind> transport,
-        ChannelCounts counts, Instant created, Instant at, long minutes, MediaMeter meter) {}
+        ChannelCounts counts, Instant created, Instant at, long minutes, MediaMeter meter, int moves) {
+    /** Of one that is on the node where it began. */
+    public ConnectionFacts(Member member, SessionId session, Optional<TransportKind> transport, ChannelCounts counts,
+            Instant created, Instant at, long minutes, MediaMeter meter) {
+        this(member, session, transport, counts, created, at, minutes, meter, 0);
+    }
+}

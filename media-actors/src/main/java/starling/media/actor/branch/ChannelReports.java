@@ -179,6 +179,11 @@ final class ChannelReports {
         }
     }
 
+    /** A member of this node goes on on another one. */
+    void movedAway(ChannelMembers.Entry entry, long nowNanos) {
+        report(new ChannelReport.ConnectionMovedAway(facts(entry, members.counts(), now(), nowNanos)));
+    }
+
     /** Whose branch this is tells it. */
     void focusChanged(FocusedMember focus) {
         ChannelMembers.Entry entry = members.here(focus.member().connectionId());
@@ -220,7 +225,7 @@ final class ChannelReports {
         Instant created = entry.announced() ? now.minusNanos(entry.ageNanos(nowNanos)) : now;
         return new ConnectionFacts(entry.member, book.session(), Optional.ofNullable(entry.transport()), counts,
                 book.createdAt(entry.member.connectionId()).orElse(created), now,
-                entry.announced() ? entry.minutes(nowNanos) : 0, entry.meter);
+                entry.announced() ? entry.minutes(nowNanos) : 0, entry.meter, entry.moves());
     }
 
     private void report(ChannelReport report) {

@@ -106,6 +106,7 @@ final class GoingMembers {
     }
 
     private void depart(ChannelMembers.Entry entry, NodeLife to, int moves, TransportKind transport) {
+        session.reports().movedAway(entry, branch.now());
         ConnectionId id = entry.member.connectionId();
         Optional<Onward.Heard> heard = onward.after(id, entry.moves());
         described.remove(id);
