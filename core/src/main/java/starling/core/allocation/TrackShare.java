@@ -39,6 +39,11 @@ public final class TrackShare {
         paused = paused && wanted >= 0;
     }
 
+    /** The line has carried this encoding from another node. */
+    public void resume(int encoding, long nowNanos) {
+        give(encoding, nowNanos);
+    }
+
     /** What an encoding takes, kbit/s; 0 = unknown. */
     public void measured(int encoding, int rate) {
         kbps[encoding] = rate;

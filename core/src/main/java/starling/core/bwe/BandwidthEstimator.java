@@ -25,8 +25,27 @@ public final class BandwidthEstimator {
     private double target = DelayRate.START_KBPS;
     private long asleepSince;
 
+    /**
+     * What another node needs to go on.
+     *
+     * @param nextNumber transport-wide, without wrapping
+     */
+    public record State(long nextNumber, long targetBps) {}
+
     public BandwidthEstimator(long nowNanos) {
         startNanos = nowNanos;
+    }
+
+    public State state() {
+        return new State(sent.next(), targetBps());
+    }
+
+    /** Before the first packet. Most of the line is the client's own, so what it has carried from there it carries from here. */
+    public void resume(State state) {
+        sent.resume(state.nextNumber());
+        target = state.targetBps() / 1e3;
+        measured.resume(target);
+        blind.resume(target);
     }
 
     /**

@@ -20,6 +20,11 @@ final class BlindRate {
         return kbps;
     }
 
+    /** Begins with what another node has found. */
+    void resume(double found) {
+        kbps = found;
+    }
+
     /** Whether much of what is sent gets lost. */
     boolean isFull() {
         return full;

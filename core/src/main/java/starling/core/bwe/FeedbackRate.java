@@ -63,6 +63,11 @@ final class FeedbackRate {
         delayRate.roundTrip(micros);
     }
 
+    /** Begins with what another node has found. */
+    void resume(double kbps) {
+        delayRate.set(kbps, 0);
+    }
+
     /** Starts over with a rate, after a time without video. */
     void restart(long now) {
         delayRate.set(DelayRate.START_KBPS, now);

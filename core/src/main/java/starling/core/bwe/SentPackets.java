@@ -27,6 +27,7 @@ final class SentPackets {
     private static final int PROBE_SHIFT = 6;
 
     private long[] records = new long[FIRST_CAPACITY];
+    private long first = FIRST_NUMBER;
     private long next = FIRST_NUMBER;
     private long allBytes;
 
@@ -43,6 +44,12 @@ final class SentPackets {
         return next;
     }
 
+    /** Before the first packet: it is to have this number. */
+    void resume(long number) {
+        first = number;
+        next = number;
+    }
+
     /** Of all packets ever. */
     long allBytes() {
         return allBytes;
@@ -56,7 +63,7 @@ final class SentPackets {
 
     /** {@link #UNKNOWN}, {@link #SENT}, {@link #MISSING} or {@link #RECEIVED}. */
     int state(long number) {
-        if (number >= next || number < FIRST_NUMBER || number < next - MAX_CAPACITY) {
+        if (number >= next || number < first || number < next - MAX_CAPACITY) {
             return UNKNOWN;
         }
         if (number < next - records.length) {
@@ -92,7 +99,7 @@ final class SentPackets {
     private void grow() {
         long[] old = records;
         records = new long[2 * old.length];
-        for (long number = Math.max(FIRST_NUMBER, next - old.length); number < next; number++) {
+        for (long number = Math.max(first, next - old.length); number < next; number++) {
             records[slot(number)] = old[(int) number & old.length - 1];
         }
     }

@@ -388,6 +388,10 @@ final class SettingKeys {
             "Whether the connections of a session are gathered on one node as long as it has room. false = every node"
                     + " serves those that come to it.",
             Agreement.SAME_VALUE);
+    static final SettingKey<Boolean> CLUSTER_MOVE = key("cluster_move", SettingTypes.bool(), "true",
+            "Whether calls can be moved to another node: those of clients with data_channel_signaling and"
+                    + " ignore_disconnect_websocket, which are then told iceTransportPolicy all in place of relay."
+                    + " Needs cluster_relay and ice_host_candidate.");
     static final SettingKey<Boolean> CLUSTER_RELAY_ENCRYPTION = key("cluster_relay_encryption",
             SettingTypes.bool(), "true",
             "Whether relayed media is encrypted. false = it is only authenticated; for private networks. Nodes may"

@@ -289,8 +289,13 @@ public final class SettingsReader {
                 conf.get(SettingKeys.SIGNALING_NOTIFY_AUDIENCE),
                 conf.get(SettingKeys.SIGNALING_NOTIFY_METADATA_EXT),
                 conf.get(SettingKeys.DATA_CHANNEL_SIGNALING_CLOSE_MESSAGE),
-                conf.get(SettingKeys.DATA_CHANNEL_MESSAGING), keepAlive, SignalingLimits.STANDARD,
+                conf.get(SettingKeys.DATA_CHANNEL_MESSAGING), moves(), keepAlive, SignalingLimits.STANDARD,
                 MemberNames.of(conf.get(SettingKeys.CONNECTION_NAME)));
+    }
+
+    private boolean moves() throws InvalidSettingException {
+        return conf.get(SettingKeys.CLUSTER_MOVE) && conf.get(SettingKeys.CLUSTER)
+                && conf.get(SettingKeys.CLUSTER_RELAY) && conf.get(SettingKeys.ICE_HOST_CANDIDATE);
     }
 
     private ClusterSettings cluster() throws InvalidSettingException {

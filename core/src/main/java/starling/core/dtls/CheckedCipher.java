@@ -22,7 +22,7 @@ final class CheckedCipher implements TlsCipher {
     /** Of a number; in front there is the epoch. */
     private static final long INDEX = (1L << 48) - 1;
     /** A window of 64 records, as RFC 6347 4.1.2.6 wants it. */
-    private static final int WINDOW_WORDS = 2;
+    static final int WINDOW_WORDS = 2;
 
     private final TlsCipher cipher;
     private final ReplayWindow received = new ReplayWindow(WINDOW_WORDS);

@@ -34,6 +34,17 @@ public final class DtlsAssociation {
         this.srtpKeys = srtpKeys;
     }
 
+    /** Goes on where another one was. Its peer has sent application data, so it will not ask for the handshake's last flight again. */
+    public static DtlsAssociation resume(DtlsState state, DatagramLink link) {
+        return new DtlsAssociation(link, new RecordFilter(false), DtlsRecords.resume(state),
+                new LastFlight(new byte[0], 0), state.sendLimit(), state.srtpKeys());
+    }
+
+    /** For {@link #resume}. */
+    public DtlsState state() {
+        return records.state(sendLimit, srtpKeys);
+    }
+
     /** Takes the application data of one record; the bytes are lent for the call. */
     public interface ApplicationData {
         /** May call the association's {@link #send} and {@link #close}. */

@@ -2,6 +2,7 @@ package starling.core.dtls;
 
 import starling.core.buffer.BigEndian;
 import starling.core.srtp.ReplayWindow;
+import starling.core.srtp.SrtpMasterKeys;
 
 /**
  * The records of an association after its handshake, protected and numbered (RFC 6347 4.1, RFC 5288 3). They go on from the last ones of
@@ -32,6 +33,17 @@ final class DtlsRecords {
         this.opening = opening;
         this.next = next;
         this.received = received;
+    }
+
+    static DtlsRecords resume(DtlsState state) {
+        ReplayWindow received = new ReplayWindow(CheckedCipher.WINDOW_WORDS);
+        received.noteUpTo(state.receiving().highest());
+        return new DtlsRecords(RecordGcm.resume(true, state.sending()), RecordGcm.resume(false, state.receiving()),
+                state.sending().highest() + 1, received);
+    }
+
+    DtlsState state(int sendLimit, SrtpMasterKeys srtpKeys) {
+        return new DtlsState(sealing.state(next - 1), opening.state(received.highest()), sendLimit, srtpKeys);
     }
 
     /** A record of that type. */

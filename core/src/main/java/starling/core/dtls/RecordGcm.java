@@ -100,4 +100,15 @@ final class RecordGcm implements TlsAEADCipherImpl {
         int tag = end - TAG_LENGTH;
         return cipher.open(nonce, b, from, text, tag, tag, NO_TRAILER, 0);
     }
+
+    DtlsState.Direction state(long highest) {
+        return new DtlsState.Direction(key, Arrays.copyOf(nonce, NONCE_LENGTH - Long.BYTES), highest);
+    }
+
+    static RecordGcm resume(boolean seals, DtlsState.Direction state) {
+        RecordGcm gcm = new RecordGcm(seals);
+        gcm.setKey(state.key(), 0, state.key().length);
+        gcm.init(Arrays.copyOf(state.salt(), NONCE_LENGTH), TAG_LENGTH);
+        return gcm;
+    }
 }

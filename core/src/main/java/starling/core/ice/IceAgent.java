@@ -27,6 +27,8 @@ public abstract sealed class IceAgent permits ServerIceAgent, ClientIceAgent {
     private long deadlineNanos = Long.MAX_VALUE;
     /** When requests that wait are answered; {@link Long#MAX_VALUE}: there are none. */
     private long heldUntilNanos = Long.MAX_VALUE;
+    /** Whether all requests wait, for as long as it takes. */
+    private boolean withholds;
 
     /** Called from within the agent's methods; must not call the agent back. */
     public interface Output {
@@ -238,7 +240,9 @@ public abstract sealed class IceAgent permits ServerIceAgent, ClientIceAgent {
             heldUntilNanos = selection.heldUntilNanos();
             return true;
         }
-        answer(pair);
+        if (!withholds) {
+            answer(pair);
+        }
         boolean nominating = !role.isControlling() && codec.reader.has(StunAttribute.USE_CANDIDATE);
         if (nominating) {
             selection.onPeerNominated(pair, nowNanos);
@@ -264,10 +268,22 @@ public abstract sealed class IceAgent permits ServerIceAgent, ClientIceAgent {
         for (int i = 0; i < pairs.size(); i++) {
             IcePair pair = pairs.get(i);
             if (pair.waits) {
-                answer(pair);
+                if (!withholds) {
+                    answer(pair);
+                }
                 if (remote != null) {
                     selection.checkNow(pair, nowNanos);
                 }
+            }
+        }
+    }
+
+    /** @param all false: requests that wait on paths that work are answered now, the others when they come again */
+    final void withholdAnswers(boolean all) {
+        withholds = all;
+        for (int i = 0; i < pairs.size() && !all; i++) {
+            if (pairs.get(i).waits && pairs.get(i).valid) {
+                answer(pairs.get(i));
             }
         }
     }

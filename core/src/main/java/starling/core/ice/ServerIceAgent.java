@@ -55,4 +55,16 @@ public final class ServerIceAgent extends IceAgent {
         IceCredentials awaited = awaited();
         return awaited == null ? List.of(local().ufrag()) : List.of(local().ufrag(), awaited.ufrag());
     }
+
+    /**
+     * The client's checks get no answer until {@link #answerChecks}, while those of this agent go out as ever: so it learns that a path works,
+     * and the client, which is in a call with another node, does not take it yet.
+     */
+    public void withholdAnswers() {
+        withholdAnswers(true);
+    }
+
+    public void answerChecks() {
+        withholdAnswers(false);
+    }
 }

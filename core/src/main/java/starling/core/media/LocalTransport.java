@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.stream.Stream;
 import starling.core.ice.IceCredentials;
 
 /**
@@ -40,5 +41,23 @@ public record LocalTransport(String iceUfrag, String icePassword, String fingerp
         return new LocalTransport(ice.ufrag(), ice.password(), fingerprint, candidates, tcpCandidates, turnUrls,
                 turnUsername,
                 turnPassword);
+    }
+
+    public IceCredentials ice() {
+        return new IceCredentials(iceUfrag, icePassword);
+    }
+
+    /** The same for a client that knows the server by another certificate. */
+    public LocalTransport showing(String known) {
+        return new LocalTransport(iceUfrag, icePassword, known, candidates, tcpCandidates, turnUrls, turnUsername,
+                turnPassword);
+    }
+
+    /** The same with the candidates of another node in front of its own. */
+    public LocalTransport behind(LocalTransport other) {
+        return new LocalTransport(iceUfrag, icePassword, fingerprint,
+                Stream.concat(other.candidates.stream(), candidates.stream()).distinct().toList(),
+                Stream.concat(other.tcpCandidates.stream(), tcpCandidates.stream()).distinct().toList(), turnUrls,
+                turnUsername, turnPassword);
     }
 }

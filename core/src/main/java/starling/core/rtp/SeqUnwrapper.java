@@ -49,4 +49,9 @@ public final class SeqUnwrapper {
     public long highest() {
         return highest;
     }
+
+    /** Goes on from a number that another one has made. */
+    public void resume(long seq) {
+        highest = seq;
+    }
 }

@@ -30,6 +30,23 @@ public final class Negotiation {
         this.sessionId = random.nextLong() >>> 2;
     }
 
+    /** Goes on from what another node has negotiated. */
+    public Negotiation(LocalTransport transport, NegotiationState state) {
+        this.transport = transport.showing(state.fingerprint());
+        this.own = state.own();
+        this.payloadTypes = PayloadTypes.resume(state.payloadTypes());
+        this.plan = new SectionPlan(state.plan(), payloadTypes);
+        this.sessionId = state.sessionId();
+        this.version = state.version();
+        this.established = Optional.of(state.established());
+    }
+
+    /** While no offer is outstanding, and not before the first answer. */
+    public NegotiationState state() {
+        return new NegotiationState(transport.fingerprint(), own, payloadTypes.state(), plan.state(), sessionId,
+                version, established.orElseThrow());
+    }
+
     /** The mid of the section in which the client sends this kind; empty if it sends none. */
     public Optional<String> ownMid(MediaKind kind) {
         return plan.ownMid(kind);
@@ -51,7 +68,27 @@ public final class Negotiation {
 
     /** The next offer. */
     public String offer() {
-        return OfferBuilder.build(transport, payloadTypes, own, plan.sections(), sessionId, version++);
+        return offer(transport);
+    }
+
+    /**
+     * The next offer, by which ICE begins anew with another node. It names this one, too, and from now on both have the same credentials: if the
+     * other one does not take the client, this one answers its checks. A second offer could not call it back, as Firefox gives up the path that
+     * works when ICE begins anew twice.
+     */
+    public String offerTowards(LocalTransport there) {
+        restartIce(there.ice());
+        return offer(transport.behind(there));
+    }
+
+    /** Whether that answer names the client as the last one did, so that it cannot be the answer to an offer by which ICE begins anew. */
+    public boolean keepsIce(String sdp) {
+        Optional<String> ufrag = SdpParser.parse(sdp).flatMap(said -> new TransportReader(said).attribute("ice-ufrag"));
+        return ufrag.equals(established.map(RemoteTransport::iceUfrag));
+    }
+
+    private String offer(LocalTransport ways) {
+        return OfferBuilder.build(ways, payloadTypes, own, plan.sections(), sessionId, version++);
     }
 
     /** Reads the answer to the last offer; empty, and nothing changed, if it cannot be one. */

@@ -1,5 +1,6 @@
 package starling.core.sdp;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +51,20 @@ final class PayloadTypes {
         }
     }
 
+    /** With those that another node has given. */
+    static PayloadTypes resume(List<NegotiationState.Format> given) {
+        PayloadTypes types = new PayloadTypes();
+        types.pairs.clear();
+        given.forEach(one -> types.pairs.put(one.format(), new Pair(one.media(), one.rtx())));
+        return types;
+    }
+
+    List<NegotiationState.Format> state() {
+        return pairs.entrySet().stream()
+                .map(one -> new NegotiationState.Format(one.getKey(), one.getValue().media(), one.getValue().rtx()))
+                .sorted(Comparator.comparingInt(NegotiationState.Format::media)).toList();
+    }
+
     /** The pair of a format, or empty if the numbers have run out. */
     Optional<Pair> of(CodecFormat format) {
         Pair known = pairs.get(format);
@@ -80,6 +95,18 @@ final class PayloadTypes {
     }
 
     private int draw() {
+        int number = next();
+        while (number >= 0 && isGiven(number)) { // by another node
+            number = next();
+        }
+        return number;
+    }
+
+    private boolean isGiven(int number) {
+        return pairs.values().stream().anyMatch(pair -> pair.media() == number || pair.rtx() == number);
+    }
+
+    private int next() {
         while (range < RANGES.length) {
             if (next <= RANGES[range][1]) {
                 return next++;

@@ -1,6 +1,7 @@
 package starling.core.sdp;
 
 import java.util.List;
+import java.util.Optional;
 import starling.core.media.MediaKind;
 import starling.core.media.TrackKey;
 
@@ -43,6 +44,20 @@ final class Section {
         this.use = use;
         this.formats = formats;
         this.permanent = permanent;
+    }
+
+    Section(NegotiationState.Use state) {
+        this(state.kind().orElse(null), state.mid(), Use.valueOf(state.use()), state.formats(), state.permanent());
+        settled = state.settled();
+        source = state.track().map(NegotiationState.Track::source).orElse(null);
+        sourceFormat = state.track().map(NegotiationState.Track::format).orElse(null);
+        ssrc = state.ssrc();
+        rtxSsrc = state.rtxSsrc();
+    }
+
+    NegotiationState.Use state() {
+        return new NegotiationState.Use(Optional.ofNullable(kind), mid, use.name(), formats, permanent, settled,
+                Optional.ofNullable(source).map(key -> new NegotiationState.Track(key, sourceFormat)), ssrc, rtxSsrc);
     }
 
     /** The word behind {@code m=}. */

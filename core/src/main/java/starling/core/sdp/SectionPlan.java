@@ -54,6 +54,22 @@ final class SectionPlan {
         }
     }
 
+    SectionPlan(NegotiationState.Plan state, PayloadTypes payloadTypes) {
+        this.payloadTypes = payloadTypes;
+        this.ssrcStep = state.ssrcStep();
+        this.latestSsrc = state.latestSsrc();
+        this.nextMid = state.nextMid();
+        state.sections().forEach(section -> sections.add(new Section(section)));
+        state.refused().forEach(track -> refused.put(track.source(), track.format()));
+    }
+
+    NegotiationState.Plan state() {
+        return new NegotiationState.Plan(
+                sections.stream().map(Section::state).toList(), refused.entrySet().stream()
+                        .map(track -> new NegotiationState.Track(track.getKey(), track.getValue())).toList(),
+                ssrcStep, latestSsrc, nextMid);
+    }
+
     /** After the client's own, which have to be the first of their kind, and before all others, which come and go. */
     private void appendDataChannels() {
         append(null, Section.Use.DATA_CHANNELS, List.of(), true);

@@ -178,6 +178,23 @@ final class Arrival {
         return true;
     }
 
+    /**
+     * The client has entered on another node: there are no {@link #terms} here.
+     *
+     * @param lifetimeNanos as {@link #lifetimeNanos} has told it there
+     */
+    void resume(Member entered, Optional<Long> lifetimeNanos, long nowNanos) {
+        member = entered;
+        step = Step.DONE;
+        stepBy = Long.MAX_VALUE;
+        lifetimeEnd = lifetimeNanos.map(left -> nowNanos + left).orElse(Long.MAX_VALUE);
+    }
+
+    /** What is left of it; empty: it has no limit. */
+    Optional<Long> lifetimeNanos(long nowNanos) {
+        return lifetimeEnd == Long.MAX_VALUE ? Optional.empty() : Optional.of(lifetimeEnd - nowNanos);
+    }
+
     /** On which the client has entered. */
     Terms terms() {
         return terms;

@@ -13,6 +13,7 @@ import starling.core.media.LocalTransport;
 import starling.core.media.RtpLoss;
 import starling.core.media.TransportKind;
 import starling.core.member.CloseReason;
+import starling.core.member.Member;
 import starling.core.member.Notify;
 import starling.core.member.RemoteTrack;
 import starling.core.terms.AuthVerdict;
@@ -199,6 +200,16 @@ public abstract class ClientProtocol {
         return closed ? Long.MAX_VALUE : Math.min(setup.nextDeadlineNanos(), arrival.nextDeadlineNanos());
     }
 
+    /** Whether the client could follow to another node now. */
+    public Mobility mobility() {
+        return Mobility.OFFERS;
+    }
+
+    /** By which it is led there; empty if it never could. */
+    public Optional<Movable> movable() {
+        return Optional.empty();
+    }
+
     /** Why the client says it goes, at most 123 bytes; {@link JsonText#NONE} if it said nothing. */
     public JsonText disconnectReason() {
         return disconnectReason;
@@ -219,6 +230,13 @@ public abstract class ClientProtocol {
             effects.add(new Effect.Lose(loss));
         }
         return effects;
+    }
+
+    /** The client has come in on another node, and its media is up. */
+    final void resume(Member member, Optional<Long> lifetimeNanos, long nowNanos) {
+        arrival.resume(member, lifetimeNanos, nowNanos);
+        setup.answered(nowNanos);
+        setup.connected();
     }
 
     /** Whether media comes up or is up. */

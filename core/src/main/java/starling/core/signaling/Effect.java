@@ -65,6 +65,9 @@ public sealed interface Effect {
      */
     record Restart(IceCredentials own, IceCredentials client) implements Effect {}
 
+    /** The client has answered the offer of {@link Movable#leadTo}, and looks for the other node under this name. */
+    record Follows(IceCredentials client) implements Effect {}
+
     /** Drop a share of the connection's packets from now on. */
     record Lose(RtpLoss loss) implements Effect {}
 

@@ -4,7 +4,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import starling.core.ice.IceCredentials;
+import starling.core.media.LocalTransport;
 import starling.core.media.RemoteTransport;
 import starling.core.media.TrackKey;
 import starling.core.member.Member;
@@ -12,6 +14,7 @@ import starling.core.member.RemoteTrack;
 import starling.core.sdp.Answer;
 import starling.core.sdp.CodecFormat;
 import starling.core.sdp.Negotiation;
+import starling.core.sdp.NegotiationState;
 import starling.core.terms.SignalingLimits;
 
 /**
@@ -44,6 +47,8 @@ final class Renegotiation {
     private boolean repeated;
     /** Until then an answer may be one to an offer that is answered already. */
     private long secondAnswerBy = Long.MIN_VALUE;
+    /** Null unless the client is about to move to another node. */
+    private @Nullable Relocation relocation;
 
     Renegotiation(Negotiation negotiation, Member member, SignalingLimits limits) {
         this.negotiation = negotiation;
@@ -52,7 +57,11 @@ final class Renegotiation {
     }
 
     String firstOffer(long nowNanos) {
-        return offer(nowNanos);
+        return offer(negotiation.offer(), nowNanos);
+    }
+
+    NegotiationState state() {
+        return negotiation.state();
     }
 
     /** What is there to receive from now on; the client is offered what it takes part in. */
@@ -61,6 +70,9 @@ final class Renegotiation {
         tracks.stream().filter(this::isWanted).forEach(track -> next.put(track.source(), track.format()));
         changed |= !next.equals(wanted);
         wanted = next;
+        if (changed && outstanding && member.role().receives()) { // now it misses something
+            answerBy = Math.min(answerBy, nowNanos + limits.answered().toNanos());
+        }
         schedule(nowNanos);
     }
 
@@ -76,10 +88,42 @@ final class Renegotiation {
         schedule(nowNanos);
     }
 
+    /** Whether nothing is under way that a move would get in the way of; other offers it waits for. */
+    boolean isCalm() {
+        return next.isEmpty() && offered.isEmpty() && relocation == null;
+    }
+
+    /** The next offer leads the client to another node, and is the last one unless it is to {@link #stay}. */
+    void leadTo(LocalTransport there, long nowNanos) {
+        relocation = new Relocation(there);
+        changed = true;
+        schedule(nowNanos);
+    }
+
+    /** The answer that {@link #doubts} has put aside, if no other one has come. */
+    Optional<String> doubted() {
+        return relocation == null ? Optional.empty() : relocation.doubted();
+    }
+
+    /** @return what lets a client that has answered find this node again; of one that answers later {@link #restart} tells it */
+    Optional<Effect> stay(long nowNanos) {
+        Optional<Effect> back = relocation == null ? Optional.empty() : relocation.callBack();
+        relocation = null;
+        schedule(nowNanos);
+        return back;
+    }
+
+    /** Whether an answer is put aside, as it does not seem to be meant for the outstanding offer. */
+    boolean doubts(String sdp) {
+        return relocation != null && relocation.isOffered() && negotiation.keepsIce(sdp) && relocation.doubt(sdp);
+    }
+
     /** With what ICE begins anew by the answer that has just been read; empty if it does not. */
-    Optional<Effect.Restart> restart(RemoteTransport client) {
-        Optional<Effect.Restart> restart = offered.map(
-                own -> new Effect.Restart(own, new IceCredentials(client.iceUfrag(), client.icePassword())));
+    Optional<Effect> restart(RemoteTransport client) {
+        IceCredentials named = new IceCredentials(client.iceUfrag(), client.icePassword());
+        Optional<Effect> restart = relocation != null && relocation.isOffered()
+                ? Optional.of(relocation.answered(named))
+                : offered.map(own -> new Effect.Restart(own, named));
         offered = Optional.empty();
         return restart;
     }
@@ -115,7 +159,7 @@ final class Renegotiation {
         if (nowNanos >= repeatAt) {
             repeatAt = Long.MAX_VALUE;
             repeated = true;
-            return Optional.of(offer(nowNanos));
+            return Optional.of(offer(negotiation.offer(), nowNanos));
         }
         if (nowNanos < offerAt) {
             return Optional.empty();
@@ -123,12 +167,24 @@ final class Renegotiation {
         offerAt = Long.MAX_VALUE;
         changed = false;
         boolean due = negotiation.update(wanted) || next.isPresent();
+        if (relocation != null) {
+            return Optional.of(offerTowards(relocation.offer(), nowNanos));
+        }
         if (next.isPresent()) {
             negotiation.restartIce(next.get());
             offered = next;
             next = Optional.empty();
         }
-        return due ? Optional.of(offer(nowNanos)) : Optional.empty();
+        return due ? Optional.of(offer(negotiation.offer(), nowNanos)) : Optional.empty();
+    }
+
+    /** Who does not answer it stays where he is, for as long as there is nothing else to offer. */
+    private String offerTowards(LocalTransport there, long nowNanos) {
+        offered = Optional.of(there.ice());
+        changed = next.isPresent();
+        String sdp = offer(negotiation.offerTowards(there), nowNanos);
+        answerBy = Long.MAX_VALUE;
+        return sdp;
     }
 
     boolean isOutstanding() {
@@ -149,18 +205,19 @@ final class Renegotiation {
     }
 
     private void schedule(long nowNanos) {
-        if (changed && !outstanding && offerAt == Long.MAX_VALUE) {
+        boolean leaves = relocation != null && relocation.isOffered();
+        if (changed && !outstanding && !leaves && offerAt == Long.MAX_VALUE) {
             offerAt = Math.max(Math.max(nowNanos + limits.coalescing().toNanos(), restUntil), secondAnswerBy);
         }
     }
 
-    private String offer(long nowNanos) {
+    private String offer(String sdp, long nowNanos) {
         outstanding = true;
         // Who only sends may not know re-offers, and misses nothing if its path comes back by itself.
         boolean optional = offered.isPresent() && !member.role().receives();
         answerBy = optional ? Long.MAX_VALUE : nowNanos + limits.answered().toNanos();
         restUntil = nowNanos
                 + Math.min(MAX_REST_NANOS, REST_NANOS_PER_TRACK * Math.max(0, wanted.size() - FREE_TRACKS));
-        return negotiation.offer();
+        return sdp;
     }
 }

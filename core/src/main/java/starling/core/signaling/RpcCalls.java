@@ -27,6 +27,10 @@ final class RpcCalls {
         this.rate = ReceiveLimit.ofPackets(PER_SECOND, nowNanos);
     }
 
+    List<String> allowed() {
+        return allowed;
+    }
+
     /** What a message from the client leads to: the call, an answer at once, or nothing. */
     List<Effect> read(String text, long nowNanos) {
         Optional<JsonNode> json = Json.readValue(text);

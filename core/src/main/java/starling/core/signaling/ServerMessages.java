@@ -35,7 +35,12 @@ final class ServerMessages {
         offer.put("bundle_id", member.bundleId().value());
         offer.put("connection_id", member.connectionId().value());
         terms.overrides().metadata().offer().putInto(offer, "metadata");
-        offer.set("config", config(transport));
+        ObjectNode config = config(transport);
+        if (Mobility.of(terms, settings) == Mobility.READY) {
+            // SDKs keep their TURN servers for the whole call, so these lead to no other node.
+            config.put("iceTransportPolicy", "all");
+        }
+        offer.set("config", config);
         ObjectNode mid = offer.putObject("mid");
         for (MediaKind kind : MediaKind.values()) {
             negotiation.ownMid(kind).ifPresent(value -> mid.put(kind.text(), value));

@@ -20,11 +20,13 @@ import starling.core.sdp.Answer;
 import starling.core.sdp.Negotiation;
 import starling.core.sdp.RefusedTrack;
 import starling.core.terms.ConnectReader;
+import starling.core.terms.Overrides;
+import starling.core.terms.ServiceOverrides;
 import starling.core.terms.SignalingSettings;
 import starling.core.terms.Terms;
 
 /** Signaling by WebSocket and data channels ({@code docs/signaling.md}). */
-public final class SignalingSession extends ClientProtocol {
+public final class SignalingSession extends ClientProtocol implements Movable {
     /** The largest text frame a client may send, bytes of UTF-8: statistics of a hundred remote tracks fit. */
     public static final int MAX_FRAME_BYTES = 1 << 20;
 
@@ -33,10 +35,69 @@ public final class SignalingSession extends ClientProtocol {
     private RpcCalls calls;
     private Renegotiation renegotiation;
     private List<RemoteTrack> peers = List.of();
+    private ServiceOverrides service = Overrides.NONE.service();
+    /** As far as it does not change during the call. */
+    private Mobility mobility = Mobility.NOT_YET;
 
     public SignalingSession(SignalingSettings settings, ConnectionId id, RandomGenerator random, long nowNanos) {
         super(settings, id, random, nowNanos);
         this.keepAlive = new KeepAlive(settings.keepAlive());
+    }
+
+    /**
+     * Goes on with a client that has come from another node, without its WebSocket.
+     *
+     * @param transport by which it has found this one
+     */
+    public static SignalingSession resume(SignalingSettings settings, Member member, SignalingState state,
+            LocalTransport transport, RandomGenerator random, long nowNanos) {
+        SignalingSession session = new SignalingSession(settings, member.connectionId(), random, nowNanos);
+        session.resume(member, state.lifetimeNanos(), nowNanos);
+        session.service = state.service();
+        session.mobility = Mobility.READY;
+        session.way = new SignalingWay(member.capabilities(), settings.closeMessage(), Optional.empty());
+        session.way.open();
+        session.calls = new RpcCalls(state.rpcMethods(), nowNanos);
+        session.renegotiation = new Renegotiation(new Negotiation(transport, state.negotiation()), member,
+                settings.limits());
+        session.onPeersChanged(state.peers(), nowNanos);
+        session.keepAlive.start(state.service().rtcStats().orElse(true), nowNanos);
+        session.keepAlive.switchOver(false, nowNanos);
+        session.keepAlive.closeWebSocket();
+        return session;
+    }
+
+    @Override
+    public Mobility mobility() {
+        boolean calm = isAnswered() && way.ignoresWebSocket() && renegotiation.isCalm();
+        return mobility == Mobility.READY && !calm ? Mobility.NOT_YET : mobility;
+    }
+
+    @Override
+    public Optional<Movable> movable() {
+        return Optional.of(this);
+    }
+
+    @Override
+    public boolean leadTo(LocalTransport there, long nowNanos) {
+        if (mobility() != Mobility.READY) {
+            return false;
+        }
+        renegotiation.leadTo(there, nowNanos);
+        return true;
+    }
+
+    @Override
+    public List<Effect> stay(long nowNanos) {
+        Optional<String> doubted = renegotiation.doubted();
+        Optional<Effect> back = renegotiation.stay(nowNanos);
+        return isClosed() ? List.of() : doubted.map(sdp -> take(sdp, nowNanos)).orElseGet(() -> back.stream().toList());
+    }
+
+    @Override
+    public SignalingState state(long nowNanos) {
+        return new SignalingState(renegotiation.state(), service, calls.allowed(), peers,
+                arrival.lifetimeNanos(nowNanos));
     }
 
     @Override
@@ -96,6 +157,8 @@ public final class SignalingSession extends ClientProtocol {
     List<Effect> negotiate(LocalTransport transport, SessionId session, long nowNanos) {
         Terms terms = arrival.terms();
         Member member = arrival.member();
+        service = terms.overrides().service();
+        mobility = Mobility.of(terms, settings);
         way = new SignalingWay(member.capabilities(), settings.closeMessage(), terms.messaging(settings));
         calls = new RpcCalls(terms.overrides().dataChannels().rpcMethods(), nowNanos);
         Negotiation negotiation = new Negotiation(transport,
@@ -103,7 +166,7 @@ public final class SignalingSession extends ClientProtocol {
         renegotiation = new Renegotiation(negotiation, member, settings.limits());
         String sdp = renegotiation.firstOffer(nowNanos);
         renegotiation.want(peers, nowNanos);
-        keepAlive.start(terms.overrides().service().rtcStats().orElse(true), nowNanos);
+        keepAlive.start(service.rtcStats().orElse(true), nowNanos);
         return List.of(new Effect.Send(Label.WEBSOCKET,
                 ServerMessages.offer(terms, member, session, transport, negotiation, sdp, settings)));
     }
@@ -113,10 +176,14 @@ public final class SignalingSession extends ClientProtocol {
         if (sdp.isEmpty()) {
             return close(CloseReason.INVALID_JSON, "sdp");
         }
-        if (renegotiation == null || !renegotiation.isOutstanding()) {
+        if (renegotiation == null || !renegotiation.isOutstanding() || renegotiation.doubts(sdp.get())) {
             return List.of();
         }
-        Optional<Answer> answer = renegotiation.answer(sdp.get(), nowNanos);
+        return take(sdp.get(), nowNanos);
+    }
+
+    private List<Effect> take(String sdp, long nowNanos) {
+        Optional<Answer> answer = renegotiation.answer(sdp, nowNanos);
         if (answer.isEmpty()) {
             return close(CloseReason.INVALID_JSON, "sdp");
         }
@@ -195,14 +262,14 @@ public final class SignalingSession extends ClientProtocol {
     @Override
     public List<Effect> onNotify(String json, long nowNanos) {
         boolean wanted = renegotiation != null
-                && arrival.terms().overrides().service().notifies().orElse(settings.notifies());
+                && service.notifies().orElse(settings.notifies());
         return wanted ? tell(Label.NOTIFY, json) : List.of();
     }
 
     @Override
     public List<Effect> onIceStateNotify(String json, long nowNanos) {
         boolean wanted = renegotiation != null
-                && arrival.terms().overrides().service().notifiesIceState().orElse(false);
+                && service.notifiesIceState().orElse(false);
         return wanted ? onNotify(json, nowNanos) : List.of();
     }
 

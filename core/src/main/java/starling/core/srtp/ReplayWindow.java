@@ -1,5 +1,7 @@
 package starling.core.srtp;
 
+import java.util.Arrays;
+
 /**
  * Which of the newest packet indices have been seen (RFC 3711 3.3.2): a bit ring below the highest index. Asking and
  * noting are two steps, because only an authentic packet may be noted. Not thread safe.
@@ -59,5 +61,12 @@ public final class ReplayWindow {
 
     private int word(long index) {
         return (int) (index >> 6) & bits.length - 1;
+    }
+
+    /** Takes this index and all before it as seen: another node has seen some of them, and which is not known here. */
+    public void noteUpTo(long index) {
+        highest = index;
+        Arrays.fill(bits, -1L);
+        bits[word(index)] = -1L >>> 63 - (index & 63);
     }
 }

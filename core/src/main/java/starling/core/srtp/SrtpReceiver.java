@@ -1,5 +1,7 @@
 package starling.core.srtp;
 
+import java.util.Map;
+
 /**
  * The reverse of {@link SrtpSender}: checks and decrypts, in place, what the peer sends under one master key. State of an
  * SSRC comes into being, and its index advances, only after a packet was found authentic, so nobody without the key can
@@ -117,5 +119,24 @@ public final class SrtpReceiver {
         }
         window.note(index);
         return true;
+    }
+
+    Map<Integer, Long> highestRtp() {
+        return rtpWindows.numbers(ReplayWindow::highest);
+    }
+
+    Map<Integer, Long> highestRtcp() {
+        return rtcpWindows.numbers(ReplayWindow::highest);
+    }
+
+    void resume(Map<Integer, Long> rtp, Map<Integer, Long> rtcp) {
+        rtp.forEach((ssrc, index) -> rtpWindows.put(ssrc, seenUpTo(index, RTP_WINDOW_WORDS)));
+        rtcp.forEach((ssrc, index) -> rtcpWindows.put(ssrc, seenUpTo(index, RTCP_WINDOW_WORDS)));
+    }
+
+    private static ReplayWindow seenUpTo(long index, int words) {
+        ReplayWindow window = new ReplayWindow(words);
+        window.noteUpTo(index);
+        return window;
     }
 }

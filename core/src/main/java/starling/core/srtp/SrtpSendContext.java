@@ -26,6 +26,10 @@ public final class SrtpSendContext {
         return ssrc;
     }
 
+    ReplayWindow sent() {
+        return sent;
+    }
+
     /**
      * Reads the memory that {@link #protect} will need, for a caller that is about to protect packets of many contexts: done
      * for several of them before the first is protected, the processor fetches their cache lines at the same time instead of

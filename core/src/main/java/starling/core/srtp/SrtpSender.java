@@ -1,5 +1,6 @@
 package starling.core.srtp;
 
+import java.util.Map;
 import java.util.function.IntPredicate;
 
 /**
@@ -79,5 +80,18 @@ public final class SrtpSender {
         protection.sealRtcp(SrtpPackets.rtcpSsrc(b, off), rtcpIndex, b, off, off + len);
         rtcpIndex++;
         return len + protection.profile.rtcpOverhead();
+    }
+
+    Map<Integer, Long> highest() {
+        return contexts.numbers(context -> context.sent().highest());
+    }
+
+    int nextRtcp() {
+        return rtcpIndex;
+    }
+
+    void resume(Map<Integer, Long> highest, int nextRtcp) {
+        highest.forEach((ssrc, index) -> context(ssrc).sent().noteUpTo(index));
+        rtcpIndex = nextRtcp;
     }
 }

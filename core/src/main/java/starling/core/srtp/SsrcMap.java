@@ -1,6 +1,9 @@
 package starling.core.srtp;
 
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.IntPredicate;
+import java.util.function.ToLongFunction;
 
 /** SSRC to state without boxing: open addressing with linear probing. */
 final class SsrcMap<T> {
@@ -73,5 +76,17 @@ final class SsrcMap<T> {
                 add(oldKeys[i], oldValues[i]);
             }
         }
+    }
+
+    /** A number of each state, by SSRC. */
+    @SuppressWarnings("unchecked")
+    Map<Integer, Long> numbers(ToLongFunction<T> number) {
+        Map<Integer, Long> all = new TreeMap<>();
+        for (int i = 0; i < keys.length; i++) {
+            if (values[i] != null) {
+                all.put(keys[i], number.applyAsLong((T) values[i]));
+            }
+        }
+        return all;
     }
 }

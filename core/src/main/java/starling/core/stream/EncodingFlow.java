@@ -38,6 +38,14 @@ public final class EncodingFlow {
         sent = new SentEncodings(count, 0);
     }
 
+    /** Another node has found these to be sent. */
+    public void resume(SentEncodings found, long nowNanos) {
+        sent = found;
+        for (Encoding encoding : encodings) {
+            encoding.latestNanos = nowNanos;
+        }
+    }
+
     public SentEncodings sent() {
         return sent;
     }

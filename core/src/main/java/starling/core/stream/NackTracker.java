@@ -1,6 +1,7 @@
 package starling.core.stream;
 
 import java.util.Arrays;
+import java.util.List;
 import starling.core.rtcp.RtcpWriter;
 
 /**
@@ -217,5 +218,10 @@ final class NackTracker {
         askedAt[to] = askedAt[from];
         dueAt[to] = dueAt[from];
         tries[to] = tries[from];
+    }
+
+    /** What is still asked for, in its order. */
+    List<Long> awaited() {
+        return Arrays.stream(seqs, 0, size).boxed().toList();
     }
 }

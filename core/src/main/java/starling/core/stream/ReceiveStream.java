@@ -1,5 +1,6 @@
 package starling.core.stream;
 
+import java.util.Optional;
 import starling.core.buffer.PacketBuffer;
 import starling.core.codec.KeyFrames;
 import starling.core.media.MediaKind;
@@ -59,6 +60,21 @@ public final class ReceiveStream {
         this.ssrc = ssrc;
         this.nacks = new NackTracker(track.rtx().exists());
         this.jitter = new Jitter(track.codec().clockRate());
+    }
+
+    /** Goes on with the numbers that another node has given, and asks for what neither has got. */
+    public ReceiveStream(ReceiveTrack track, ReceiveState state, long nowNanos) {
+        this(track, state.ssrc());
+        unwrapper.resume(state.highest());
+        window.add(state.highest());
+        state.missing().forEach(seq -> nacks.onGap(seq, seq + 1, nowNanos));
+    }
+
+    /** For another node; empty before the first packet. */
+    public Optional<ReceiveState> state() {
+        return unwrapper.started()
+                ? Optional.of(new ReceiveState(ssrc, window.highest(), nacks.awaited()))
+                : Optional.empty();
     }
 
     public ReceiveTrack track() {

@@ -36,6 +36,11 @@ public final class RelayedStream {
         return true;
     }
 
+    /** Before the first packet: those up to this number have come by another way. */
+    public void resume(long highest) {
+        expected = highest + 1;
+    }
+
     /** The node has sent packets up to that number. */
     public void onHighest(long seq, long nowNanos) {
         if (expected >= 0 && seq >= expected) {

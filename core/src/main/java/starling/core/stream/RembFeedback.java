@@ -40,6 +40,11 @@ public final class RembFeedback {
         left = always || maxBitrateBps > 0 ? Long.MAX_VALUE : TAKEN_BACK;
     }
 
+    /** The sender may keep to a limit of another node: it is told what holds here, also if that is none. */
+    public void resume() {
+        left = Math.max(left, TAKEN_BACK);
+    }
+
     /** Writes a REMB if one is due, else nothing (0). */
     public int writeFeedback(byte[] b, int off, long senderSsrc, long mediaSsrc, long nowNanos) {
         if (nowNanos < nextDeadlineNanos()) {

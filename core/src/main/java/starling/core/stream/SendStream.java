@@ -1,6 +1,7 @@
 package starling.core.stream;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import starling.core.buffer.PacketBuffer;
 import starling.core.codec.KeyFrames;
 import starling.core.codec.PictureIds;
@@ -59,13 +60,57 @@ public final class SendStream {
      * @param firstRtxSequence the same for retransmissions
      */
     public SendStream(SendTrack track, int firstSequence, int firstRtxSequence) {
+        this(track, new SequenceMap(65_536L + (firstSequence & 0x7FFF)), firstRtxSequence & 0x7FFF);
+    }
+
+    /** Goes on from what another node has sent: with a key frame, unless it is told to {@link #resumeAt} its place. */
+    public SendStream(SendTrack track, SendState state, long nowNanos) {
+        this(track, new SequenceMap(state.firstSequence()), state.rtxSequence());
+        frameEnded = state.frameEnded();
+        sequence.resume(state.nextSequence() + (video && state.packets() > 0 ? gapBehindFrame() : 0));
+        timeline.resume(state.timestamp(), nowNanos - state.silentNanos());
+        pictureIds = state.pictureIds();
+        counters.packets = state.packets();
+        counters.octets = state.octets();
+        counters.reportedNumbers = state.nextSequence() - state.firstSequence();
+        counters.neverSent = counters.reportedNumbers - state.packets();
+    }
+
+    private SendStream(SendTrack track, SequenceMap sequence, int rtxSequence) {
         this.video = track.codec().kind() == MediaKind.VIDEO;
         this.ssrc = track.media().ssrc();
         this.cname = track.cname().getBytes(StandardCharsets.US_ASCII);
         take(track);
-        this.sequence = new SequenceMap(65_536L + (firstSequence & 0x7FFF));
+        this.sequence = sequence;
         this.timeline = new Timeline(track.codec().clockRate());
-        this.rtxSequence = firstRtxSequence & 0x7FFF;
+        this.rtxSequence = rtxSequence;
+    }
+
+    /** For another node. Sound needs no place: it can go on with any packet. */
+    public SendState state(long nowNanos) {
+        Optional<SendState.Place> place = video
+                ? sequence.place(timeline.regularFrom(), timeline.offset(), pictureIdStep)
+                : Optional.empty();
+        return new SendState(sequence.firstOutgoing(), sequence.firstOutgoing() + sequence.used(), rtxSequence,
+                timeline.last(), nowNanos - timeline.lastArrivalNanos(), frameEnded, pictureIds, counters.packets,
+                counters.octets, place);
+    }
+
+    /**
+     * Goes on in the middle of its source, unless that has begun anew meanwhile.
+     *
+     * @param near a packet of the source from about that place, by which this is told
+     * @return false: it goes on with a key frame
+     */
+    public boolean resumeAt(SendState.Place place, PacketBuffer near) {
+        int ahead = (int) (RtpHeader.timestamp(near.bytes, near.offset) + place.timestampOffset() - timeline.last());
+        if (Math.abs((long) ahead) > codec.clockRate()) {
+            return false;
+        }
+        sequence.resume(place);
+        timeline.resumeAt(place.timestampOffset());
+        pictureIdStep = place.pictureIdStep();
+        return true;
     }
 
     private void take(SendTrack from) {

@@ -1,5 +1,7 @@
 package starling.core.stream;
 
+import java.util.Arrays;
+import java.util.List;
 import starling.core.media.Codec;
 import starling.core.media.SentEncodings;
 
@@ -28,6 +30,24 @@ public final class SenderCap {
     public SenderCap(int encodings) {
         sizes = new int[encodings];
         highest = encodings - 1;
+    }
+
+    /**
+     * What another node needs to go on with the same cap.
+     *
+     * @param sizes of the encodings' pictures, which only key frames tell
+     */
+    public record State(List<Integer> sizes, int highest) {}
+
+    public State state() {
+        return new State(Arrays.stream(sizes).boxed().toList(), highest);
+    }
+
+    public void resume(State state, long nowNanos) {
+        Arrays.setAll(sizes, state.sizes()::get);
+        highest = state.highest();
+        toldNanos = nowNanos;
+        percent = 100;
     }
 
     /** @param size as {@link starling.core.codec.FrameSizes} tells it; 0: unknown */

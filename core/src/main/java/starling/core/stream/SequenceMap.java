@@ -1,5 +1,7 @@
 package starling.core.stream;
 
+import java.util.Optional;
+
 /**
  * Maps a source's unwrapped sequence numbers to those of one outgoing stream and back. Outgoing numbers are the source's
  * moved by an offset, so gaps stay gaps; a packet that is left out on purpose moves the offset by one and leaves none.
@@ -179,5 +181,27 @@ final class SequenceMap {
             starts[i & mask] = oldStarts[i & oldMask];
             offsets[i & mask] = oldOffsets[i & oldMask];
         }
+    }
+
+    long firstOutgoing() {
+        return firstOutgoing;
+    }
+
+    /** Empty before it has started, and before it has come to that packet. */
+    Optional<SendState.Place> place(long earliest, long timestampOffset, int pictureIdStep) {
+        return count == 0 || highest < earliest
+                ? Optional.empty()
+                : Optional.of(new SendState.Place(Math.max(start, earliest), highest, offset, timestampOffset,
+                        pictureIdStep));
+    }
+
+    /** Of one that has not started: so many numbers were used before. */
+    void resume(long next) {
+        nextOutgoing = next;
+    }
+
+    void resume(SendState.Place place) {
+        open(place.from(), place.sequenceOffset());
+        highest = place.highest();
     }
 }

@@ -166,4 +166,25 @@ final class Timeline {
     long rtp(long nowNanos) {
         return rtp + offset + Jitter.toClock(nowNanos - reportedAt, clockRate);
     }
+
+    /** What is added to the source's timestamps, of the packets from {@link #regularFrom} on. */
+    long offset() {
+        return offset;
+    }
+
+    long regularFrom() {
+        return regularFrom;
+    }
+
+    /** Another node has sent up to there. */
+    void resume(long timestamp, long arrivalNanos) {
+        last = timestamp;
+        lastArrivalNanos = arrivalNanos;
+    }
+
+    /** And the source is the same. */
+    void resumeAt(long sourceOffset) {
+        aligned = true;
+        offset = sourceOffset;
+    }
 }

@@ -12,21 +12,21 @@ import starling.core.member.MemberNames;
  * @param notifyMetadataExt whether the application may change the {@code metadata} of notify events
  * @param closeMessage whether clients are told by data channel why their connection ends
  * @param messaging whether clients may send each other messages by data channel
+ * @param moves whether clients that could follow to another node are let do so
  * @param limits time limits of the set-up
  * @param names how operators are told the names of clients
  */
 public record SignalingSettings(String version, ClientDefaults defaults, ConnectRules connect, boolean notifies,
-        int notifyAudience, boolean notifyMetadataExt, boolean closeMessage, boolean messaging,
+        int notifyAudience, boolean notifyMetadataExt, boolean closeMessage, boolean messaging, boolean moves,
         KeepAliveSettings keepAlive, SignalingLimits limits, MemberNames names) {
     /** The default of {@code signaling_notify_audience}. */
     public static final int NOTIFY_AUDIENCE = 500;
 
-    /** With the usual audience and names. */
+    /** With the usual audience and names, of a node that moves nobody. */
     public SignalingSettings(String version, ClientDefaults defaults, ConnectRules connect, boolean notifies,
             boolean notifyMetadataExt, boolean closeMessage, boolean messaging, KeepAliveSettings keepAlive,
             SignalingLimits limits) {
-        this(version, defaults, connect, notifies, NOTIFY_AUDIENCE, notifyMetadataExt, closeMessage, messaging,
-                keepAlive, limits,
-                MemberNames.USUAL);
+        this(version, defaults, connect, notifies, NOTIFY_AUDIENCE, notifyMetadataExt, closeMessage, messaging, false,
+                keepAlive, limits, MemberNames.USUAL);
     }
 }

@@ -52,6 +52,7 @@ import starling.media.members.PastCalls;
 import starling.media.members.PictureWish;
 import starling.media.members.RtcStatsPage;
 import starling.media.move.Belonging;
+import starling.media.move.MovePort;
 import starling.media.port.Branch;
 import starling.media.port.BranchPort;
 import starling.media.port.NodeEvents;
@@ -81,6 +82,7 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
     private final Map<ChannelId, Local> branches = new ConcurrentHashMap<>();
     private final FilterPort filters = new BranchFilters(this::tell);
     private volatile Optional<ActorRef<NodeCommand>> node = Optional.empty();
+    private final MovePort moves = new LocalMoves(this::tell, this::receive);
     private volatile MediaNode media;
     private volatile RecorderPort recorder = RecorderPort.NONE;
     private volatile PastCalls past = PastCalls.NONE;
@@ -272,6 +274,16 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
     public CompletionStage<ResourceAnswer> ask(ResourceRequest request) {
         SignalingSocket socket = resources.get(request.connection());
         return socket == null ? CompletableFuture.completedStage(ResourceAnswer.NOT_FOUND) : socket.ask(request);
+    }
+
+    @Override
+    public MovePort moves() {
+        return moves;
+    }
+
+    private boolean receive(ConnectionCommand.MoveStep first) {
+        node.ifPresent(actor -> actor.tell(new NodeCommand.Receive(first)));
+        return node.isPresent();
     }
 
     @Override

@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
@@ -28,10 +29,12 @@ import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.ConnectionCommand;
 import starling.media.actor.command.MemberMove;
 import starling.media.actor.command.NodeCommand;
+import starling.media.actor.connection.ArrivalActor;
 import starling.media.actor.connection.ConnectionActor;
 import starling.media.actor.connection.ConnectionInput;
 import starling.media.actor.connection.Turnstile;
 import starling.media.members.MemberSelection;
+import starling.media.move.MoveForm;
 import starling.media.port.NodeContext;
 import starling.media.port.SignalingInput;
 import starling.media.port.SignalingSocket;
@@ -87,6 +90,9 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
         this.registry = registry;
         this.turnstile = new Turnstile(context.getExecutionContext());
         registry.nodeStarted(context.getSelf(), node.media(), node.recorder());
+        if (node.settings().signaling().moves()) {
+            CompletableFuture.runAsync(MoveForm::warmUp);
+        }
     }
 
     /**
@@ -111,6 +117,7 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
                 .onMessage(Accept.class, this::onAccept)
                 .onMessage(NodeCommand.JoinChannel.class, this::onJoinChannel)
                 .onMessage(NodeCommand.LeaveChannel.class, this::onLeaveChannel)
+                .onMessage(NodeCommand.Receive.class, this::onReceive)
                 .onMessage(MemberMove.class, this::onMemberMove)
                 .onMessage(NodeCommand.ChannelIdle.class, this::onChannelIdle)
                 .onMessage(NodeCommand.EndSession.class, this::onEndSession)
@@ -133,6 +140,15 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
         ActorRef<ConnectionCommand> actor = startConnection(id, ConnectionActor.create(node, turnstile,
                 getContext().getSelf(), id, protocol, message.socket(), message.input()));
         registry.connectionStarted(id, actor, message.socket());
+        return this;
+    }
+
+    private Behavior<NodeCommand> onReceive(NodeCommand.Receive message) {
+        startConnection(message.first().request().connection(),
+                ArrivalActor.create(node, turnstile, getContext().getSelf(),
+                        (handover, transport) -> SignalingSession.resume(node.settings().signaling(), handover.member(),
+                                handover.signaling(), transport, node.random(), node.clocks().nanos()),
+                        message.first()));
         return this;
     }
 

@@ -161,6 +161,11 @@ public interface MediaNode extends AutoCloseable {
      */
     default void locate(ConnectionId connection, OptionalInt nodeKey) {}
 
+    /** Hands sessions to other nodes, and takes theirs; empty if this one exchanges no media with others. */
+    default Optional<MediaMoves> moves() {
+        return Optional.empty();
+    }
+
     /** Counters of one connection, copied on its loop; completes exceptionally if it does not exist. */
     CompletionStage<MediaStats> stats(ConnectionId connection);
 

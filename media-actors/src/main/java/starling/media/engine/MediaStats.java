@@ -28,6 +28,19 @@ public final class MediaStats {
         return new MediaStats(values, List.copyOf(received));
     }
 
+    /** With what other nodes have counted before. Data channels bring their own counters along. */
+    public MediaStats after(MediaStats before) {
+        long[] sums = values.clone();
+        for (ConnectionCounter counter : ConnectionCounter.values()) {
+            boolean brought = counter.group() == ConnectionCounter.Group.SCTP
+                    || counter.group() == ConnectionCounter.Group.DATA_CHANNEL;
+            if (counter.member().startsWith("total_") && !brought) {
+                sums[counter.ordinal()] += before.value(counter);
+            }
+        }
+        return new MediaStats(sums, videos);
+    }
+
     /** The inverse of {@link #counted}; what has no name here is left out. */
     public static MediaStats of(Map<String, Long> counted) {
         long[] values = new long[ConnectionCounter.values().length];

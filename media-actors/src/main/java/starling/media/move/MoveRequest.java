@@ -8,7 +8,7 @@ import starling.core.id.ConnectionId;
  * One step of a move, as the connection's node says it to the next one. Crosses nodes.
  *
  * @param move tells this attempt from others; random
- * @param number of a {@link Step#PART} or {@link Step#LATE}, from 0; else 0
+ * @param number of parts of its body that have gone ahead
  * @param body JSON, or a part of it; {@link #MAX_BODY_BYTES} at most
  */
 public record MoveRequest(ConnectionId connection, long move, Step step, int number, byte[] body) {

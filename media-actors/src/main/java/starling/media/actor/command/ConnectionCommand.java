@@ -8,6 +8,10 @@ import starling.core.id.SessionId;
 import starling.core.json.JsonText;
 import starling.core.member.CloseReason;
 import starling.core.member.RemoteTrack;
+import starling.media.move.MoveAnswer;
+import starling.media.move.MoveOutcome;
+import starling.media.move.MoveRequest;
+import starling.media.move.MoveTarget;
 
 /** What a connection's actor hears of the other actors, as far as it is no {@link StreamChange}; local. */
 public interface ConnectionCommand {
@@ -36,6 +40,12 @@ public interface ConnectionCommand {
 
     /** Somebody wants what the client's {@code getStats()} says now; empty: it is not asked such things. */
     record AskStats(CompletableFuture<Optional<String>> reply) implements ConnectionCommand {}
+
+    /** The connection is to go on on another node. */
+    record Move(MoveTarget to, CompletableFuture<MoveOutcome> reply) implements ConnectionCommand {}
+
+    /** The node that it comes from says something. */
+    record MoveStep(MoveRequest request, CompletableFuture<MoveAnswer> reply) implements ConnectionCommand {}
 
     /** The node stops. */
     record ShutDown() implements ConnectionCommand {}

@@ -11,6 +11,7 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import starling.core.id.ConnectionId;
 import starling.core.media.LocalTransport;
 import starling.core.member.CloseReason;
@@ -18,14 +19,22 @@ import starling.core.member.Notify;
 import starling.core.signaling.ClientProtocol;
 import starling.core.signaling.Effect;
 import starling.core.signaling.Label;
+import starling.core.signaling.Mobility;
 import starling.core.signaling.Placement;
 import starling.core.stream.ReceiveLimit;
 import starling.core.terms.AuthVerdict;
 import starling.media.actor.command.ConnectionCommand;
+import starling.media.actor.command.MemberMove;
 import starling.media.actor.command.NodeCommand;
 import starling.media.actor.command.StreamChange;
 import starling.media.engine.MediaCloseReason;
 import starling.media.engine.MediaNode;
+import starling.media.members.EncodingWish;
+import starling.media.move.Handover;
+import starling.media.move.Late;
+import starling.media.move.MoveAnswer;
+import starling.media.move.MoveOutcome;
+import starling.media.move.MoveSteps;
 import starling.media.port.NodeContext;
 import starling.media.port.SignalingSocket;
 
@@ -57,17 +66,21 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
     /** What comes by data channel grows a thousandfold when it is inflated, and costs as much as it has grown. */
     private final ReceiveLimit texts;
     private long timerNanos = Long.MAX_VALUE;
+    /** Null unless it is on its way to another node. */
+    private @Nullable Departure departure;
+    /** Null unless it has just come from one. */
+    private @Nullable Arrived arrived;
 
     private ConnectionActor(ActorContext<ConnectionCommand> context, TimerScheduler<ConnectionCommand> timers,
             NodeContext node, Turnstile turnstile, ActorRef<NodeCommand> nodeActor, ConnectionId id,
-            ClientProtocol protocol, SignalingSocket socket, ConnectionInput input) {
+            ClientProtocol protocol, SignalingSocket socket, ConnectionInput input, ConnectionMedia media) {
         super(context);
         this.timers = timers;
         this.node = node;
         this.socket = socket;
         this.input = input;
         this.protocol = protocol;
-        this.media = new ConnectionMedia(node.media(), id, context.getSelf(), input, node.clocks().monotonic());
+        this.media = media;
         this.reporter = new SignalingReporter(id, socket.client(), node.events()::signaled, now());
         this.effects = new ConnectionEffects(context, node, turnstile, nodeActor, protocol, socket, media, reporter);
         this.texts = new ReceiveLimit(TEXT_KBPS, TEXTS_PER_SECOND, now());
@@ -80,8 +93,22 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
             ActorRef<NodeCommand> nodeActor, ConnectionId id,
             ClientProtocol protocol, SignalingSocket socket, ConnectionInput input) {
         return Behaviors.setup(context -> Behaviors.withTimers(
-                timers -> new ConnectionActor(context, timers, node, turnstile, nodeActor, id, protocol, socket,
-                        input)));
+                timers -> new ConnectionActor(context, timers, node, turnstile, nodeActor, id, protocol, socket, input,
+                        new ConnectionMedia(node.media(), id, context.getSelf(), input, node.clocks().monotonic()))));
+    }
+
+    /** For a connection that comes from another node, by the actor that has waited for it. */
+    static Behavior<ConnectionCommand> resume(NodeContext node, Turnstile turnstile, ActorRef<NodeCommand> nodeActor,
+            ClientProtocol protocol, ArrivalPlace here, Handover handover, Late late) {
+        return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
+            ConnectionActor actor = new ConnectionActor(context, timers, node, turnstile, nodeActor,
+                    handover.member().connectionId(), protocol, new NoSocket(here.client()), here.input(),
+                    here.media());
+            Arrived arrived = new Arrived(here.move(), handover.heard(), actor.now());
+            actor.arrived = arrived;
+            actor.effects.arrive(handover, here);
+            return actor.onLate(arrived, late);
+        }));
     }
 
     private static Handlers<ConnectionActor, ConnectionCommand> handlers() {
@@ -110,6 +137,11 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
                 .on(ConnectionCommand.Disconnect.class, ConnectionActor::onDisconnect)
                 .on(ConnectionCommand.Ended.class, ConnectionActor::onEnded)
                 .on(ConnectionCommand.ShutDown.class, ConnectionActor::onShutDown)
+                .on(ConnectionCommand.Move.class, ConnectionActor::onMove)
+                .on(Departure.Continued.class, ConnectionActor::onContinued)
+                .on(MemberMove.Described.class, ConnectionActor::onDescribed)
+                .on(MemberMove.Released.class, ConnectionActor::onReleased)
+                .on(ConnectionCommand.MoveStep.class, ConnectionActor::onMoveStep)
                 .on(DeadlineReached.class, ConnectionActor::onDeadlineReached)
                 .on(MediaRetry.class, ConnectionActor::onMediaRetry);
     }
@@ -167,6 +199,10 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         if (effects.hasEnded()) {
             return this;
         }
+        if (effects.isConnected()) {
+            effects.rejoin(message);
+            return this;
+        }
         Optional<LocalTransport> transport = effects.join(message);
         return run(transport.isPresent()
                 ? protocol.onOpened(transport.get(), message.session(), now())
@@ -216,6 +252,9 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
     }
 
     private Behavior<ConnectionCommand> onMediaEnded(ConnectionMedia.Ended message) {
+        if (departure != null && effects.hasEnded()) {
+            return this; // as it has left
+        }
         if (message.reason() == MediaCloseReason.ICE_FAILED) {
             reporter.iceFailed();
         }
@@ -233,15 +272,69 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
     }
 
     private Behavior<ConnectionCommand> onStreamChange(StreamChange change) {
+        if (departure != null && departure.isHandedOver() && change instanceof StreamChange.Wished wished) {
+            wished.reply().complete(EncodingWish.Outcome.NO_RECEIVER); // it would stay behind
+            return this;
+        }
         return run(effects.change(change));
     }
 
     private Behavior<ConnectionCommand> onNotified(ConnectionCommand.Notified message) {
-        return run(message.events().stream().flatMap(json -> protocol.onNotify(json, now()).stream()).toList());
+        return run(message.events().stream().filter(json -> isNew(Label.NOTIFY, json))
+                .flatMap(json -> protocol.onNotify(json, now()).stream()).toList());
     }
 
     private Behavior<ConnectionCommand> onPushed(ConnectionCommand.Pushed message) {
-        return run(protocol.onPush(message.json(), now()));
+        return isNew(Label.PUSH, message.json()) ? run(protocol.onPush(message.json(), now())) : this;
+    }
+
+    private boolean isNew(Label label, String json) {
+        if (arrived != null && arrived.isOver(now())) {
+            arrived = null;
+        }
+        return arrived == null || arrived.isNew(label, json, now());
+    }
+
+    private Behavior<ConnectionCommand> onMove(ConnectionCommand.Move message) {
+        Mobility mobility = departure == null && effects.isConnected() ? protocol.mobility() : Mobility.NOT_YET;
+        if (effects.hasEnded()) {
+            message.reply().complete(new MoveOutcome(MoveOutcome.Kind.GONE, "it is not on this node any more"));
+        } else if (mobility != Mobility.READY) {
+            message.reply().complete(new MoveOutcome(
+                    mobility == Mobility.NOT_YET ? MoveOutcome.Kind.BUSY : MoveOutcome.Kind.IMMOVABLE, mobility.why()));
+        } else {
+            departure = new Departure(getContext(), effects, media, protocol.movable().orElseThrow(),
+                    node.clocks().monotonic(), new MoveSteps(message.to(), effects.id(), node.random().nextLong()),
+                    message.reply());
+            departure.begin();
+        }
+        return this;
+    }
+
+    private Behavior<ConnectionCommand> onContinued(Departure.Continued message) {
+        return run(message.next().get());
+    }
+
+    private Behavior<ConnectionCommand> onDescribed(MemberMove.Described message) {
+        return departure == null ? this : run(departure.onDescribed(message));
+    }
+
+    private Behavior<ConnectionCommand> onReleased(MemberMove.Released message) {
+        return departure == null ? this : run(departure.onReleased());
+    }
+
+    private Behavior<ConnectionCommand> onMoveStep(ConnectionCommand.MoveStep message) {
+        Arrived from = arrived;
+        if (from == null) {
+            message.reply().complete(MoveAnswer.refused("it does not expect the connection"));
+            return this;
+        }
+        return from.onStep(message).map(late -> onLate(from, late)).orElse(this);
+    }
+
+    private Behavior<ConnectionCommand> onLate(Arrived from, Late late) {
+        late.disconnect().ifPresent(reason -> getContext().getSelf().tell(new ConnectionCommand.Disconnect(reason)));
+        return run(from.tell(late, protocol, now()));
     }
 
     private Behavior<ConnectionCommand> onAskStats(ConnectionCommand.AskStats message) {
@@ -278,18 +371,27 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
 
     /** The system ends, or a handler threw: nothing of this connection may stay behind. */
     private Behavior<ConnectionCommand> onPostStop(PostStop signal) {
+        if (departure != null) {
+            departure.onEnded();
+        }
         effects.end(Effect.Close.of(CloseReason.SERVER_SHUTDOWN));
         return this;
     }
 
     private Behavior<ConnectionCommand> run(List<Effect> next) {
-        effects.execute(next);
+        effects.execute(departure == null ? next : departure.filter(next));
         boolean ended = effects.hasEnded();
+        if (departure != null && ended && !departure.isHandedOver()) {
+            departure.onEnded();
+        }
+        if (departure != null && departure.isOver()) {
+            departure = null;
+        }
         if (ended) {
             timers.cancelAll();
         }
         boolean handedOver = media.flush(now());
-        if (!handedOver && !ended && media.blockedTooLong(now())) {
+        if (!handedOver && !ended && departure == null && media.blockedTooLong(now())) {
             return run(protocol.onEnded(CloseReason.CHANNEL_UNAVAILABLE, now()));
         }
         if (!handedOver) {
@@ -299,7 +401,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
             armTimer();
             return this;
         }
-        return handedOver ? Behaviors.stopped() : this;
+        return handedOver && departure == null ? Behaviors.stopped() : this;
     }
 
     /** A deadline that moved away is left to fire: the protocol then says when to come back. */

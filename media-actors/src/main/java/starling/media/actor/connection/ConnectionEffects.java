@@ -9,6 +9,9 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import starling.core.id.ConnectionId;
+import starling.core.id.NodeKey;
 import starling.core.id.SessionId;
 import starling.core.json.JsonText;
 import starling.core.media.LocalTransport;
@@ -25,10 +28,15 @@ import starling.core.signaling.RpcResult;
 import starling.core.terms.AuthVerdict;
 import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.ConnectionCommand;
+import starling.media.actor.command.MemberMove;
 import starling.media.actor.command.NodeCommand;
 import starling.media.actor.command.StreamChange;
+import starling.media.engine.ExpectedMedia;
+import starling.media.move.Handover;
+import starling.media.move.Preparation;
 import starling.media.port.ConnectionEnd;
 import starling.media.port.FairPlaces;
+import starling.media.port.MovedConnection;
 import starling.media.port.NodeContext;
 import starling.media.port.RtcReport;
 import starling.media.port.SignalingSocket;
@@ -128,6 +136,71 @@ final class ConnectionEffects {
     /** @param reason what the API call that ends the connection gave as {@code reason} */
     void disconnected(JsonText reason) {
         apiReason = reason;
+    }
+
+    JsonText apiReason() {
+        return apiReason;
+    }
+
+    /** The connection has come from another node, and is in its channel already. */
+    void arrive(Handover handover, ArrivalPlace here) {
+        MovedConnection moved = new MovedConnection(handover.member(), handover.belonging(), handover.to(),
+                here.path());
+        member = Optional.of(moved.member());
+        joined = Optional
+                .of(new ConnectionCommand.Joined(context.getSystem().ignoreRef(), moved.belonging().session()));
+        place = Optional.of(here.inLimit());
+        connected = true;
+        connectedNanos = now() - TimeUnit.MILLISECONDS.toNanos(moved.belonging().ageMillis());
+        reporter.in(moved.member().channelId());
+        reporter.admitted();
+        media.moves().resume(id(), handover.media());
+        streams.resume(handover);
+        nodeActor.tell(new MemberMove.Arrive(moved, context.getSelf(), media));
+        node.events().connectionMovedHere(moved);
+    }
+
+    /** Whether its media is up, and its channel knows. */
+    boolean isConnected() {
+        return connected;
+    }
+
+    /** The channel has taken in one that has come from another node. */
+    void rejoin(ConnectionCommand.Joined answer) {
+        joined = Optional.of(answer);
+    }
+
+    ConnectionId id() {
+        return member.orElseThrow().connectionId();
+    }
+
+    Preparation preparation(ExpectedMedia expected) {
+        return new Preparation(member.orElseThrow().channelId(), joined.orElseThrow().session(), socket.client(),
+                expected);
+    }
+
+    /** Asks the channel what the member is there. */
+    void describe() {
+        nodeActor.tell(new MemberMove.Describe(member.orElseThrow().channelId(), id()));
+    }
+
+    /** After {@link #describe}: it does not move. */
+    void stay() {
+        nodeActor.tell(new MemberMove.Stay(member.orElseThrow().channelId(), id()));
+    }
+
+    Handover.Wishes wishes() {
+        return streams.wishes();
+    }
+
+    /** The other way out: the connection goes on on another node, and nobody is told of an end. */
+    void depart(MovedConnection moved) {
+        ended = true;
+        media.leave(NodeKey.of(moved.to()));
+        nodeActor.tell(new MemberMove.Depart(moved));
+        node.events().connectionMovedAway(moved);
+        place.ifPresent(FairPlaces.Place::release);
+        socket.close(CloseReason.TYPE_DISCONNECT.code(), "MOVED"); // some SDKs keep one that they do not need
     }
 
     void peersChanged(List<RemoteTrack> wanted) {

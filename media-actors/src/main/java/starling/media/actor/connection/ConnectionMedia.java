@@ -17,6 +17,7 @@ import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.media.LocalTransport;
 import starling.core.media.NegotiatedMedia;
+import starling.core.media.RemoteTransport;
 import starling.core.media.RtpLoss;
 import starling.core.media.TrackKey;
 import starling.core.media.TransportKind;
@@ -26,9 +27,12 @@ import starling.core.signaling.Label;
 import starling.media.actor.command.ConnectionCommand;
 import starling.media.actor.command.StreamChange;
 import starling.media.engine.EncodingSwitch;
+import starling.media.engine.ExpectedMedia;
 import starling.media.engine.MediaCloseReason;
 import starling.media.engine.MediaEvents;
+import starling.media.engine.MediaMoves;
 import starling.media.engine.MediaNode;
+import starling.media.engine.MediaState;
 import starling.media.engine.MediaStats;
 import starling.media.port.MediaMeter;
 
@@ -105,7 +109,42 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
 
     void connect(Effect.Connect answered) {
         connect = answered;
-        maxMessageBytes = Math.min(answered.remote().maxMessageBytes(), DataChannels.MAX_MESSAGE_BYTES);
+        takes(answered.remote());
+    }
+
+    private void takes(RemoteTransport client) {
+        maxMessageBytes = Math.min(client.maxMessageBytes(), DataChannels.MAX_MESSAGE_BYTES);
+    }
+
+    /** In place of {@link #open} and {@link #connect}, for a client that is about to come from another node. */
+    LocalTransport expect(ChannelId channel, ExpectedMedia expected) {
+        LocalTransport transport = moves().expect(id, channel, expected, this);
+        open = true;
+        takes(expected.remote());
+        return transport;
+    }
+
+    /** Only where clients can move. */
+    MediaMoves moves() {
+        return media.moves().orElseThrow(() -> new IllegalStateException("it exchanges no media with other nodes"));
+    }
+
+    CompletionStage<Optional<ExpectedMedia>> announce() {
+        return moves().announce(id);
+    }
+
+    CompletionStage<MediaState> freeze() {
+        return moves().freeze(id);
+    }
+
+    void thaw() {
+        moves().thaw(id);
+    }
+
+    /** It goes on on the node with this key. */
+    void leave(int nodeKey) {
+        moves().leave(id, nodeKey);
+        ended();
     }
 
     /** The latest counts: the client is told so. */

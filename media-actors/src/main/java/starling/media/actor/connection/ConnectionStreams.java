@@ -14,6 +14,7 @@ import starling.core.member.SimulcastTerms;
 import starling.media.actor.command.StreamChange;
 import starling.media.engine.EncodingSwitch;
 import starling.media.members.EncodingWish;
+import starling.media.move.Handover;
 
 /**
  * Changes what a client gets and sends while its tracks stay. The media is told which simulcast encodings are wanted whenever that is
@@ -39,6 +40,20 @@ final class ConnectionStreams {
         if (member.role().receives()) {
             media.want(wanted);
         }
+    }
+
+    /** In place of {@link #begin}, for a client that has come from another node. */
+    void resume(Handover handover) {
+        terms = handover.member().simulcast();
+        pictures = WantedPictures.of(handover.member());
+        pictures.resume(handover.wishes());
+        wanted = handover.media().orders().wanted();
+        peersChanged(handover.signaling().peers());
+        tellMedia(senders());
+    }
+
+    Handover.Wishes wishes() {
+        return pictures.state();
     }
 
     /** @param tracks all that the client should receive */

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import starling.core.id.ConnectionId;
+import starling.media.move.Handover;
 
 /** What is wished of everybody, and of single senders instead as long as these are there. */
 final class SenderWishes<T> {
@@ -23,6 +24,15 @@ final class SenderWishes<T> {
         }
         common = wish;
         bySender.clear();
+    }
+
+    Handover.BySender<T> state() {
+        return new Handover.BySender<>(common, Map.copyOf(bySender));
+    }
+
+    void resume(Handover.BySender<T> state) {
+        common = state.common();
+        bySender.putAll(state.single());
     }
 
     T common() {

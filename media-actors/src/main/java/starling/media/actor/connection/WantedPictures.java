@@ -13,6 +13,7 @@ import starling.media.members.EncodingWish;
 import starling.media.members.PictureWish;
 import starling.media.members.SpotlightWish;
 import starling.media.members.SpotlightWish.Pictures;
+import starling.media.move.Handover;
 
 /**
  * Which simulcast encoding a client wants of whom. With spotlight it gets one of those who have the focus and another one of everybody
@@ -40,6 +41,16 @@ final class WantedPictures {
         }
         int encoding = member.simulcast().wanted();
         return new WantedPictures(false, new Pictures(encoding, encoding));
+    }
+
+    Handover.Wishes state() {
+        return new Handover.Wishes(encodings.state(), byFocus.state(), focused);
+    }
+
+    void resume(Handover.Wishes state) {
+        encodings.resume(state.encodings());
+        byFocus.resume(state.byFocus());
+        focus(state.focused());
     }
 
     /** They have the focus from now on, whether the client gets anything of them or not. */

@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -43,6 +44,7 @@ import starling.media.engine.LabelStats;
 import starling.media.engine.MachineAddresses;
 import starling.media.engine.MediaAddresses;
 import starling.media.engine.MediaEvents;
+import starling.media.engine.MediaMoves;
 import starling.media.engine.MediaNode;
 import starling.media.engine.MediaStats;
 import starling.media.engine.MediaTap;
@@ -74,6 +76,7 @@ public final class EventLoopMediaNode implements MediaNode {
     private final SessionHomes homes;
     /** Null if this node exchanges no media with others. */
     private final RelayNode relay;
+    private final Optional<LoopMoves> moves;
     private final TurnTcpPorts tcp;
     private final LoopWatch watch;
     private final RelayWatch relayed;
@@ -102,6 +105,9 @@ public final class EventLoopMediaNode implements MediaNode {
             int port = settings.udpPort() == 0 ? 0 : settings.udpPort() + i;
             loops[i] = open(i, new InetSocketAddress(settings.listenAddress(), port));
         }
+        this.moves = Optional.ofNullable(relay)
+                .map(exchange -> new LoopMoves(List.of(loops), homes, exchange, (connection, channel, events,
+                        first) -> open(connection, channel, events, first, offered.tcpCandidates())));
         this.tcp = listen(certificates);
         this.offered = new OfferedAddresses(settings, tcp.plainPort(), tcp.tlsPort());
         this.relayed = new RelayWatch(relay == null ? List::of : relay::stats, memory.flows);
@@ -208,21 +214,40 @@ public final class EventLoopMediaNode implements MediaNode {
 
     @Override
     public LocalTransport open(ConnectionId connection, ChannelId channel, MediaEvents events) {
+        return open(connection, channel, events, (loop, session) -> {}, List.of());
+    }
+
+    @Override
+    public Optional<MediaMoves> moves() {
+        return moves.map(MediaMoves.class::cast);
+    }
+
+    @Override
+    public void locate(ConnectionId connection, OptionalInt nodeKey) {
+        moves.ifPresent(all -> all.locate(connection, nodeKey));
+    }
+
+    /** @param first what the session does before anything of its client can come */
+    private LocalTransport open(ConnectionId connection, ChannelId channel, MediaEvents events,
+            SessionHomes.Command first, List<InetSocketAddress> tcpCandidates) {
         MediaLoop loop = homes.enter(connection, channel);
         IceCredentials ice = IceCredentials.random(random);
         String turnUsername = TurnUsernames.of(loop.index(), token(12));
         String turnPassword = token(18);
         DtlsCertificate shown = certificate.at(clock.instant());
-        boolean accepted = loop.commands().offer(() -> loop.sessions().open(
-                new MediaSession(connection, channel, ice, turnUsername, shown, loop.sessions(), events),
-                turnPassword));
+        boolean accepted = loop.commands().offer(() -> {
+            MediaSession session = new MediaSession(connection, channel, ice, turnUsername, shown, loop.sessions(),
+                    events);
+            loop.sessions().open(session, turnPassword);
+            first.run(loop, session);
+        });
         if (!accepted) {
             homes.leave(connection);
             throw new IllegalStateException("media loop " + loop.index() + " does not keep up with its commands");
         }
         int port = loop.local().getPort();
         return new LocalTransport(ice.ufrag(), ice.password(), shown.fingerprint().value(),
-                offered.candidates(port), offered.turnUrls(port), turnUsername, turnPassword);
+                offered.candidates(port), tcpCandidates, offered.turnUrls(port), turnUsername, turnPassword);
     }
 
     private String token(int bytes) {

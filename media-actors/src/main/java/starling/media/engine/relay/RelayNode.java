@@ -7,7 +7,9 @@ import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import starling.core.id.ConnectionId;
 import starling.core.relay.RelayKeys;
 import starling.core.relay.RelayTopology;
@@ -27,6 +29,8 @@ public final class RelayNode {
     private final byte[] secret = new byte[RelayKeys.SECRET_SIZE];
     private final List<RelayPeers> loops = new ArrayList<>();
     private final NodeMessages messages;
+    /** Keys of the nodes that connections have moved to: one entry for each such sender of a channel that has members here. */
+    private final Map<ConnectionId, Integer> moved = new ConcurrentHashMap<>();
 
     /**
      * @param startNanos monotonic clock, not after any loop's first reading
@@ -68,19 +72,33 @@ public final class RelayNode {
         return messages;
     }
 
+    /**
+     * A connection is on this node from now on, whatever its id says; empty: nobody needs to know any more.
+     *
+     * @return whether that is another one than was known
+     */
+    public boolean locate(ConnectionId connection, OptionalInt nodeKey) {
+        Integer before = nodeKey.isPresent() ? moved.put(connection, nodeKey.getAsInt()) : moved.remove(connection);
+        return nodeKey.isPresent() && nodeKey.getAsInt() != (before == null ? connection.nodeKey() : before);
+    }
+
+    private int nodeOf(ConnectionId connection) {
+        return moved.getOrDefault(connection, connection.nodeKey());
+    }
+
     /** Whether the connection lives on another node. */
     public boolean isRemote(ConnectionId connection) {
-        return connection.nodeKey() != settings.nodeKey();
+        return nodeOf(connection) != settings.nodeKey();
     }
 
     /** Key of the node from which this one fetches the tracks of a connection of another. */
     int upstream(ConnectionId connection) {
-        return topology.upstream(settings.nodeKey(), connection.nodeKey());
+        return topology.upstream(settings.nodeKey(), nodeOf(connection));
     }
 
     /** Whether this node hands the connection's tracks to others. */
     boolean serves(ConnectionId connection) {
-        return topology.serves(settings.nodeKey(), connection.nodeKey());
+        return topology.serves(settings.nodeKey(), nodeOf(connection));
     }
 
     /** Number of the loop that fetches the tracks of a connection of another node, for all loops of this one. */

@@ -31,6 +31,7 @@ final class RelayUpstream implements Upstream, TimerWheel.Expiry {
     private final TimerWheel.Timer timer = new TimerWheel.Timer(this);
     private RelayedStream stream = new RelayedStream();
     private int generation = -1;
+    private boolean begun;
     private long latestNanos;
     private long repeatNanos = FIRST_REPEAT_NANOS;
     private long subscribeNanos;
@@ -77,6 +78,9 @@ final class RelayUpstream implements Upstream, TimerWheel.Expiry {
      * @param again sent once more on request
      */
     boolean onMedia(PacketBuffer packet, boolean again, long nowNanos) {
+        if (!begun) {
+            begin(packet.sequence, nowNanos);
+        }
         if (!accepts(packet.generation, nowNanos)
                 || !stream.onPacket(packet.sequence, again, packet.keyFrame, nowNanos)) {
             tools.counters().increment(LoopCounter.RELAY_DUPLICATE);
@@ -86,6 +90,14 @@ final class RelayUpstream implements Upstream, TimerWheel.Expiry {
         source.accept(packet, nowNanos);
         hurry();
         return true;
+    }
+
+    /** If the source has come from elsewhere until now, what lies in between is asked for. */
+    private void begin(long sequence, long nowNanos) {
+        begun = true;
+        if (source.goesOnWith(sequence, nowNanos)) {
+            stream.resume(source.highestSequence());
+        }
     }
 
     /** How far the other node has sent; false if that is about the source before it started anew. */

@@ -26,10 +26,14 @@ final class LoopSink extends Sink {
         this.tools = from.tools();
     }
 
-    void open() {
-        source = from.sources().subscribe(key);
+    /** @param after the newest packet that the other loop has got by another way; -1: none */
+    void open(long after) {
+        source = from.sources().subscribeAfter(key, after);
         ring = from.rings().join(to.rings());
         source.add(this);
+        if (after >= 0) {
+            source.handOver(this, after);
+        }
     }
 
     void close() {

@@ -14,6 +14,7 @@ final class LoopUpstream implements Upstream, LoopRing.Addressee {
     private final LoopTools tools;
     private final LoopSink sink;
     private int generation = -1;
+    private boolean begun;
     private boolean ended;
 
     /** @param owner the loop that has the source */
@@ -25,7 +26,8 @@ final class LoopUpstream implements Upstream, LoopRing.Addressee {
     }
 
     void start() {
-        owner.commands().tell(sink::open);
+        long after = source.highestSequence();
+        owner.commands().tell(() -> sink.open(after));
     }
 
     @Override
@@ -33,6 +35,10 @@ final class LoopUpstream implements Upstream, LoopRing.Addressee {
         if (ended || !isCurrent(packet.generation, nowNanos)) {
             tools.packets().give(packet);
             return;
+        }
+        if (!begun) {
+            begun = true;
+            source.goesOnWith(packet.sequence, nowNanos);
         }
         source.accept(packet, nowNanos);
     }

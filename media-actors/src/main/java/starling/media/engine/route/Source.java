@@ -17,6 +17,8 @@ public final class Source {
     private static final int BATCH = 32;
     /** Receivers whose memory is fetched together: about 3 KB each, to fit the processor's first cache. */
     private static final int AT_ONCE = 8;
+    /** Who has missed more of a source than this waits for a key frame. */
+    public static final int NEAR_PACKETS = 500;
     private static final Receiver[] NOBODY = {};
     private static final Sink[] NOWHERE = {};
 
@@ -233,6 +235,35 @@ public final class Source {
     /** Who has nothing yet gets what came since the {@link #keyFrame}, of which there has to be one. */
     public Latecomer goBack(Latecomer.Taker taker) {
         return new Latecomer(store, highestSequence, tools, taker);
+    }
+
+    /** Before anything has come: its takers have what there was up to this number, by another way. */
+    void comesAfter(long sequence) {
+        highestSequence = sequence;
+    }
+
+    /**
+     * The first packet of another upstream than before has this number. Pictures are numbered alike on every node, so they go on where they
+     * were, unless their sender has begun anew meanwhile.
+     *
+     * @return false: nothing was there, or the source has begun anew
+     */
+    public boolean goesOnWith(long sequence, long nowNanos) {
+        if (highestSequence >= 0 && Math.abs(sequence - highestSequence) > NEAR_PACKETS) {
+            restart(nowNanos);
+        }
+        return highestSequence >= 0;
+    }
+
+    /** Gives a sink that has just come what is kept behind this number. */
+    void handOver(Sink sink, long after) {
+        for (long missed = Math.max(after, highestSequence - NEAR_PACKETS) + 1; missed <= highestSequence; missed++) {
+            PacketBuffer kept = stored(missed);
+            if (kept != null) {
+                sink.take(kept);
+            }
+        }
+        sink.flush();
     }
 
     /** The highest number so far; -1 before the first and after a new start. */

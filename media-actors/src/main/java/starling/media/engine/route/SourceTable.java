@@ -5,7 +5,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import starling.core.id.ConnectionId;
 import starling.core.limit.SharedBudget;
+import starling.core.media.MediaKind;
 import starling.core.media.SourceKey;
 import starling.core.media.TrackKey;
 import starling.core.stream.StoreSpace;
@@ -55,7 +57,7 @@ public final class SourceTable {
      */
     public Source publish(SourceKey key, Upstream upstream, Object sender) {
         Source source = source(key);
-        source.upstream(upstream);
+        feed(source, upstream);
         source.sender(sender);
         if (source.highestSequence() >= 0) {
             source.renumber(tools.nowNanos());
@@ -64,6 +66,55 @@ public final class SourceTable {
             source.requestKeyFrame(tools.nowNanos()); // repeated until one comes: the first packet may get lost
         }
         return source;
+    }
+
+    /** The same for pictures that go on with the numbers that they had on another node. */
+    public Source resume(SourceKey key, Upstream upstream) {
+        Source source = source(key);
+        feed(source, upstream);
+        return source;
+    }
+
+    /** In place of where it was fetched while its sender was on another node. */
+    private static void feed(Source source, @Nullable Upstream upstream) {
+        Upstream former = source.upstream();
+        source.upstream(upstream);
+        if (former != null) {
+            former.abandon();
+        }
+    }
+
+    /** The connection is on another node or loop than before: what is received of it here is fetched anew. */
+    public void relocate(ConnectionId connection) {
+        for (MediaKind kind : MediaKind.values()) {
+            for (int encoding = 0; encoding < SourceKey.ENCODINGS; encoding++) {
+                Source source = sources.get(new SourceKey(new TrackKey(connection, kind), encoding));
+                if (source != null) {
+                    fetchAnew(source);
+                }
+            }
+        }
+    }
+
+    private void fetchAnew(Source source) {
+        Upstream former = source.upstream();
+        if (former != null && former.isClient()) {
+            return;
+        }
+        feed(source, null);
+        if (source.key().kind() == MediaKind.AUDIO) {
+            source.renumber(tools.nowNanos()); // spotlight numbers it on each node anew
+        }
+        subscribe(source.key());
+        source.onLimit();
+    }
+
+    /** As {@link #subscribe}, for somebody who has its packets up to this number; -1: none. */
+    Source subscribeAfter(SourceKey key, long sequence) {
+        if (!sources.containsKey(key)) {
+            source(key).comesAfter(sequence);
+        }
+        return subscribe(key);
     }
 
     /** The client does not send it any more, unless it has begun anew meanwhile. */

@@ -1,7 +1,11 @@
 package starling.media.engine.session;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import starling.core.buffer.PacketBuffer;
@@ -17,15 +21,19 @@ import starling.core.id.ConnectionId;
 import starling.core.media.RemoteTransport;
 import starling.core.media.RtpLoss;
 import starling.core.media.TrackKey;
+import starling.core.media.TransportKind;
 import starling.core.messaging.MessagingTerms;
 import starling.core.srtp.SrtpMasterKeys;
+import starling.core.srtp.SrtpReceiver;
 import starling.core.stun.StunHeader;
 import starling.media.engine.ConnectionCounter;
 import starling.media.engine.DatagramTap;
 import starling.media.engine.EngineSettings;
+import starling.media.engine.ExpectedMedia;
 import starling.media.engine.LoopCounter;
 import starling.media.engine.MediaCloseReason;
 import starling.media.engine.MediaEvents;
+import starling.media.engine.MediaState;
 import starling.media.engine.MediaStats;
 import starling.media.engine.ReceivedVideo;
 import starling.media.engine.loop.LoopTools;
@@ -47,6 +55,9 @@ import starling.media.engine.way.SessionTools;
  * by the loop's thread alone.
  */
 public final class MediaSession implements MediaPath.Owner, SessionTools.Session, SessionDtls.Listener {
+    /** After ICE has begun anew, the client needs so long at most to have done with it, too. */
+    private static final long SETTLE_NANOS = 1_000_000_000L;
+
     private final SessionTable table;
     private final LoopTools tools;
     private final SessionTools lent;
@@ -69,6 +80,14 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
     private @Nullable ClientTap tap;
     /** Null if the client has none. */
     private SessionDataChannels dataChannels;
+    /** Null unless the client is expected from another node. */
+    private @Nullable SessionArrival arrival;
+    /** What other nodes have counted. */
+    private MediaStats before = MediaStats.EMPTY;
+    /** Before that it is not moved. */
+    private long settledNanos = Long.MIN_VALUE;
+    /** Its state is with another node, which may use it: nothing that is protected may leave. */
+    private boolean frozen;
     private boolean heard;
     private boolean closed;
 
@@ -142,17 +161,85 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
         }
         ice.setRemote(new IceCredentials(transport.iceUfrag(), transport.icePassword()), nowNanos);
         if (transport.sctpPort() > 0 && !offers.isEmpty()) {
-            dataChannels = new SessionDataChannels(lent, dtls, end, table.host().messages(), offers, transport);
-            messaging.ifPresent(terms -> dataChannels.exchange(terms, table.messages(),
-                    table.host().messageRoutes().labels()));
+            openDataChannels(offers, messaging);
         }
         dtls.expect(transport);
         afterIce(nowNanos);
     }
 
+    private void openDataChannels(List<ChannelOffer> offers, Optional<MessagingTerms> messaging) {
+        dataChannels = new SessionDataChannels(lent, dtls, end, table.host().messages(), offers, remote);
+        messaging.ifPresent(
+                terms -> dataChannels.exchange(terms, table.messages(), table.host().messageRoutes().labels()));
+    }
+
+    /** See {@link MediaMoves#announce}. */
+    public Optional<ExpectedMedia> announce(long nowNanos) {
+        boolean settled = ice.state() == IceState.CONNECTED && ice.ufrags().size() == 1 && nowNanos >= settledNanos;
+        if (!settled || media == null || dataChannels == null || !dataChannels.canMove()) {
+            return Optional.empty();
+        }
+        dataChannels.prepareToLeave(nowNanos);
+        return Optional
+                .of(new ExpectedMedia(remote, dataChannels.offers(), dataChannels.messaging(), media.pictures()));
+    }
+
+    /** In place of {@link #connect}: see {@link MediaMoves#expect}. */
+    public void expect(ExpectedMedia expected, long nowNanos) {
+        remote = expected.remote();
+        ice.withholdAnswers();
+        openDataChannels(expected.channels(), expected.messaging());
+        dataChannels.expect(nowNanos);
+        arrival = new SessionArrival(table.sources(), expected.pictures(), dataChannels, nowNanos);
+    }
+
+    /** See {@link MediaMoves#reach}. */
+    public void reach(IceCredentials client, CompletableFuture<TransportKind> reply, long nowNanos) {
+        requireNonNull(arrival).await(reply, nowNanos);
+        ice.setRemote(client, nowNanos);
+        afterIce(nowNanos);
+    }
+
+    /** See {@link MediaMoves#freeze}. */
+    public MediaState freeze(long nowNanos) {
+        if (media == null || !dataChannels.canMove()) {
+            throw new NoSuchElementException("its data channels are being closed");
+        }
+        frozen = true;
+        out.path(null);
+        return new MediaState(dtls.state(), media.srtp(), dataChannels.freeze(nowNanos), orders.state(),
+                media.state(nowNanos), stats().counted());
+    }
+
+    /** See {@link MediaMoves#thaw}. */
+    public void thaw(long nowNanos) {
+        frozen = false;
+        out.path((MediaPath) ice.selected());
+        dataChannels.thaw(nowNanos);
+        reschedule();
+    }
+
+    /** See {@link MediaMoves#resume}. */
+    public void resume(MediaState state, long nowNanos) {
+        SessionArrival over = requireNonNull(arrival);
+        ice.answerChecks(); // first: with them the client takes this path
+        watch.end();
+        settledNanos = nowNanos + SETTLE_NANOS;
+        before = MediaStats.of(state.counted());
+        dtls.resume(state.dtls());
+        SrtpReceiver receiver = secure(state.dtls().srtpKeys());
+        state.srtp().resume(out.srtp(), receiver);
+        orders.resume(media, state, nowNanos);
+        dataChannels.resume(state.dataChannels(), nowNanos);
+        arrival = null;
+        over.close();
+        reschedule();
+    }
+
     /** The client will begin ICE anew; DTLS and what it has brought stay. */
     public void restart(IceCredentials server, IceCredentials client) {
         ice.restart(server, client);
+        settledNanos = tools.nowNanos() + SETTLE_NANOS;
         paths.name(ice.ufrags());
         watch.restart();
     }
@@ -221,7 +308,9 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
         Protocol protocol = Protocol.of(packet);
         if (protocol == Protocol.DTLS) {
             lent.counters().increment(ConnectionCounter.RECEIVED_DTLS);
-            dtls.onDatagram(packet.bytes, packet.offset, packet.length);
+            if (!frozen) {
+                dtls.onDatagram(packet.bytes, packet.offset, packet.length);
+            }
             reschedule();
             return false;
         }
@@ -243,10 +332,7 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
 
     @Override
     public void onSecured(SrtpMasterKeys keys, long nowNanos) {
-        SessionHost host = table.host();
-        out.secure(host.srtpSender(keys, tools.srtpScratch()));
-        media = new SessionMedia(lent, orders, table.sources(), table.speech(),
-                host.srtpReceiver(keys, tools.srtpScratch()), new FlowMemory<>(host.flows()), hasOffered());
+        secure(keys);
         orders.begin(media, nowNanos);
         if (dataChannels != null) {
             dataChannels.connect(nowNanos);
@@ -257,6 +343,15 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
         reschedule();
     }
 
+    private SrtpReceiver secure(SrtpMasterKeys keys) {
+        SessionHost host = table.host();
+        SrtpReceiver receiver = host.srtpReceiver(keys, tools.srtpScratch());
+        out.secure(host.srtpSender(keys, tools.srtpScratch()));
+        media = new SessionMedia(lent, orders, table.sources(), table.speech(), receiver,
+                new FlowMemory<>(host.flows()), hasOffered());
+        return receiver;
+    }
+
     @Override
     public void onDtlsEnded(MediaCloseReason why) {
         table.close(this, why);
@@ -264,7 +359,7 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
 
     private void afterIce(long nowNanos) {
         MediaPath selected = (MediaPath) ice.selected();
-        if (selected != null && selected != out.path()) {
+        if (selected != null && selected != out.path() && !frozen) {
             watch.begin(nowNanos);
             out.path(selected);
             table.flows().follow(selected);
@@ -314,6 +409,9 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
         if (media != null) {
             media.onTimer(nowNanos);
         }
+        if (arrival != null) {
+            arrival.onTimer(out.path(), nowNanos);
+        }
         if (dataChannels != null) {
             dataChannels.onTimer(nowNanos);
         }
@@ -325,6 +423,7 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
         long deadline = Math.min(ice.nextDeadlineNanos(), watch.dueNanos());
         deadline = Math.min(deadline, media == null ? end.atNanos() : media.nextDeadlineNanos());
         deadline = dataChannels == null ? deadline : Math.min(deadline, dataChannels.nextDeadlineNanos());
+        deadline = arrival == null ? deadline : Math.min(deadline, arrival.nextDeadlineNanos());
         tools.timers().schedule(timer, deadline);
     }
 
@@ -351,7 +450,7 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
 
     /** Ends media, and begins to close data channels; false if there are none, or it has begun. */
     boolean leave(long nowNanos) {
-        if (dataChannels == null || end.isLeaving() || !dataChannels.leave(nowNanos)) {
+        if (dataChannels == null || frozen || arrival != null || end.isLeaving() || !dataChannels.leave(nowNanos)) {
             return false;
         }
         endMedia();
@@ -378,7 +477,8 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
         if (dataChannels != null) {
             dataChannels.tally().forEach(counters::set);
         }
-        return counters.stats(ice, paths.turnCounters(), tools.nowNanos());
+        MediaStats here = counters.stats(ice, paths.turnCounters(), tools.nowNanos());
+        return before == MediaStats.EMPTY ? here : here.after(before);
     }
 
     /** What the client gets of whom, and why no more. */
@@ -400,6 +500,9 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
         Supplier<FlowHistory<TrackKey>> flowed = history();
         closed = true;
         tools.timers().end(timer);
+        if (arrival != null) {
+            arrival.close();
+        }
         if (dataChannels != null) {
             dataChannels.close();
         }

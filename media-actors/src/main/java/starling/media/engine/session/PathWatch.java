@@ -30,6 +30,11 @@ final class PathWatch {
         heardUntilRestart = counters.heard();
     }
 
+    /** The client is known to have a path that works. */
+    void end() {
+        dueNanos = Long.MAX_VALUE;
+    }
+
     /** When {@link #isLost} wants to be asked; {@link Long#MAX_VALUE}: not at all. */
     long dueNanos() {
         return dueNanos;

@@ -1,6 +1,7 @@
 package starling.media.engine.session;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import starling.core.datachannel.ChannelOffer;
@@ -25,6 +26,9 @@ import starling.media.engine.way.SessionTools;
  * owner.
  */
 final class SessionDataChannels implements DataChannels.Output {
+    /** What waits for a client goes along while it hears nothing: with more than this it has to read first. */
+    private static final int MOVABLE_BYTES = 4 << 20;
+
     private final SessionTools session;
     private final DtlsAssociation.ApplicationData toClient;
     private final SessionDeadline end;
@@ -122,7 +126,8 @@ final class SessionDataChannels implements DataChannels.Output {
     }
 
     boolean canMove() {
-        return !ended && backlog == null && !end.isLeaving() && (messages == null || messages.canLeave())
+        return !ended && backlog == null && !end.isLeaving() && waitingBytes() <= MOVABLE_BYTES
+                && (messages == null || messages.canLeave())
                 && IntStream.range(0, offers.size()).allMatch(dataChannels::isOpen);
     }
 
@@ -218,6 +223,14 @@ final class SessionDataChannels implements DataChannels.Output {
 
     long nextDeadlineNanos() {
         return ended || backlog != null ? Long.MAX_VALUE : dataChannels.nextDeadlineNanos();
+    }
+
+    List<ChannelOffer> offers() {
+        return offers;
+    }
+
+    Optional<MessagingTerms> messaging() {
+        return Optional.ofNullable(messages).map(SessionMessages::terms);
     }
 
     DataChannelTally tally() {

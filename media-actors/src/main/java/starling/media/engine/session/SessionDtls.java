@@ -11,6 +11,7 @@ import starling.core.cert.Fingerprint;
 import starling.core.dtls.DatagramQueue;
 import starling.core.dtls.DtlsAssociation;
 import starling.core.dtls.DtlsHandshake;
+import starling.core.dtls.DtlsState;
 import starling.core.media.RemoteTransport;
 import starling.core.settings.AddressRange;
 import starling.core.srtp.SrtpMasterKeys;
@@ -171,6 +172,18 @@ final class SessionDtls {
         for (byte[] left = rest.poll(); left != null; left = rest.poll()) {
             onDatagram(left, 0, left.length);
         }
+    }
+
+    /** In place of a handshake: another node's association goes on here. */
+    void resume(DtlsState state) {
+        link.rest();
+        association = DtlsAssociation.resume(state, link);
+        association.onApplicationData(this::onRecord);
+    }
+
+    /** After the handshake. */
+    DtlsState state() {
+        return association.state();
     }
 
     private void fail(LoopCounter why) {

@@ -65,6 +65,10 @@ final class SessionMessages {
         tally.onGivenUp(this::countGivenUp);
     }
 
+    MessagingTerms terms() {
+        return terms;
+    }
+
     /** From now on it gets what others say there. */
     void opened(int channel) {
         Declared one = declared[channel];

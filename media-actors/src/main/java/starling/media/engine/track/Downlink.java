@@ -6,6 +6,7 @@ import starling.core.allocation.LineAllocation;
 import starling.core.allocation.TrackShare;
 import starling.core.bwe.BandwidthEstimator;
 import starling.core.pacing.Pacer;
+import starling.media.engine.MediaState;
 import starling.media.engine.loop.LoopTools;
 import starling.media.engine.way.Outbound;
 import starling.media.engine.way.SessionTools;
@@ -79,6 +80,17 @@ final class Downlink {
 
     BandwidthEstimator estimator() {
         return estimator;
+    }
+
+    MediaState.Line state() {
+        return new MediaState.Line(estimator.state(), limited);
+    }
+
+    /** Before the first packet. */
+    void resume(MediaState.Line state, long nowNanos) {
+        estimator.resume(state.estimate());
+        limited = state.thin();
+        usedNanos = nowNanos;
     }
 
     /** Of all pictures, once the line was too thin. */

@@ -1,5 +1,6 @@
 package starling.media.engine.track;
 
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import starling.core.buffer.PacketBuffer;
 import starling.core.media.HeaderExtension;
@@ -10,6 +11,7 @@ import starling.core.stream.ParameterSupply;
 import starling.core.stream.ReceiveStream;
 import starling.media.engine.ConnectionCounter;
 import starling.media.engine.LoopCounter;
+import starling.media.engine.MediaState;
 import starling.media.engine.loop.LoopTools;
 import starling.media.engine.route.SenderClock;
 import starling.media.engine.route.Source;
@@ -66,6 +68,22 @@ final class IncomingEncoding implements Upstream {
      */
     void publish(Object sender) {
         source = sources.publish(key, this, sender);
+    }
+
+    /** In place of {@link #publish}: it goes on from what another node has got. */
+    void resume(MediaState.Encoding state, Object sender) {
+        long nowNanos = tools.nowNanos();
+        state.stream().ifPresent(known -> {
+            ssrc = known.ssrc();
+            rtxSsrc = state.rtxSsrc();
+            latestNanos = nowNanos;
+            stream = new ReceiveStream(track.track(), known, nowNanos);
+        });
+        source = stream != null && track.isVideo() ? sources.resume(key, this) : sources.publish(key, this, sender);
+    }
+
+    MediaState.Encoding state() {
+        return new MediaState.Encoding(stream == null ? Optional.empty() : stream.state(), rtxSsrc);
     }
 
     IncomingTrack track() {

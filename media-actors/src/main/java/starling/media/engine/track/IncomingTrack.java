@@ -3,6 +3,7 @@ package starling.media.engine.track;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import starling.core.buffer.PacketBuffer;
 import starling.core.codec.FrameSizes;
@@ -18,6 +19,7 @@ import starling.core.stream.EncodingFlow;
 import starling.core.stream.EncodingRateMeter;
 import starling.core.stream.SenderCap;
 import starling.media.engine.LoopCounter;
+import starling.media.engine.MediaState;
 import starling.media.engine.loop.LoopTools;
 import starling.media.engine.route.SourceTable;
 import starling.media.engine.speech.SpeechTable;
@@ -65,8 +67,9 @@ final class IncomingTrack {
         void onVideoNeeds(long nowNanos);
     }
 
-    IncomingTrack(SessionTools session, ReceiveTrack track, SourceTable sources, SpeechTable speech,
-            Feedback feedback) {
+    /** @param before how far another node has come with it; empty: it begins */
+    IncomingTrack(SessionTools session, ReceiveTrack track, SourceTable sources, SpeechTable speech, Feedback feedback,
+            Optional<MediaState.Incoming> before) {
         this.tools = session.loop();
         this.feedback = feedback;
         this.track = track;
@@ -83,10 +86,27 @@ final class IncomingTrack {
         for (int i = 0; i < encodings.length; i++) {
             encodings[i] = new IncomingEncoding(this, new SourceKey(key, i), sources, session);
         }
-        for (IncomingEncoding encoding : encodings) {
-            encoding.publish(session.clientAddress());
+        if (before.isPresent()) {
+            resume(before.get(), session.clientAddress());
+        } else {
+            encodings().forEach(encoding -> encoding.publish(session.clientAddress()));
         }
         tellEncodings(simulcast ? flow.sent() : SentEncodings.SINGLE, tools.nowNanos());
+    }
+
+    private void resume(MediaState.Incoming state, Object sender) {
+        for (int i = 0; i < encodings.length; i++) {
+            encodings[i].resume(state.encodings().get(i), sender);
+        }
+        if (flow != null) {
+            flow.resume(state.sent(), tools.nowNanos());
+            cap.resume(state.cap().orElseThrow(), tools.nowNanos());
+        }
+    }
+
+    MediaState.Incoming state() {
+        return new MediaState.Incoming(track.kind(), encodings().stream().map(IncomingEncoding::state).toList(),
+                flow == null ? SentEncodings.SINGLE : flow.sent(), Optional.ofNullable(cap).map(SenderCap::state));
     }
 
     ReceiveTrack track() {

@@ -6,6 +6,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import starling.core.media.ReceiveTrack;
 import starling.core.stream.ReceiveStream;
+import starling.media.engine.MediaState;
 import starling.media.engine.route.SourceTable;
 import starling.media.engine.speech.SpeechTable;
 import starling.media.engine.way.SessionTools;
@@ -41,11 +42,12 @@ final class IncomingTracks {
         return encodings;
     }
 
-    void negotiate(List<ReceiveTrack> tracks) {
+    /** @param before how far another node has come with them */
+    void negotiate(List<ReceiveTrack> tracks, List<MediaState.Incoming> before) {
         List<IncomingTrack> next = new ArrayList<>();
         for (ReceiveTrack track : tracks) {
             IncomingTrack in = Stream.of(all).filter(one -> one.goesOnAs(track)).findFirst()
-                    .orElseGet(() -> open(track));
+                    .orElseGet(() -> open(track, before));
             in.update(track);
             next.add(in);
         }
@@ -54,8 +56,9 @@ final class IncomingTracks {
         encodings = next.stream().flatMap(in -> in.encodings().stream()).toArray(IncomingEncoding[]::new);
     }
 
-    private IncomingTrack open(ReceiveTrack track) {
-        IncomingTrack in = new IncomingTrack(session, track, sources, speech, feedback);
+    private IncomingTrack open(ReceiveTrack track, List<MediaState.Incoming> before) {
+        IncomingTrack in = new IncomingTrack(session, track, sources, speech, feedback,
+                before.stream().filter(state -> state.kind() == track.kind()).findFirst());
         if (offered) { // OBS and FFmpeg make no key frame when asked
             in.encodings().forEach(encoding -> encoding.source().keepPictures());
         }

@@ -6,6 +6,7 @@ import starling.core.media.MediaKind;
 import starling.core.media.NegotiatedMedia;
 import starling.core.media.TrackKey;
 import starling.core.media.WantedEncodings;
+import starling.media.engine.MediaState;
 import starling.media.engine.way.SessionTools;
 
 /**
@@ -28,6 +29,20 @@ public final class MediaOrders {
     public void begin(SessionMedia begun, long nowNanos) {
         media = begun;
         media.negotiate(tracks, nowNanos);
+    }
+
+    /** In place of {@link #begin} and all orders before. */
+    public void resume(SessionMedia begun, MediaState state, long nowNanos) {
+        tracks = state.orders().tracks();
+        blocked = state.orders().blocked();
+        wanted = state.orders().wanted();
+        videoKbps = state.orders().videoKbps();
+        media = begun;
+        media.resume(tracks, state.tracks(), nowNanos);
+    }
+
+    public MediaState.Orders state() {
+        return new MediaState.Orders(tracks, blocked, wanted, videoKbps);
     }
 
     public void end() {

@@ -1,5 +1,6 @@
 package starling.media.engine.track;
 
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import starling.core.allocation.PictureReason;
 import starling.core.allocation.TrackShare;
@@ -9,8 +10,10 @@ import starling.core.media.SendTrack;
 import starling.core.media.SentEncodings;
 import starling.core.media.SourceKey;
 import starling.core.media.WantedEncodings;
+import starling.core.stream.SendState;
 import starling.core.stream.SendStream;
 import starling.media.engine.EncodingSwitch;
+import starling.media.engine.MediaState;
 import starling.media.engine.ReceivedVideo;
 import starling.media.engine.loop.LoopTools;
 import starling.media.engine.route.Receiver;
@@ -109,6 +112,44 @@ final class OutgoingTrack extends Receiver {
         }
         review(nowNanos);
         onLineChanged(nowNanos);
+    }
+
+    /**
+     * Before {@link #want}, which is going to be told that encoding: it goes on in the middle of the picture that another node has forwarded,
+     * if this one has it, too. Else it begins with a key frame.
+     */
+    void resume(MediaState.Outgoing state, int encoding, long nowNanos) {
+        if (state.encoding() == NONE || encoding == NONE || state.stream().place().isEmpty()) {
+            return;
+        }
+        SendState.Place place = state.stream().place().get();
+        Source source = table.subscribe(new SourceKey(track.source(), state.encoding()));
+        if (!sender.resumeAt(place, source)) {
+            table.unsubscribe(source);
+            return;
+        }
+        asked = encoding;
+        sent = source.encodings();
+        wanted = Math.min(asked, state.encoding());
+        current = state.encoding();
+        target = current;
+        if (share != null) {
+            share.want(asked, sent);
+            share.resume(sent.within(wanted), nowNanos);
+        }
+        receive();
+        goOnWith(current);
+        sender.sendMissed(place, nowNanos);
+        review(nowNanos);
+    }
+
+    MediaState.Outgoing state(long nowNanos) {
+        return new MediaState.Outgoing(ssrc(), sender.isUpToDate() ? current : NONE, stream.state(nowNanos));
+    }
+
+    /** The picture that it forwards at present. */
+    Optional<SourceKey> picture() {
+        return isVideo() && current != NONE ? Optional.of(sources[current].key()) : Optional.empty();
     }
 
     /** Its share of the receiver's line may be another one than before. */

@@ -2,6 +2,7 @@ package starling.media.engine.track;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
@@ -10,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 import starling.core.media.MediaKind;
 import starling.core.media.SendTrack;
 import starling.core.media.TrackKey;
+import starling.core.stream.SendState;
+import starling.media.engine.MediaState;
 import starling.media.engine.route.SourceTable;
 import starling.media.engine.way.SessionTools;
 
@@ -43,7 +46,12 @@ final class OutgoingTracks {
         return line;
     }
 
-    void negotiate(List<SendTrack> tracks, long nowNanos) {
+    /** @param before how far another node has come with them */
+    void negotiate(List<SendTrack> tracks, MediaState.Tracks before, long nowNanos) {
+        before.line().ifPresent(state -> {
+            line = new Downlink(session, this);
+            line.resume(state, nowNanos);
+        });
         OutgoingTrack[] former = all;
         OutgoingTrack[] next = new OutgoingTrack[tracks.size()];
         for (OutgoingTrack out : former) {
@@ -56,7 +64,7 @@ final class OutgoingTracks {
         }
         for (int i = 0; i < next.length; i++) {
             if (next[i] == null) {
-                next[i] = open(tracks.get(i), nowNanos);
+                next[i] = open(tracks.get(i), before, nowNanos);
             }
         }
         all = next;
@@ -66,26 +74,31 @@ final class OutgoingTracks {
         }
     }
 
-    private OutgoingTrack open(SendTrack track, long nowNanos) {
+    private OutgoingTrack open(SendTrack track, MediaState.Tracks before, long nowNanos) {
         if (line == null && (session.limits().receivableOnly() || session.out().isStream())
                 && track.codec().kind() == MediaKind.VIDEO) {
             line = new Downlink(session, this);
         }
         Downlink lineOfTrack = track.codec().kind() == MediaKind.VIDEO ? line : null;
-        OutgoingTrack out = new OutgoingTrack(session, track, sender(track, lineOfTrack), sources, lineOfTrack);
-        out.want(wanted.applyAsInt(track.source()), nowNanos);
+        Optional<MediaState.Outgoing> state = before.outgoing().stream()
+                .filter(one -> one.ssrc() == track.media().ssrc()).findFirst();
+        OutgoingTrack out = new OutgoingTrack(session, track,
+                sender(track, lineOfTrack, state.map(MediaState.Outgoing::stream)), sources, lineOfTrack);
+        int encoding = wanted.applyAsInt(track.source());
+        state.ifPresent(known -> out.resume(known, encoding, nowNanos));
+        out.want(encoding, nowNanos);
         return out;
     }
 
     /** That of the track before, if it had the same SSRC. */
-    private TrackSender sender(SendTrack track, @Nullable Downlink lineOfTrack) {
+    private TrackSender sender(SendTrack track, @Nullable Downlink lineOfTrack, Optional<SendState> before) {
         for (OutgoingTrack out : all) {
             if (out.ssrc() == track.media().ssrc()) {
                 out.sender().follow(track, lineOfTrack);
                 return out.sender();
             }
         }
-        return new TrackSender(session, track, lineOfTrack);
+        return new TrackSender(session, track, lineOfTrack, before);
     }
 
     /**

@@ -2,6 +2,7 @@ package starling.media.engine.track;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -9,14 +10,17 @@ import starling.core.buffer.PacketBuffer;
 import starling.core.health.FlowHistory;
 import starling.core.health.FlowMemory;
 import starling.core.media.NegotiatedMedia;
+import starling.core.media.SourceKey;
 import starling.core.media.TrackKey;
 import starling.core.rtp.RtpExtensions;
 import starling.core.rtp.RtpHeader;
 import starling.core.settings.SenderLimits;
 import starling.core.srtp.SrtpReceiver;
+import starling.core.srtp.SrtpState;
 import starling.core.stream.ReceiveLimit;
 import starling.media.engine.ConnectionCounter;
 import starling.media.engine.LoopCounter;
+import starling.media.engine.MediaState;
 import starling.media.engine.ReceivedVideo;
 import starling.media.engine.loop.LoopTools;
 import starling.media.engine.route.KeyFrameRequest;
@@ -74,12 +78,37 @@ public final class SessionMedia implements IncomingTrack.Feedback {
     }
 
     void negotiate(NegotiatedMedia media, long nowNanos) {
+        negotiate(media, MediaState.Tracks.NONE, nowNanos);
+    }
+
+    /** In place of the first negotiation: the tracks go on from where another node has come with them. */
+    void resume(NegotiatedMedia media, MediaState.Tracks before, long nowNanos) {
+        negotiate(media, before, nowNanos);
+        rtcp.resume();
+    }
+
+    public MediaState.Tracks state(long nowNanos) {
+        return new MediaState.Tracks(Arrays.stream(incoming.all()).map(IncomingTrack::state).toList(),
+                Arrays.stream(outgoing.all()).map(out -> out.state(nowNanos)).toList(),
+                Optional.ofNullable(outgoing.line()).map(Downlink::state));
+    }
+
+    public SrtpState srtp() {
+        return SrtpState.of(session.out().srtp(), srtp);
+    }
+
+    /** The pictures that the client gets at present. */
+    public List<SourceKey> pictures() {
+        return Arrays.stream(outgoing.all()).flatMap(out -> out.picture().stream()).toList();
+    }
+
+    private void negotiate(NegotiatedMedia media, MediaState.Tracks before, long nowNanos) {
         boolean ours = media.extensions().areOurs();
         extensionIds = ours ? null : media.extensions().toOurs();
         onTap();
         session.out().extensionIds(ours ? null : media.extensions().toTheirs());
-        incoming.negotiate(media.receives());
-        outgoing.negotiate(media.sends(), nowNanos);
+        incoming.negotiate(media.receives(), before.incoming());
+        outgoing.negotiate(media.sends(), before, nowNanos);
         rtcp.onNegotiated(nowNanos);
         capVideo(nowNanos);
     }
@@ -278,6 +307,6 @@ public final class SessionMedia implements IncomingTrack.Feedback {
     public void close() {
         rtcp.flows().close();
         outgoing.close();
-        incoming.negotiate(List.of());
+        incoming.negotiate(List.of(), List.of());
     }
 }

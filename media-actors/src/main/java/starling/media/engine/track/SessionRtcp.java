@@ -93,6 +93,11 @@ final class SessionRtcp {
         remb.limit(negotiated ? negotiatedBps : limit, nowNanos);
     }
 
+    /** After the first negotiation of a client that has come from another node. */
+    void resume() {
+        remb.resume();
+    }
+
     /** Every authentic RTP packet, before anybody else looks at it. */
     void onRtp(PacketBuffer packet, long nowNanos) {
         if (usesTransportCc) {

@@ -1,5 +1,6 @@
 package starling.media.engine.track;
 
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import starling.core.buffer.PacketBuffer;
 import starling.core.media.HeaderExtension;
@@ -8,6 +9,7 @@ import starling.core.pacing.HeldPictures;
 import starling.core.rtp.RtpHeader;
 import starling.core.rtp.TransportNumber;
 import starling.core.srtp.SrtpSendContext;
+import starling.core.stream.SendState;
 import starling.core.stream.SendStream;
 import starling.media.engine.ConnectionCounter;
 import starling.media.engine.LoopCounter;
@@ -44,12 +46,14 @@ final class TrackSender {
     /** Whether packets leave as they come: both are null. */
     private boolean direct = true;
 
-    TrackSender(SessionTools session, SendTrack track, @Nullable Downlink line) {
+    /** @param before what another node has sent of it; empty: it begins */
+    TrackSender(SessionTools session, SendTrack track, @Nullable Downlink line, Optional<SendState> before) {
         this.session = session;
         this.out = session.out();
         this.tools = session.loop();
-        this.stream = new SendStream(track, tools.random().nextInt(SEQUENCE_BOUND),
-                tools.random().nextInt(SEQUENCE_BOUND));
+        this.stream = before.isPresent()
+                ? new SendStream(track, before.get(), tools.nowNanos())
+                : new SendStream(track, tools.random().nextInt(SEQUENCE_BOUND), tools.random().nextInt(SEQUENCE_BOUND));
         this.srtp = out.context(track.media().ssrc());
         take(track, line);
     }
@@ -109,6 +113,36 @@ final class TrackSender {
         @Override
         public void onForgotten() {
             lost.run();
+        }
+    }
+
+    /** Whether the receiver gets what comes now, though perhaps a little later. */
+    boolean isUpToDate() {
+        return latecomer == null && (held == null || !held.awaitsKeyFrame());
+    }
+
+    /** Whether it can go on in this source where another node has stopped; if so {@link #sendMissed} has to follow. */
+    boolean resumeAt(SendState.Place place, Source in) {
+        long newest = Math.min(place.highest(), in.highestSequence());
+        if (newest < 0 || Math.abs(place.highest() - in.highestSequence()) > Source.NEAR_PACKETS) {
+            return false;
+        }
+        for (long sequence = newest; sequence > Math.max(0, newest - Source.NEAR_PACKETS); sequence--) {
+            PacketBuffer near = in.stored(sequence);
+            if (near != null && !near.isEmpty()) {
+                return stream.resumeAt(place, near);
+            }
+        }
+        return false;
+    }
+
+    /** What has come since the other node stopped. */
+    void sendMissed(SendState.Place place, long nowNanos) {
+        for (long sequence = place.highest() + 1; sequence <= source.highestSequence(); sequence++) {
+            PacketBuffer missed = source.stored(sequence);
+            if (missed != null) {
+                sendStored(missed, nowNanos, nowNanos);
+            }
         }
     }
 

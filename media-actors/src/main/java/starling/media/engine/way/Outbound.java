@@ -91,6 +91,10 @@ public final class Outbound {
         srtp = with;
     }
 
+    public SrtpSender srtp() {
+        return srtp;
+    }
+
     public SrtpSendContext context(long ssrc) {
         return srtp.context((int) ssrc);
     }

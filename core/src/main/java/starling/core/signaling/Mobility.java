@@ -1,0 +1,38 @@
+package starling.core.signaling;
+
+import starling.core.terms.ReachOverrides;
+import starling.core.terms.SignalingSettings;
+import starling.core.terms.Terms;
+
+/** Whether a client could follow to another node now. */
+public enum Mobility {
+    READY(""), //
+    NOT_YET("it is still being set up, looks for another path, or is being moved already"), //
+    SWITCHED_OFF("its node moves no calls: cluster_move, cluster_relay and ice_host_candidate have to be true"), //
+    OFFERS("it has come by WHIP or WHEP, and cannot be told of another node"), //
+    NEEDS_WEBSOCKET("it needs its WebSocket: data_channel_signaling and ignore_disconnect_websocket are not both true"), //
+    NEEDS_TURN("the auth webhook has confined it to this node's TURN server (turn_tcp_only, turn_tls_only)");
+
+    private final String why;
+
+    Mobility(String why) {
+        this.why = why;
+    }
+
+    /** What holds for a client that speaks by WebSocket for as long as it stays. */
+    static Mobility of(Terms terms, SignalingSettings settings) {
+        ReachOverrides reached = terms.overrides().reached();
+        if (!terms.request().capabilities().ignoreDisconnectWebSocket()) {
+            return NEEDS_WEBSOCKET;
+        }
+        if (reached.turnTcpOnly().orElse(false) || reached.turnTlsOnly().orElse(false)) {
+            return NEEDS_TURN;
+        }
+        return settings.moves() ? READY : SWITCHED_OFF;
+    }
+
+    /** Why not, for operators. */
+    public String why() {
+        return why;
+    }
+}

@@ -1,0 +1,11 @@
+package starling.core.stream;
+
+import java.util.List;
+
+/**
+ * How far a {@link ReceiveStream} has come, for another node that goes on with it.
+ *
+ * @param highest number so far, without wrapping
+ * @param missing those that are still asked for, in their order
+ */
+public record ReceiveState(long ssrc, long highest, List<Long> missing) {}

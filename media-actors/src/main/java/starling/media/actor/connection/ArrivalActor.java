@@ -1,0 +1,219 @@
+package starling.media.actor.connection;
+
+import akka.actor.Cancellable;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.PostStop;
+import akka.actor.typed.javadsl.AbstractBehavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.Receive;
+import java.time.Duration;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import starling.core.ice.IceCredentials;
+import starling.core.id.ConnectionId;
+import starling.core.media.LocalTransport;
+import starling.core.media.TransportKind;
+import starling.core.signaling.ClientProtocol;
+import starling.core.signaling.Mobility;
+import starling.media.actor.command.ConnectionCommand;
+import starling.media.actor.command.MemberMove;
+import starling.media.actor.command.NodeCommand;
+import starling.media.move.Handover;
+import starling.media.move.Late;
+import starling.media.move.MoveAnswer;
+import starling.media.move.MoveBodies;
+import starling.media.move.MoveForm;
+import starling.media.move.MoveOutcome;
+import starling.media.move.MoveRequest;
+import starling.media.move.Preparation;
+import starling.media.port.FairPlaces;
+import starling.media.port.NodeContext;
+
+/**
+ * A connection that is about to come from another node: keeps a place for it in the node's limit, in its channel and on a media loop. Nobody else
+ * knows of it, and its state is not used, until that node lets go; then this actor goes on as its {@link ConnectionActor}.
+ */
+public final class ArrivalActor extends AbstractBehavior<ConnectionCommand> {
+    /** Longer than the other node waits for all steps together. */
+    static final Duration PATIENCE = Duration.ofSeconds(20);
+
+    /** Makes what goes on speaking with the client. */
+    public interface Protocols {
+        ClientProtocol resume(Handover handover, LocalTransport transport);
+    }
+
+    private record Reached(TransportKind path) implements ConnectionCommand {}
+
+    private record Overdue() implements ConnectionCommand {}
+
+    private final NodeContext node;
+    private final Turnstile turnstile;
+    private final ActorRef<NodeCommand> nodeActor;
+    private final Protocols protocols;
+    private final ConnectionId id;
+    private final long move;
+    private final ConnectionInput input = new ConnectionInput();
+    private final ConnectionMedia media;
+    private final MoveBodies bodies = new MoveBodies();
+    private final Cancellable overdue;
+    /** Of the step that is being taken. */
+    private CompletableFuture<MoveAnswer> reply;
+    private Optional<Preparation> preparation = Optional.empty();
+    private Optional<FairPlaces.Place> place = Optional.empty();
+    private Optional<LocalTransport> transport = Optional.empty();
+    private Optional<TransportKind> path = Optional.empty();
+    private Optional<Handover> handover = Optional.empty();
+    private Optional<ClientProtocol> protocol = Optional.empty();
+
+    private ArrivalActor(ActorContext<ConnectionCommand> context, NodeContext node, Turnstile turnstile,
+            ActorRef<NodeCommand> nodeActor, Protocols protocols, ConnectionCommand.MoveStep first) {
+        super(context);
+        this.node = node;
+        this.turnstile = turnstile;
+        this.nodeActor = nodeActor;
+        this.protocols = protocols;
+        this.id = first.request().connection();
+        this.move = first.request().move();
+        this.reply = first.reply();
+        this.media = new ConnectionMedia(node.media(), id, context.getSelf(), input, node.clocks().monotonic());
+        this.overdue = context.scheduleOnce(PATIENCE, context.getSelf(), new Overdue());
+        context.getSelf().tell(first);
+    }
+
+    /** @param first the step {@link MoveRequest.Step#PREPARE} */
+    public static Behavior<ConnectionCommand> create(NodeContext node, Turnstile turnstile,
+            ActorRef<NodeCommand> nodeActor, Protocols protocols, ConnectionCommand.MoveStep first) {
+        return Behaviors.setup(context -> new ArrivalActor(context, node, turnstile, nodeActor, protocols, first));
+    }
+
+    @Override
+    public Receive<ConnectionCommand> createReceive() {
+        return newReceiveBuilder()
+                .onMessage(ConnectionCommand.MoveStep.class, this::onStep)
+                .onMessage(MemberMove.Expected.class, expected -> open())
+                .onMessage(Reached.class, this::onReached)
+                .onMessage(ConnectionCommand.Move.class, this::onMove)
+                .onMessage(ConnectionCommand.Ended.class, ended -> refuse(ended.reason().text()))
+                .onMessage(ConnectionCommand.ShutDown.class, stop -> refuse("it stops"))
+                .onMessage(ConnectionMedia.Ended.class, ended -> refuse("its media has ended: " + ended.reason()))
+                .onMessage(Overdue.class, late -> refuse("it has waited too long"))
+                .onAnyMessage(ofMedia -> this) // how ICE fares matters when the client is here
+                .onSignal(PostStop.class, this::onPostStop)
+                .build();
+    }
+
+    private Behavior<ConnectionCommand> onStep(ConnectionCommand.MoveStep step) {
+        if (step.request().move() != move) {
+            step.reply().complete(MoveAnswer.refused("it expects the connection by another move"));
+            return this;
+        }
+        reply = step.reply();
+        try {
+            Optional<byte[]> body = bodies.add(step.request());
+            return body.isPresent() ? take(step.request().step(), body.get()) : answer(new byte[0]);
+        } catch (IllegalArgumentException | IllegalStateException | NoSuchElementException e) {
+            return refuse("it cannot take the step " + step.request().step() + ": " + e.getMessage());
+        }
+    }
+
+    private Behavior<ConnectionCommand> take(MoveRequest.Step step, byte[] body) {
+        return switch (step) {
+            case PREPARE -> prepare(MoveForm.PREPARATION.read(body));
+            case REACH -> reach(MoveForm.CLIENT.read(body));
+            case HOLD -> hold(MoveForm.HANDOVER.read(body));
+            case GO -> go(MoveForm.LATE.read(body));
+            case CANCEL, LATE, PART -> refuse("it does not expect the connection any more");
+        };
+    }
+
+    private Behavior<ConnectionCommand> prepare(Preparation wanted) {
+        Optional<String> refusal = node.settings().signaling().moves()
+                ? node.cluster().refusesMoves()
+                : Optional.of(Mobility.SWITCHED_OFF.why());
+        if (refusal.isPresent()) {
+            return refuse(refusal.get());
+        }
+        place = node.limit().take(wanted.client(), () -> {}).filter(FairPlaces.Place::keep);
+        if (place.isEmpty()) {
+            return refuse("it has all the " + node.limit().max() + " connections of its max_connections");
+        }
+        preparation = Optional.of(wanted);
+        nodeActor.tell(new MemberMove.Expect(wanted.channel(), id, wanted.session(), getContext().getSelf()));
+        return this;
+    }
+
+    /** Not before the channel knows where its senders are. */
+    private Behavior<ConnectionCommand> open() {
+        try {
+            transport = Optional
+                    .of(media.expect(preparation.orElseThrow().channel(), preparation.orElseThrow().media()));
+            return answer(MoveForm.TRANSPORT.write(transport.get()));
+        } catch (IllegalStateException e) {
+            return refuse(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private Behavior<ConnectionCommand> reach(IceCredentials client) {
+        ActorRef<ConnectionCommand> self = getContext().getSelf();
+        media.moves().reach(id, client).thenAccept(kind -> self.tell(new Reached(kind)));
+        return this;
+    }
+
+    private Behavior<ConnectionCommand> onReached(Reached reached) {
+        path = Optional.of(reached.path());
+        return answer(MoveForm.PATH.write(reached.path()));
+    }
+
+    private Behavior<ConnectionCommand> hold(Handover all) {
+        Optional<String> refusal = node.cluster().refusesMoves();
+        if (refusal.isPresent()) {
+            return refuse(refusal.get());
+        }
+        protocol = Optional.of(protocols.resume(all, transport.orElseThrow()));
+        handover = Optional.of(all);
+        return answer(new byte[0]);
+    }
+
+    private Behavior<ConnectionCommand> go(Late late) {
+        ArrivalPlace here = new ArrivalPlace(move, preparation.orElseThrow().client(), place.orElseThrow(), input,
+                media, path.orElseThrow());
+        Behavior<ConnectionCommand> connection = ConnectionActor.resume(node, turnstile, nodeActor,
+                protocol.orElseThrow(), here, handover.orElseThrow(), late);
+        overdue.cancel();
+        reply.complete(MoveAnswer.DONE);
+        return connection;
+    }
+
+    private Behavior<ConnectionCommand> onMove(ConnectionCommand.Move message) {
+        message.reply().complete(new MoveOutcome(MoveOutcome.Kind.GONE, "it is not on this node yet"));
+        return this;
+    }
+
+    private Behavior<ConnectionCommand> answer(byte[] body) {
+        reply.complete(new MoveAnswer("", body));
+        return this;
+    }
+
+    private Behavior<ConnectionCommand> refuse(String why) {
+        giveBack(); // first: the other node may try again at once
+        reply.complete(MoveAnswer.refused(why));
+        return Behaviors.stopped();
+    }
+
+    private Behavior<ConnectionCommand> onPostStop(PostStop signal) {
+        giveBack();
+        return this;
+    }
+
+    private void giveBack() {
+        overdue.cancel();
+        media.close();
+        media.flush(node.clocks().nanos());
+        place.ifPresent(FairPlaces.Place::release);
+        preparation.ifPresent(wanted -> nodeActor.tell(new MemberMove.Forget(wanted.channel(), id)));
+        preparation = Optional.empty();
+    }
+}

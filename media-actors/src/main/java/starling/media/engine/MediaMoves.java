@@ -1,0 +1,40 @@
+package starling.media.engine;
+
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import starling.core.ice.IceCredentials;
+import starling.core.id.ChannelId;
+import starling.core.id.ConnectionId;
+import starling.core.media.LocalTransport;
+import starling.core.media.TransportKind;
+
+/**
+ * How the media of a connection goes from one node to another, whose steps these are in their order. Any thread; never blocks. What is answered
+ * later completes on the loop's thread, with a failure if the session is gone or its loop does not keep up.
+ */
+public interface MediaMoves {
+    /** On its node: it may move soon. Empty: not now, as its path or its data channels are not at rest. */
+    CompletionStage<Optional<ExpectedMedia>> announce(ConnectionId connection);
+
+    /**
+     * On the next node: opens a session that sends nothing but checks, and answers none.
+     *
+     * @throws IllegalStateException if the connection has one here, or the loop does not keep up: nothing was opened
+     */
+    LocalTransport expect(ConnectionId connection, ChannelId channel, ExpectedMedia expected, MediaEvents events);
+
+    /** There: completes when a path to the client works, and all that it is to get arrives here. */
+    CompletionStage<TransportKind> reach(ConnectionId connection, IceCredentials client);
+
+    /** On its node: the session sends nothing any more, and takes nothing by DTLS. What the client sends is still forwarded. */
+    CompletionStage<MediaState> freeze(ConnectionId connection);
+
+    /** It stays after all, frozen or only announced; only if no other node has used its state, or will. */
+    void thaw(ConnectionId connection);
+
+    /** On the next node: the session goes on from there, and the client is answered. It ends if it cannot. */
+    void resume(ConnectionId connection, MediaState state);
+
+    /** On the node that it has left: ends the frozen session without a word to the client; its tracks come from the node with this key. */
+    void leave(ConnectionId connection, int nodeKey);
+}

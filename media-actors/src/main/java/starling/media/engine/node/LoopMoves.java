@@ -1,0 +1,160 @@
+package starling.media.engine.node;
+
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import starling.core.ice.IceCredentials;
+import starling.core.id.ChannelId;
+import starling.core.id.ConnectionId;
+import starling.core.media.LocalTransport;
+import starling.core.media.TransportKind;
+import starling.media.engine.ExpectedMedia;
+import starling.media.engine.MediaCloseReason;
+import starling.media.engine.MediaEvents;
+import starling.media.engine.MediaMoves;
+import starling.media.engine.MediaState;
+import starling.media.engine.relay.RelayNode;
+import starling.media.engine.session.MediaSession;
+
+/** Takes the steps of a move to the loop of its session, and has all loops fetch a connection's tracks where it is. Thread safe. */
+final class LoopMoves implements MediaMoves {
+    private static final Logger LOG = LoggerFactory.getLogger(LoopMoves.class);
+
+    /** Opens a session as {@link MediaNode#open} does, with candidates for TCP, too. */
+    interface Opener {
+        LocalTransport open(ConnectionId connection, ChannelId channel, MediaEvents events, SessionHomes.Command first);
+    }
+
+    private interface Question<T> {
+        void ask(MediaSession session, CompletableFuture<T> reply, long nowNanos);
+    }
+
+    private final List<MediaLoop> loops;
+    private final SessionHomes homes;
+    private final RelayNode relay;
+    private final Opener opener;
+
+    LoopMoves(List<MediaLoop> loops, SessionHomes homes, RelayNode relay, Opener opener) {
+        this.loops = loops;
+        this.homes = homes;
+        this.relay = relay;
+        this.opener = opener;
+    }
+
+    @Override
+    public CompletionStage<Optional<ExpectedMedia>> announce(ConnectionId connection) {
+        return ask(connection, (session, reply, nowNanos) -> reply.complete(session.announce(nowNanos)));
+    }
+
+    @Override
+    public LocalTransport expect(ConnectionId connection, ChannelId channel, ExpectedMedia expected,
+            MediaEvents events) {
+        if (homes.loopOf(connection) != null) {
+            throw new IllegalStateException("it has a media session here already");
+        }
+        return opener.open(connection, channel, events,
+                (loop, session) -> session.expect(expected, loop.tools().nowNanos()));
+    }
+
+    @Override
+    public CompletionStage<TransportKind> reach(ConnectionId connection, IceCredentials client) {
+        return ask(connection, (session, reply, nowNanos) -> session.reach(client, reply, nowNanos));
+    }
+
+    @Override
+    public CompletionStage<MediaState> freeze(ConnectionId connection) {
+        return ask(connection, (session, reply, nowNanos) -> reply.complete(session.freeze(nowNanos)));
+    }
+
+    @Override
+    public void thaw(ConnectionId connection) {
+        insist(connection, (loop, session) -> session.thaw(loop.tools().nowNanos()));
+    }
+
+    @Override
+    public void resume(ConnectionId connection, MediaState state) {
+        insist(connection, (loop, session) -> {
+            try {
+                session.resume(state, loop.tools().nowNanos());
+            } catch (RuntimeException e) {
+                LOG.warn("MOVED-IN-VAIN | connection_id={} cannot go on with what the other node has handed over",
+                        connection, e);
+                loop.sessions().close(session, MediaCloseReason.DTLS_FAILED);
+                return;
+            }
+            moved(connection,
+                    state.orders().tracks().receives().isEmpty()
+                            ? OptionalInt.empty()
+                            : OptionalInt.of(relay.settings().nodeKey()));
+        });
+    }
+
+    @Override
+    public void leave(ConnectionId connection, int nodeKey) {
+        insist(connection, (loop, session) -> {
+            boolean sends = !session.orders().state().tracks().receives().isEmpty();
+            loop.sessions().close(session, MediaCloseReason.CLOSED);
+            moved(connection, sends ? OptionalInt.of(nodeKey) : OptionalInt.empty());
+        });
+    }
+
+    /** Its session has come or gone, whether the channel has said so already or not. */
+    private void moved(ConnectionId connection, OptionalInt nodeKey) {
+        if (nodeKey.isPresent()) {
+            relay.locate(connection, nodeKey);
+            fetchAnew(connection);
+        }
+    }
+
+    /** See {@link MediaNode#locate}. */
+    void locate(ConnectionId connection, OptionalInt nodeKey) {
+        if (relay.locate(connection, nodeKey)) {
+            fetchAnew(connection);
+        }
+    }
+
+    /** The loop that fetches for the others goes first: two that had it from each other for a moment would pass its packets round. */
+    private void fetchAnew(ConnectionId connection) {
+        MediaLoop first = loops.get(relay.homeOf(connection));
+        Stream.concat(Stream.of(first), loops.stream().filter(loop -> loop != first))
+                .forEach(loop -> loop.commands().tell(() -> loop.sources().relocate(connection)));
+    }
+
+    /** Behind the commands before it, so that a session freezes after it was given all that it is to send. */
+    private <T> CompletionStage<T> ask(ConnectionId connection, Question<T> question) {
+        CompletableFuture<T> reply = new CompletableFuture<>();
+        MediaLoop loop = homes.loopOf(connection);
+        if (loop == null || !loop.commands().offer(() -> answer(loop, connection, question, reply))) {
+            reply.completeExceptionally(new NoSuchElementException("its media is gone, or its loop does not keep up"));
+        }
+        return reply;
+    }
+
+    private static <T> void answer(MediaLoop loop, ConnectionId connection, Question<T> question,
+            CompletableFuture<T> reply) {
+        MediaSession session = loop.sessions().session(connection);
+        try {
+            if (session == null) {
+                throw new NoSuchElementException("its media is gone");
+            }
+            question.ask(session, reply, loop.tools().nowNanos());
+        } catch (RuntimeException e) {
+            reply.completeExceptionally(e);
+        }
+    }
+
+    /** For what may not be refused: once for each move. In its turn as long as the loop keeps up. */
+    private void insist(ConnectionId connection, SessionHomes.Command command) {
+        MediaLoop loop = homes.loopOf(connection);
+        if (loop != null && !homes.command(connection, command)) {
+            loop.commands().tell(() -> Optional.ofNullable(loop.sessions().session(connection))
+                    .ifPresent(session -> command.run(loop, session)));
+        }
+    }
+}

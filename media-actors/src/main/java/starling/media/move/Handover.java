@@ -1,0 +1,26 @@
+package starling.media.move;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import starling.core.id.ConnectionId;
+import starling.core.member.Member;
+import starling.core.signaling.SignalingState;
+import starling.media.engine.MediaState;
+import starling.media.members.SpotlightWish;
+
+/**
+ * The body of {@link MoveRequest.Step#HOLD}: all of a connection. Holds secrets.
+ *
+ * @param heard of whom the client was told since the move began that they came or went: the next node may hear of it later
+ */
+public record Handover(Member member, Belonging belonging, String to, SignalingState signaling, MediaState media,
+        Wishes wishes, List<String> heard) {
+    /** Which simulcast encodings the client wants. */
+    public record Wishes(BySender<Optional<Integer>> encodings, BySender<SpotlightWish.Pictures> byFocus,
+            Set<ConnectionId> focused) {}
+
+    /** What is wished of everybody, and of single senders instead. */
+    public record BySender<T>(T common, Map<ConnectionId, T> single) {}
+}
