@@ -21,7 +21,7 @@ import starling.core.datachannel.ChannelOffer;
 class IceTcpTest {
     private static final Duration LIMIT = Duration.ofMinutes(1);
     /** The page is told of no TURN server, and of no other candidate than one at that server's TCP port. */
-    private static final String TCP_ALONE = """
+    static final String TCP_ALONE = """
             () => {
               let port;
               window.RTCPeerConnection = class extends RTCPeerConnection {

@@ -48,7 +48,8 @@ class Port443Test {
                 Map.of(443, port, 5000, node.address().signalingPort(), 3478, node.address().mediaPort(), 3000,
                         node.address().apiPort(),
                         8443, FreePorts.freePorts(1, HOST), 5349, FreePorts.freePorts(1, HOST))));
-        Browser browser = stage.launch("port-443", "--host-resolver-rules=MAP *.example.com " + HOST,
+        Browser browser = stage.launch("port-443", "--allow-loopback-in-peer-connection",
+                "--host-resolver-rules=MAP *.example.com " + HOST,
                 "--ignore-certificate-errors-spki-list=" + pin(certificate));
         String site = "sfu.example.com:" + port;
         String channel = stage.channel();
@@ -59,6 +60,9 @@ class Port443Test {
 
         assertMeet(ada, bob);
         assertMeet(ada, carol);
+        Page withoutTurn = browser.open(stage.pages().url());
+        withoutTurn.call(IceTcpTest.TCP_ALONE);
+        assertMeet(ada, join(new Participant(withoutTurn), channel, site, "turn_tcp_only"));
         assertEquals("relay tls, relay tls, relay tcp", way(ada) + ", " + way(bob) + ", " + way(carol));
         System.out.printf("set up through TURN with TLS in %d and %d ms, without in %d ms%n", ada.setUp().toMillis(),
                 bob.setUp().toMillis(), carol.setUp().toMillis());
