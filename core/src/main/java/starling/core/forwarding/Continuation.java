@@ -87,7 +87,7 @@ final class Continuation {
 
     /** Before a sender report is sent. */
     void shiftReport(byte[] report) {
-        BigEndian.put32(report, REPORT_TIMESTAMP, (int) (BigEndian.u32(report, REPORT_TIMESTAMP) + timeShift));
+        BigEndian.put32(report, REPORT_TIMESTAMP, BigEndian.u32(report, REPORT_TIMESTAMP) + timeShift);
     }
 
     TrackPosition position(MediaKind kind, long ssrc) {

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import starling.core.member.Member;
@@ -100,7 +101,7 @@ final class ArchiveEnding {
      * @param complete false: not everything could be written
      * @param moved whether it goes on on another node
      */
-    void over(EndedFile part, EndedFile whole, boolean complete, boolean moved) {
+    void over(@Nullable EndedFile part, @Nullable EndedFile whole, boolean complete, boolean moved) {
         failed |= !complete;
         movedAway = moved;
         if (part != null) {

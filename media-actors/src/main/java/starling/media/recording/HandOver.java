@@ -24,6 +24,7 @@ final class HandOver {
     }
 
     /** One page after the other. */
+    @SuppressWarnings("CollectionUndefinedEquality") // each is only itself
     void tell(RecordingId recording, List<RecordingPart> pages) {
         CompletableFuture<?> told = CompletableFuture.completedFuture(true);
         for (RecordingPart page : pages) {
