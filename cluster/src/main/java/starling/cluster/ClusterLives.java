@@ -146,11 +146,20 @@ final class ClusterLives implements ClusteredHalf {
     }
 
     @Override
-    public synchronized void leave() {
+    public void leave() {
+        end(ClusterSystem::leaveAtOnce);
+    }
+
+    @Override
+    public void withdraw() {
+        end(ClusterSystem::terminate);
+    }
+
+    private synchronized void end(Consumer<ClusterSystem> how) {
         Life now = life;
         if (now.system() != null && !now.ending()) {
             life = new Life(now.formation(), now.system(), true);
-            now.system().leaveAtOnce();
+            how.accept(now.system());
         }
     }
 

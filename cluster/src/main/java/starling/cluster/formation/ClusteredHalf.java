@@ -28,4 +28,7 @@ public interface ClusteredHalf {
 
     /** Ends it as soon as possible. */
     void leave();
+
+    /** Ends it in agreement with the other members, who take over its channels' bookkeeping meanwhile; takes some seconds at most. */
+    void withdraw();
 }

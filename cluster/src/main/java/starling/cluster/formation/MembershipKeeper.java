@@ -302,6 +302,8 @@ public final class MembershipKeeper implements AutoCloseable {
         } else if (step instanceof Step.Leave leave) {
             LOG.warn("REJOINING | {}: established connections go on, newcomers are refused", leave.reason());
             half.leave();
+        } else if (step instanceof Step.Withdraw) {
+            half.withdraw();
         } else if (step instanceof Step.Forget) {
             forget();
         }

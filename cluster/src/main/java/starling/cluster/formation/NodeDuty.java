@@ -229,6 +229,10 @@ final class NodeDuty {
         if (denied.lasts(times.doubt().forgetNanos(), nowNanos)) {
             return new Step.Forget();
         }
+        // It serves nobody any more, and the others are in reach. Unlike forgetting, this can be undone: it need not wait.
+        if (denied.lasts(0, nowNanos) && half.phase() == HalfState.Phase.MEMBER) {
+            return new Step.Withdraw();
+        }
         formation = Math.max(formation, state().formation().number());
         boolean isOutside = half.phase() == HalfState.Phase.OUTSIDE;
         outside.note(isOutside, nowNanos);

@@ -23,6 +23,9 @@ sealed interface Step {
     /** Ends its clustered half, in order to come back. */
     record Leave(String reason) implements Step {}
 
+    /** Ends its clustered half as one does that stops: the others take over what it has, and need not miss it first. */
+    record Withdraw() implements Step {}
+
     /** Believes that it is registered no more, and is as new. */
     record Forget() implements Step {}
 }

@@ -211,6 +211,11 @@ class MembershipKeeperTest {
         }
 
         @Override
+        public void withdraw() {
+            // stays as it is
+        }
+
+        @Override
         public void leave() {
             // stays as it is
         }

@@ -158,15 +158,16 @@ class NodeDutyTest {
     }
 
     @Test
-    void shouldRefuseAtOnceWhenItIsPurgedAndForgetWhenThatLasts() {
+    void shouldRefuseAndWithdrawAtOnceWhenItIsPurgedAndForgetWhenThatLasts() {
         answer(MEMBER, 0, 101L, 102L);
 
         duty.onAnswer(LEADER, PingAnswer.refusal(PingAnswer.Verdict.NOT_REGISTERED, ""), MEMBER, SECOND, SECOND);
 
         assertFalse(duty.majority().held(SECOND));
         assertFalse(duty.serving().held(SECOND));
-        assertInstanceOf(Step.Nothing.class, duty.next(MEMBER, true, 5 * SECOND));
-        assertInstanceOf(Step.Forget.class, duty.next(MEMBER, true, 6 * SECOND));
+        assertInstanceOf(Step.Withdraw.class, duty.next(MEMBER, true, SECOND));
+        assertInstanceOf(Step.Nothing.class, duty.next(HalfState.NONE, true, 5 * SECOND));
+        assertInstanceOf(Step.Forget.class, duty.next(HalfState.NONE, true, 6 * SECOND));
     }
 
     @Test

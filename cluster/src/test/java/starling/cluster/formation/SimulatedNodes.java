@@ -191,7 +191,7 @@ final class SimulatedNodes {
                             nodes.stream().filter(other -> connected(entrance, other) && entrance.sees(other))
                                     .forEach(entrance::gossip);
                         });
-            } else if (step instanceof Step.Leave) {
+            } else if (step instanceof Step.Leave || step instanceof Step.Withdraw) {
                 end();
             }
         }
