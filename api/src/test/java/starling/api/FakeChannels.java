@@ -42,6 +42,7 @@ import starling.media.members.PackedText;
 public final class FakeChannels implements ChannelOperations {
     public static final ChannelId ROOM = new ChannelId("room");
     public static final ChannelId ELSEWHERE = new ChannelId("elsewhere");
+    public static final ConnectionId FAR = new ConnectionId("0000000000000000000000000R");
     public static final ClientId CLIENT = new ClientId("alice");
     public static final SessionId SESSION = new SessionId("0000000000000000000000002G");
     public static final String OTHER_API = "http://127.0.0.2:3000/";
@@ -128,6 +129,11 @@ public final class FakeChannels implements ChannelOperations {
     @Override
     public CompletionStage<Optional<String>> apiUrlOf(ChannelId channel) {
         return done(channel.equals(ELSEWHERE) ? Optional.of(OTHER_API) : Optional.empty());
+    }
+
+    @Override
+    public CompletionStage<Optional<String>> apiUrlOf(ConnectionId connection) {
+        return done(connection.equals(FAR) ? Optional.of(OTHER_API) : Optional.empty());
     }
 
     @Override

@@ -63,7 +63,8 @@ public final class FakeControl implements NodeControl {
     /** For messages between its clients. */
     public List<LabelStats> labels = List.of();
     public final FakeForwarding forwarding = new FakeForwarding();
-    private final NodeDrain drain = new NodeDrain(local, new LocalRegistry(), System::nanoTime, (delay, task) -> {});
+    private final NodeDrain drain = new NodeDrain(local, new LocalRegistry(), Optional::empty, System::nanoTime,
+            (delay, task) -> {});
 
     @Override
     public CompletionStage<List<Examined>> review(int seconds) {

@@ -44,6 +44,11 @@ final class FakeMembers implements MemberPort {
     }
 
     @Override
+    public Optional<ChannelId> channelOf(ConnectionId connection) {
+        return Optional.of(FakeChannels.ROOM).filter(room -> connection.equals(FakeControl.KNOWN));
+    }
+
+    @Override
     public int count(MemberSelection selection) {
         return hasBranch(selection.channel())
                 && selection.client().filter(id -> !id.equals(FakeChannels.CLIENT)).isEmpty()

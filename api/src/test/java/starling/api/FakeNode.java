@@ -16,7 +16,6 @@ import starling.cluster.StarlingNode;
 import starling.cluster.ledger.LedgerStatus;
 import starling.cluster.node.NodeMode;
 import starling.cluster.node.NodeStatus;
-import starling.core.id.ConnectionId;
 import starling.media.engine.MediaAddresses;
 import starling.media.port.RpcPort;
 import starling.media.port.SignalingInput;
@@ -145,11 +144,6 @@ public final class FakeNode implements StarlingNode, ClusterOperations {
     @Override
     public NodeMode mode() {
         return mode;
-    }
-
-    @Override
-    public Optional<String> apiUrlOf(ConnectionId connection) {
-        return Optional.empty();
     }
 
     @Override

@@ -6,6 +6,7 @@ import starling.cluster.members.AllMembers;
 import starling.cluster.move.MovedChannel;
 import starling.cluster.node.ClusterException;
 import starling.core.id.ChannelId;
+import starling.core.id.ConnectionId;
 import starling.core.spotlight.SpotlightChange;
 import starling.media.members.MemberSelection;
 
@@ -23,6 +24,9 @@ public interface ChannelOperations {
      * a call about this channel is to be answered here. A channel on several nodes has no single owner: each of them answers.
      */
     CompletionStage<Optional<String>> apiUrlOf(ChannelId channel);
+
+    /** The same for a connection: the node that has it, or that where it began, which knows further; empty: it is here, or nowhere. */
+    CompletionStage<Optional<String>> apiUrlOf(ConnectionId connection);
 
     /** Changes who has the focus in a channel with spotlight, or how many may; on all its nodes. */
     CompletionStage<SpotlightChange.Outcome> change(ChannelId channel, SpotlightChange change);

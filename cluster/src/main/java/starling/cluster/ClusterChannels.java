@@ -13,6 +13,7 @@ import starling.cluster.move.MovedChannel;
 import starling.cluster.node.ClusterError;
 import starling.cluster.node.ClusterException;
 import starling.core.id.ChannelId;
+import starling.core.id.ConnectionId;
 import starling.core.spotlight.SpotlightChange;
 import starling.media.members.MemberSelection;
 
@@ -28,8 +29,16 @@ record ClusterChannels(AllMembers members, FilterOperations filters, RecordingOp
 
     @Override
     public CompletionStage<Optional<String>> apiUrlOf(ChannelId channel) {
-        return members.owner(channel).thenApply(owner -> owner.flatMap(MemberNode::facts)
-                .map(facts -> facts.urls().clusterApiUrl()).filter(url -> !url.isEmpty()));
+        return members.owner(channel).thenApply(ClusterChannels::apiUrl);
+    }
+
+    @Override
+    public CompletionStage<Optional<String>> apiUrlOf(ConnectionId connection) {
+        return members.owner(connection).thenApply(ClusterChannels::apiUrl);
+    }
+
+    private static Optional<String> apiUrl(Optional<MemberNode> node) {
+        return node.flatMap(MemberNode::facts).map(facts -> facts.urls().clusterApiUrl()).filter(url -> !url.isEmpty());
     }
 
     @Override

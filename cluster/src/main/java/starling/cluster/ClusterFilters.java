@@ -82,7 +82,10 @@ final class ClusterFilters implements FilterOperations {
         String newest = pages.stream().map(MembersActor.Filters::page)
                 .max(Comparator.comparingLong(FilterPort.Page::revision)).orElse(FilterPort.Page.NONE).channel();
         return new Listed(FilterReader.parse(newest).orElse(ForwardingFilters.NONE),
-                pages.stream().flatMap(page -> page.listed().stream())
+                AllMembers
+                        .once(pages.stream().flatMap(page -> page.listed().stream()).toList(),
+                                FilterPort.ReceiverFilters::connection)
+                        .stream()
                         .sorted(Comparator.comparing(receiver -> receiver.connection().value())).toList());
     }
 }

@@ -1,12 +1,10 @@
 package starling.cluster;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import starling.cluster.ledger.LedgerStatus;
 import starling.cluster.node.ClusterException;
 import starling.cluster.node.NodeMode;
-import starling.core.id.ConnectionId;
 
 /**
  * What an operator may do with the cluster of this node. Every stage completes within {@link #TIMEOUT_SECONDS}; a refusal
@@ -45,11 +43,4 @@ public interface ClusterOperations {
      * Those that cannot be talked to are named only.
      */
     List<ClusterNode> listNodes();
-
-    /**
-     * Where the API of a connection's node is reached, if that is another one; empty: it is this one or nobody's.
-     *
-     * @throws ClusterException if that node cannot be reached at present
-     */
-    Optional<String> apiUrlOf(ConnectionId connection);
 }

@@ -7,19 +7,15 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import starling.cluster.membership.ClusterView;
 import starling.cluster.membership.MemberNode;
-import starling.cluster.node.ClusterError;
-import starling.cluster.node.ClusterException;
-import starling.cluster.node.NodeName;
-import starling.core.id.ConnectionId;
 
 /** The nodes of the cluster as operators and applications are told of them. Thread safe. */
 final class NodeListing {
-    private final NodeName self;
+
     private final Supplier<Optional<ClusterView>> view;
 
     /** @param view of the present life of the clustered half, if there is one */
-    NodeListing(NodeName self, Supplier<Optional<ClusterView>> view) {
-        this.self = self;
+    NodeListing(Supplier<Optional<ClusterView>> view) {
+
         this.view = view;
     }
 
@@ -49,20 +45,5 @@ final class NodeListing {
                 .map(facts -> new ClusterNode.Details(facts.membership(), facts.mode(), facts.urls(), facts.version(),
                         facts.places(), view.local().settings().differences(facts.settings())));
         return new ClusterNode(node.name().value(), details.isPresent(), details);
-    }
-
-    /** See {@link ClusterOperations#apiUrlOf}. */
-    Optional<String> apiUrlOf(ConnectionId connection) {
-        Optional<ClusterView> known = view.get();
-        if (connection.nodeKey() == self.key() || known.isEmpty()) {
-            return Optional.empty();
-        }
-        Optional<MemberNode> owner = known.get().table().byKey(connection.nodeKey());
-        if (owner.isPresent() && !owner.get().reachable()) {
-            throw new ClusterException(ClusterError.NODE_UNREACHABLE,
-                    owner.get().name() + " has the connection and cannot be reached");
-        }
-        return owner.flatMap(known.get()::facts).map(facts -> facts.urls().clusterApiUrl())
-                .filter(url -> !url.isEmpty());
     }
 }

@@ -92,7 +92,7 @@ final class NodeSupervisor implements ClusterPort, ClusterOperations {
         this.clocks = clocks;
         this.random = random;
         this.lives = new ClusterLives(settings, times, trust, local, here, clocks, this::equip);
-        this.listing = new NodeListing(local.name(), () -> lives.current().map(ClusterSystem::view));
+        this.listing = new NodeListing(() -> lives.current().map(ClusterSystem::view));
         this.newcomers = new Newcomers(new Self(), times.gap().patienceNanos(), clocks.monotonic(), this::lookLater);
     }
 
@@ -282,11 +282,6 @@ final class NodeSupervisor implements ClusterPort, ClusterOperations {
     @Override
     public List<ClusterNode> listNodes() {
         return listing.nodes(registered());
-    }
-
-    @Override
-    public Optional<String> apiUrlOf(ConnectionId connection) {
-        return listing.apiUrlOf(connection);
     }
 
     private CompletionStage<Void> operate(Function<MembershipKeeper, CompletionStage<Void>> operation) {

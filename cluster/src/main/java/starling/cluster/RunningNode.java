@@ -30,6 +30,7 @@ import starling.cluster.membership.LocalNode;
 import starling.cluster.membership.MemberNode;
 import starling.cluster.membership.NodeFacts;
 import starling.cluster.membership.SharedSettings;
+import starling.cluster.move.Later;
 import starling.cluster.node.NodeName;
 import starling.cluster.node.NodeStartException;
 import starling.cluster.node.NodeStatus;
@@ -145,14 +146,15 @@ final class RunningNode implements StarlingNode {
                 new NodeUrls(settings.cluster().signalingUrl(), settings.cluster().apiUrl()),
                 settings.signaling().version(), limit, RelayExchange.facts(media), settings.cluster().temporaryNode(),
                 SharedSettings.of(PlacementRule.of(settings.cluster().relay()), settings.cluster().shared(), random));
-        NodeDrain drain = new NodeDrain(local, registry, System::nanoTime, (delay, task) -> CompletableFuture
-                .delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS).execute(task));
+
         NodeCounters counters = new NodeCounters();
         ClusterTrust trust = ClusterTrust.of(settings.cluster(), random);
         NodeSupervisor supervisor = new NodeSupervisor(settings, FormationTimes.of(settings.cluster().failure()), trust,
                 local, registry, Clocks.SYSTEM, random);
         supervisor.reportTo(journal.vanished(), journal::purged);
         supervisor.serveMembers(registry);
+        NodeDrain drain = new NodeDrain(local, registry, () -> supervisor.current().filter(life -> life.view().member())
+                .map(life -> life.moves().destinations()), System::nanoTime, Later.SYSTEM);
         ThisNode node = new ThisNode(local, registry, media, drain);
         supervisor.describeBy(new LocalOverview(node));
         RpcDesk rpc = new RpcDesk();

@@ -317,7 +317,7 @@ class ChannelOperationsTest {
         assertTrue(NODES.get(0).control().requestKeyFrame(new ChannelId("key"), id));
         assertFalse(NODES.get(0).control().requestKeyFrame(new ChannelId("other"), id));
         assertFalse(NODES.get(1).control().requestKeyFrame(new ChannelId("key"), id));
-        assertEquals(Optional.of("http://127.0.0.1:3000/"), NODES.get(1).cluster().apiUrlOf(id));
+        assertEquals(Optional.of("http://127.0.0.1:3000/"), get(NODES.get(1).channels().apiUrlOf(id)));
     }
 
     @Test
@@ -385,7 +385,8 @@ class ChannelOperationsTest {
         for (int i = 0; i < NODES.size(); i++) {
             AllMembers members = NODES.get(i).channels().members();
             CaptureOrder order = new CaptureOrder(seen, "capture-" + i, 600, false, "the test");
-            ask(() -> members.ask(MembersActor.Captured.class, seen, to -> new MembersActor.StartCapture(order, to)),
+            ask(() -> members.ask(MembersActor.Captured.class, seen, to -> new MembersActor.StartCapture(order, to),
+                    answer -> answer.part().state() == CapturedPart.State.NO_CONNECTION),
                     answer -> answer.part().state() == CapturedPart.State.RUNNING);
 
             CapturedPart part;

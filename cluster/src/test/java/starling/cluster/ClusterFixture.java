@@ -27,6 +27,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -58,6 +59,7 @@ import starling.media.channel.BranchNews;
 import starling.media.channel.HubNews;
 import starling.media.channel.NewsPage;
 import starling.media.channel.NodeLife;
+import starling.media.members.MemberPort;
 import starling.media.port.Branch;
 import starling.media.port.BranchPort;
 import starling.media.port.Clocks;
@@ -137,6 +139,9 @@ final class ClusterFixture implements AutoCloseable {
     private record Cut(int from, int to) {}
 
     VanishedSessions vanished = new VanishedSessions();
+    /** Of the nodes that are started from now on, as are their {@link #members}. */
+    PlacementRule rule = PlacementRule.ONE_NODE;
+    IntFunction<Optional<MemberPort>> members = number -> Optional.empty();
     final RandomGenerator random = RandomGenerator.of("L64X128MixRandom");
     private final Path dir;
     private final int port;
@@ -191,10 +196,11 @@ final class ClusterFixture implements AutoCloseable {
                 FormationTimes.of(settings.cluster().failure()).scaled(factor), TRUST,
                 new LocalNode(name, new NodeUrls(settings.cluster().signalingUrl(), settings.cluster().apiUrl()),
                         settings.signaling().version(), limit, Optional.empty(), temporary,
-                        SharedSettings.of(PlacementRule.ONE_NODE, settings.cluster().shared(), random)),
+                        SharedSettings.of(rule, settings.cluster().shared(), random)),
                 half, new Clocks(() -> System.nanoTime() + ahead.getOrDefault(number, 0L), InstantSource.system()),
                 random);
         supervisor.reportTo(vanished, () -> {});
+        members.apply(number).ifPresent(supervisor::serveMembers);
         half.supervisor = supervisor;
         supervisor.start(link, ledger);
         nodes.put(number, new Node(supervisor, half, limit, ledger, link));

@@ -226,6 +226,7 @@ final class MessageExamples {
                 new MovesActor.Taken(new MoveAnswer("it is full", new byte[]{'{', '}'})),
                 new MovesActor.Hand(MemberSelection.of(BRANCH.channel(), MEMBER.connectionId()), LIFE.node(), asker()),
                 new MoveTally(3, Map.of("it needs its WebSocket", 2)),
+                new MembersActor.Locate(MEMBER.connectionId(), asker()),
                 new MembersActor.StartCapture(
                         new CaptureOrder(MEMBER.connectionId(), "c0ffee", 600, true, "alice at 192.0.2.7"), asker()),
                 new MembersActor.TakeCapture(MEMBER.connectionId(), "c0ffee", true, asker()),

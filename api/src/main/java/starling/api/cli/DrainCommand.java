@@ -8,14 +8,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import starling.core.text.Written;
 
-/** {@code drain}: blocks newcomers and shows what is left, until nothing is or the time is over. */
+/** {@code drain}: blocks newcomers, moves or closes calls if asked to, and shows what is left, until nothing is or the time is over. */
 final class DrainCommand {
     static final String USAGE = """
-            usage: starling drain [--deadline SECONDS] [--close] [--config FILE] [--api URL]
+            usage: starling drain [--move] [--deadline SECONDS] [--close] [--config FILE] [--api URL]
                    starling drain --cancel
 
+              --move              hand the calls to the other nodes while people talk; who cannot move is told to come back at once.
+                                  While no node takes calls, nobody is cut
               --deadline SECONDS  give up after so long; the node goes on blocking newcomers
-              --close             close what is there, evenly over the deadline (without one: over 60 s)
+              --close             close what is there, evenly over the deadline (without one: over 60 s). With --move: what
+                                  no node takes, and what is left at the end of that time
               --cancel            end the draining: the mode of before is in force again
 
             Exit code 0 nothing is left, 3 something is left at the deadline, 1 failed or cancelled, 2 wrong arguments.
@@ -37,8 +40,10 @@ final class DrainCommand {
     private final Pause pause;
     private long deadlineSeconds = -1;
     private boolean close;
+    private boolean move;
     private boolean cancel;
-    private int printed = -1;
+    private String printed = "";
+    private String obstacle = "";
 
     DrainCommand(ApiClient api, PrintStream out, LongSupplier nanoClock, Pause pause) {
         this.api = api;
@@ -57,7 +62,12 @@ final class DrainCommand {
         JsonNode status = api.call("Starling_20261123.StartDrain", start());
         // The node counts from now on, too: on a busy machine this process has needed some seconds to ask it.
         long end = nanoClock.getAsLong() + TimeUnit.SECONDS.toNanos(Math.max(0, deadlineSeconds));
-        while (status.path("connections").intValue() > 0) {
+        if (move && !status.has("moving")) {
+            move = false;
+            sayHindered("this node is of a version that cannot");
+        }
+        // The last one has left a moment before it is counted.
+        while (status.path("connections").intValue() > 0 || status.path("moving").booleanValue()) {
             show(status);
             if (deadlineSeconds >= 0 && nanoClock.getAsLong() - end >= 0) {
                 return atDeadline(status);
@@ -69,6 +79,7 @@ final class DrainCommand {
                         "the draining was ended by somebody else: mode " + status.path("mode").asText());
             }
         }
+        showMoves(status);
         out.println("Drained: no connections left; the node takes no new ones");
         return 0;
     }
@@ -78,15 +89,17 @@ final class DrainCommand {
         JsonNode status = api.call("Starling_20261123.CancelDrain");
         String what = "Nothing to cancel, the node was not draining: mode ";
         if (before.path("draining").booleanValue()) {
-            what = before.path("closing").booleanValue()
-                    ? "Cancelled draining, and closing connections: again mode "
-                    : "Cancelled draining: again mode ";
+            what = "Cancelled draining" + (before.path("moving").booleanValue() ? ", and moving calls" : "")
+                    + (before.path("closing").booleanValue() ? ", and closing connections" : "") + ": again mode ";
         }
         out.println(what + status.path("mode").asText() + ", " + left(status));
     }
 
     private ObjectNode start() {
         ObjectNode body = ApiClient.body();
+        if (move) {
+            body.put("move", true);
+        }
         if (close) {
             // Closing ends a little before the deadline, so that the last ones are gone by then.
             body.put("close_seconds", deadlineSeconds < 0 ? STANDARD_CLOSE_SECONDS : deadlineSeconds * 9 / 10);
@@ -95,6 +108,7 @@ final class DrainCommand {
     }
 
     private int atDeadline(JsonNode status) {
+        showMoves(status);
         out.println("Not drained at the deadline: " + left(status) + "; the node goes on taking no new ones");
         status.path("largest_channels").forEach(channel -> out.println(
                 "  " + channel.path("channel_id").asText() + ": " + channel.path("connections").asText()));
@@ -102,11 +116,35 @@ final class DrainCommand {
     }
 
     private void show(JsonNode status) {
-        int connections = status.path("connections").intValue();
-        if (connections != printed) {
-            printed = connections;
-            out.println(left(status));
+        String line = move ? left(status) + "; " + moves(status) : left(status);
+        if (!line.equals(printed) && status.path("connections").intValue() > 0) {
+            printed = line;
+            out.println(line);
         }
+        String now = status.path("obstacle").asText("");
+        if (!now.isEmpty() && !now.equals(obstacle)) {
+            sayHindered(now);
+        }
+        obstacle = now;
+    }
+
+    private void sayHindered(String why) {
+        out.println("Calls cannot move: " + why
+                + (close
+                        ? ". They are closed instead, one after the other"
+                        : ". Nobody is cut; --close would tell them to connect again"));
+    }
+
+    private void showMoves(JsonNode status) {
+        if (move) {
+            out.println(moves(status));
+            MoveCommand.printReasons(status, out);
+        }
+    }
+
+    private static String moves(JsonNode status) {
+        return status.path("moved").intValue() + " moved, " + status.path("told_to_come_back").intValue()
+                + " told to come back";
     }
 
     private static String left(JsonNode status) {
@@ -131,6 +169,7 @@ final class DrainCommand {
         for (int i = 0; i < words.size(); i++) {
             String word = words.get(i);
             switch (word) {
+                case "--move" -> move = true;
                 case "--close" -> close = true;
                 case "--cancel" -> cancel = true;
                 case "--deadline" -> {
@@ -138,11 +177,12 @@ final class DrainCommand {
                     deadlineSeconds = seconds(i < words.size() ? words.get(i) : "");
                 }
                 default -> throw new CommandException(CommandException.USAGE,
-                        word + ": unknown argument (expected: --deadline SECONDS, --close, --cancel)");
+                        word + ": unknown argument (expected: --move, --deadline SECONDS, --close, --cancel)");
             }
         }
-        if (cancel && (close || deadlineSeconds >= 0)) {
-            throw new CommandException(CommandException.USAGE, "--cancel: alone (not with --close or --deadline)");
+        if (cancel && (move || close || deadlineSeconds >= 0)) {
+            throw new CommandException(CommandException.USAGE,
+                    "--cancel: alone (not with --move, --close or --deadline)");
         }
     }
 

@@ -53,7 +53,9 @@ record CaptureCalls(AllMembers members) {
         String capture = HexFormat.of().formatHex(id);
         CaptureOrder order = new CaptureOrder(connection, capture, (int) seconds,
                 parameters.path(DECRYPTED).asBoolean(), caller(parameters, address));
-        return members.ask(MembersActor.Captured.class, connection, to -> new MembersActor.StartCapture(order, to))
+        return members
+                .ask(MembersActor.Captured.class, connection, to -> new MembersActor.StartCapture(order, to),
+                        answer -> answer.part().state() == CapturedPart.State.NO_CONNECTION)
                 .thenApply(answer -> json(connection, capture, answer.part()));
     }
 

@@ -14,10 +14,13 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import starling.cluster.ClusterNode;
 import starling.cluster.ClusterOperations;
 import starling.cluster.NodeControl;
+import starling.cluster.node.ClusterError;
+import starling.cluster.node.ClusterException;
 import starling.cluster.node.NodeMode;
 
 /**
@@ -49,7 +52,7 @@ record ClusterCalls(ClusterOperations cluster, NodeControl node) {
                 reading("Sora_20211215.ListClusterNodes", Parameters.NONE, body -> now(list())),
                 changing("Sora_20211215.ChangeMode",
                         Parameters.of(Parameters.Parameter.oneOf(MODE,
-                                Arrays.stream(NodeMode.values()).map(NodeMode::text).toList())),
+                                Arrays.stream(NodeMode.values()).map(NodeMode::text).toList()), DrainCalls.MOVE),
                         this::changeMode),
                 reading("Sora_20211215.GetMode", Parameters.NONE, body -> now(json().put(MODE, cluster.mode().text()))),
                 reading("Sora_20171218.GetLicense", Parameters.NONE, body -> now(license())));
@@ -77,6 +80,13 @@ record ClusterCalls(ClusterOperations cluster, NodeControl node) {
     private CompletionStage<JsonNode> changeMode(ObjectNode parameters) {
         String wanted = parameters.get(MODE).textValue();
         NodeMode mode = Arrays.stream(NodeMode.values()).filter(m -> m.text().equals(wanted)).findFirst().orElseThrow();
+        if (parameters.path(DrainCalls.MOVE.name()).booleanValue()) {
+            if (mode != NodeMode.BLOCK_NEW_CONNECTION) {
+                throw new ClusterException(ClusterError.MOVE_REFUSED, MODE + ": " + mode.text()
+                        + " (expected: block_new_connection, as newcomers would take the places of those that move; or leave out move)");
+            }
+            node.drain().move(Optional.empty());
+        }
         cluster.changeMode(mode);
         return now(json().put(MODE, mode.text()));
     }

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.format.DateTimeParseException;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,7 +44,9 @@ record DiagnosisCalls(AllMembers members, InstantSource clock) {
 
     private CompletionStage<JsonNode> history(ObjectNode parameters) {
         ConnectionId connection = Ids.anywhere(parameters);
-        return members.ask(MembersActor.History.class, connection, to -> new MembersActor.AskHistory(connection, to))
+        return members
+                .ask(MembersActor.History.class, connection, to -> new MembersActor.AskHistory(connection, to),
+                        answer -> answer.history().line().isEmpty())
                 .thenApply(answer -> {
                     if (answer.history().line().isEmpty()) {
                         throw Ids.nowhere(parameters);
@@ -81,13 +83,13 @@ record DiagnosisCalls(AllMembers members, InstantSource clock) {
 
     private static ObjectNode describe(ChannelId channel, Optional<ConnectionId> connection, Instant at,
             Map<String, Optional<ExaminedChannel>> nodes) {
-        List<Participant> participants = new ArrayList<>();
+        Map<ConnectionId, Participant> participants = new LinkedHashMap<>();
         ObjectNode json = JsonNodeFactory.instance.objectNode().put("timestamp", Notify.timestamp(at))
                 .put(Ids.CHANNEL_ID, channel.value());
         Map<String, List<RelayLoss>> relay = new TreeMap<>();
         int unlisted = 0;
         ArrayNode silent = json.putArray("silent_nodes");
-        ArrayNode connections = json.arrayNode();
+        Map<ConnectionId, ObjectNode> connections = new LinkedHashMap<>();
         for (Map.Entry<String, Optional<ExaminedChannel>> node : nodes.entrySet()) {
             if (node.getValue().isEmpty()) {
                 silent.add(node.getKey());
@@ -99,16 +101,22 @@ record DiagnosisCalls(AllMembers members, InstantSource clock) {
                 ListedConnection who = one.connection();
                 Participant participant = new Participant(who.connection(), who.name(), node.getKey(),
                         who.role().receives(), one.findings());
-                participants.add(participant);
-                connections.add(describe(participant).put("client_id", who.client().value())
+                // One that moves, or has moved since, is known on two nodes: that one counts which has more to tell.
+                Participant known = participants.get(who.connection());
+                if (known != null && known.findings().size() >= one.findings().size()) {
+                    continue;
+                }
+                participants.put(who.connection(), participant);
+                connections.put(who.connection(), describe(participant).put("client_id", who.client().value())
                         .put("role", who.role().text()).put("node_name", node.getKey()));
             }
         }
         json.put("members", participants.size() + unlisted);
         ArrayNode findings = json.putArray("findings");
-        ChannelJudge.judge(participants, unlisted, relay).stream().filter(diagnosis -> concerns(diagnosis, connection))
+        ChannelJudge.judge(List.copyOf(participants.values()), unlisted, relay).stream()
+                .filter(diagnosis -> concerns(diagnosis, connection))
                 .forEach(diagnosis -> findings.add(describe(diagnosis)));
-        json.set("connections", connections);
+        json.putArray("connections").addAll(connections.values());
         return json;
     }
 

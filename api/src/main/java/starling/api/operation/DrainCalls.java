@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import starling.cluster.drain.NodeDrain;
 
@@ -18,13 +19,16 @@ import starling.cluster.drain.NodeDrain;
  * each answers with where the draining stands.
  */
 record DrainCalls(NodeDrain drain) {
+    /** Whether calls are handed to the other nodes. */
+    static final Parameters.Parameter MOVE = Parameters.Parameter.optional("move", Parameters.Type.BOOLEAN);
+
     private static final String CLOSE_SECONDS = "close_seconds";
     private static final long MAX_CLOSE_SECONDS = 86_400;
 
     List<Operation> all() {
         return List.of(
                 changing("Starling_20261123.StartDrain",
-                        Parameters.of(Parameters.Parameter.optional(CLOSE_SECONDS, Parameters.Type.INTEGER)),
+                        Parameters.of(Parameters.Parameter.optional(CLOSE_SECONDS, Parameters.Type.INTEGER), MOVE),
                         this::start),
                 reading("Starling_20261123.GetDrain", Parameters.NONE, body -> now(status())),
                 changing("Starling_20261123.CancelDrain", Parameters.NONE, body -> {
@@ -33,13 +37,14 @@ record DrainCalls(NodeDrain drain) {
                 }));
     }
 
-    /** Without a time nothing is closed. */
+    /** Without a time nothing is closed but what cannot move. */
     private CompletionStage<JsonNode> start(ObjectNode body) {
-        if (!body.has(CLOSE_SECONDS)) {
-            drain.start();
+        Optional<Duration> close = Optional.ofNullable(body.get(CLOSE_SECONDS))
+                .map(seconds -> Duration.ofSeconds(Math.min(MAX_CLOSE_SECONDS, Math.max(0, seconds.longValue()))));
+        if (body.path(MOVE.name()).booleanValue()) {
+            drain.move(close);
         } else {
-            drain.close(Duration
-                    .ofSeconds(Math.min(MAX_CLOSE_SECONDS, Math.max(0, body.get(CLOSE_SECONDS).longValue()))));
+            close.ifPresentOrElse(drain::close, drain::start);
         }
         return now(status());
     }
@@ -55,6 +60,10 @@ record DrainCalls(NodeDrain drain) {
         ArrayNode largest = answer.putArray("largest_channels");
         status.largest().forEach(branch -> largest.addObject().put(Ids.CHANNEL_ID, branch.channel().value())
                 .put("connections", branch.connections()));
-        return answer;
+        NodeDrain.Moves moves = status.moves();
+        answer.put("moving", moves.moving()).put("moved", moves.tally().moved()).put("told_to_come_back",
+                moves.tally().countUnmoved());
+        MoveCalls.putReasons(moves.tally(), answer);
+        return moves.obstacle().isEmpty() ? answer : answer.put("obstacle", moves.obstacle());
     }
 }

@@ -39,8 +39,7 @@ record FilterCalls(Owner owner, FilterOperations filters) {
             FilterChange change = change(kind, body);
             if (ofConnection) {
                 ConnectionId connection = Ids.connection(body);
-                owner.check(connection);
-                return filters.change(channel, connection, change)
+                return owner.check(connection).thenCompose(here -> filters.change(channel, connection, change))
                         .thenApply(outcome -> answer(body, kind, ofConnection, change,
                                 outcome.orElseThrow(() -> Ids.noConnection(body))));
             }

@@ -1,7 +1,6 @@
 package starling.api.operation;
 
 import static starling.api.operation.Operation.changing;
-import static starling.api.operation.Operation.now;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -37,7 +36,10 @@ record ForwardingCalls(Owner owner, RtpForwardingPort forwarding) {
     private CompletionStage<JsonNode> start(ObjectNode parameters) {
         ChannelId channel = Ids.channel(parameters);
         ConnectionId connection = Ids.connection(parameters);
-        owner.check(connection);
+        return owner.check(connection).thenCompose(here -> start(channel, connection, parameters));
+    }
+
+    private CompletionStage<JsonNode> start(ChannelId channel, ConnectionId connection, ObjectNode parameters) {
         ForwardingTarget.Reading reading = ForwardingTarget.read(parameters.get(ADDRESS).textValue(),
                 parameters.get(AUDIO_PORT).longValue(), parameters.get(VIDEO_PORT).longValue(), forwarding.addresses());
         ForwardingTarget target = reading.target().orElseThrow(
@@ -66,11 +68,13 @@ record ForwardingCalls(Owner owner, RtpForwardingPort forwarding) {
     private CompletionStage<JsonNode> stop(ObjectNode parameters) {
         ChannelId channel = Ids.channel(parameters);
         ConnectionId connection = Ids.connection(parameters);
-        owner.check(connection);
-        if (!forwarding.stop(channel, connection)) {
-            throw new OperationException(OperationError.RTP_FORWARDING_NOT_FOUND, Ids.CONNECTION_ID + ": " + connection
-                    + " is not forwarded (expected: one for which StartForwardingRtp was called)");
-        }
-        return now(Ids.OF_CONNECTION.echo(parameters));
+        return owner.check(connection).thenApply(here -> {
+            if (!forwarding.stop(channel, connection)) {
+                throw new OperationException(OperationError.RTP_FORWARDING_NOT_FOUND,
+                        Ids.CONNECTION_ID + ": " + connection
+                                + " is not forwarded (expected: one for which StartForwardingRtp was called)");
+            }
+            return Ids.OF_CONNECTION.echo(parameters);
+        });
     }
 }

@@ -49,8 +49,8 @@ record MetadataCalls(Owner owner, AllMembers members, NodeControl node) {
         checkEnabled();
         ChannelId channel = Ids.channel(parameters);
         ConnectionId connection = Ids.connection(parameters);
-        owner.check(connection);
-        return now(node.notifyMetadata(channel, connection).orElseThrow(() -> Ids.noConnection(parameters)).node());
+        return owner.check(connection).thenApply(here -> node.notifyMetadata(channel, connection)
+                .orElseThrow(() -> Ids.noConnection(parameters)).node());
     }
 
     private CompletionStage<JsonNode> list(ObjectNode parameters) {
@@ -88,17 +88,17 @@ record MetadataCalls(Owner owner, AllMembers members, NodeControl node) {
             checkEnabled();
             ChannelId channel = Ids.channel(body);
             ConnectionId connection = Ids.connection(body);
-            owner.check(connection);
             Optional<String> push = body.path(PUSH).booleanValue()
                     ? Optional.of(push(action, own, body))
                     : Optional.empty();
             push.ifPresent(json -> ConnectionCalls.refuseIfTooLong(json, OperationError.PUSH_TOO_LARGE,
                     PUSH + ": a message of "));
-            JsonNode metadata = changed(node.editNotifyMetadata(channel, connection, edit.apply(body)), body).node();
-            return push.isEmpty()
-                    ? now(metadata)
-                    : members.reach(to -> new MembersActor.Push(MemberSelection.all(channel), push.get(), to))
-                            .thenApply(told -> metadata);
+            return owner.check(connection).thenApply(
+                    here -> changed(node.editNotifyMetadata(channel, connection, edit.apply(body)), body).node())
+                    .thenCompose(metadata -> push.isEmpty()
+                            ? now(metadata)
+                            : members.reach(to -> new MembersActor.Push(MemberSelection.all(channel), push.get(), to))
+                                    .thenApply(told -> metadata));
         });
     }
 

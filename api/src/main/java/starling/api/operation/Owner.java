@@ -1,10 +1,9 @@
 package starling.api.operation;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.concurrent.CompletableFuture;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import starling.cluster.ChannelOperations;
-import starling.cluster.ClusterOperations;
 import starling.cluster.NodeControl;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
@@ -12,41 +11,32 @@ import starling.media.members.ListedConnection;
 import starling.media.members.MemberSelection;
 
 /** Finds out whether a call is this node's to answer ({@code docs/api.md}, "In a cluster"); if not, it is redirected. */
-record Owner(ClusterOperations cluster, ChannelOperations channels, NodeControl node) {
-
+record Owner(ChannelOperations channels, NodeControl node) {
     /** Completes if this node answers for the channel, else with a {@link RedirectException}. */
     CompletionStage<Void> check(ChannelId channel) {
-        return channels.apiUrlOf(channel).thenAccept(elsewhere -> elsewhere.ifPresent(url -> {
-            throw new RedirectException(url);
-        }));
+        return channels.apiUrlOf(channel).thenAccept(Owner::redirect);
     }
 
-    /** @throws RedirectException if the connection is another node's */
-    void check(ConnectionId connection) {
-        cluster.apiUrlOf(connection).ifPresent(url -> {
-            throw new RedirectException(url);
-        });
+    /** The same for a connection, wherever it is now. */
+    CompletionStage<Void> check(ConnectionId connection) {
+        return channels.apiUrlOf(connection).thenAccept(Owner::redirect);
     }
 
-    /** A connection tells by its id where it is. */
     CompletionStage<Void> check(MemberSelection selection) {
-        if (selection.connection().isEmpty()) {
-            return check(selection.channel());
-        }
-        check(selection.connection().get());
-        return CompletableFuture.completedFuture(null);
+        return selection.connection().map(this::check).orElseGet(() -> check(selection.channel()));
     }
 
-    /**
-     * The established connection of this node that a call is about.
-     *
-     * @throws RedirectException if it is another node's
-     */
-    ListedConnection connection(ObjectNode parameters) {
+    /** The established connection of this node that a call is about; a {@link RedirectException} if it is another node's. */
+    CompletionStage<ListedConnection> connection(ObjectNode parameters) {
         ChannelId channel = Ids.channel(parameters);
         ConnectionId id = Ids.connection(parameters);
-        check(id);
-        return node.connection(id).filter(known -> known.channel().equals(channel))
-                .orElseThrow(() -> Ids.noConnection(parameters));
+        return check(id).thenApply(here -> node.connection(id).filter(known -> known.channel().equals(channel))
+                .orElseThrow(() -> Ids.noConnection(parameters)));
+    }
+
+    private static void redirect(Optional<String> elsewhere) {
+        elsewhere.ifPresent(url -> {
+            throw new RedirectException(url);
+        });
     }
 }

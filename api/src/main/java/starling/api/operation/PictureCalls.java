@@ -1,7 +1,6 @@
 package starling.api.operation;
 
 import static starling.api.operation.Operation.changing;
-import static starling.api.operation.Operation.now;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -58,8 +57,7 @@ record PictureCalls(Owner owner, AllMembers members, FilterOperations filters, N
                     : Optional.of(SimulcastTerms.wanted(body.get(RID).textValue()));
             Optional<ConnectionId> ofSender = Ids.optionalConnection(sender, body);
             EncodingWish wish = new EncodingWish(Ids.channel(body), Ids.connection(receiver, body), ofSender, encoding);
-            owner.check(wish.receiver());
-            return members.wish(wish).thenApply(outcome -> {
+            return owner.check(wish.receiver()).thenCompose(here -> members.wish(wish)).thenApply(outcome -> {
                 if (outcome != EncodingWish.Outcome.DONE) {
                     throw Ids.noConnection(outcome == EncodingWish.Outcome.NO_RECEIVER ? receiver : sender, body);
                 }
@@ -75,13 +73,13 @@ record PictureCalls(Owner owner, AllMembers members, FilterOperations filters, N
             ChannelId channel = Ids.channel(body);
             ConnectionId receiver = Ids.connection(RECEIVER, body);
             ConnectionId sender = Ids.connection(SENDER, body);
-            owner.check(receiver);
-            return filters.pause(channel, receiver, sender, pauses).thenApply(done -> {
-                if (done != FilterPort.Paused.DONE) {
-                    throw Ids.noConnection(done == FilterPort.Paused.NO_RECEIVER ? RECEIVER : SENDER, body);
-                }
-                return parameters.echo(body);
-            });
+            return owner.check(receiver).thenCompose(here -> filters.pause(channel, receiver, sender, pauses))
+                    .thenApply(done -> {
+                        if (done != FilterPort.Paused.DONE) {
+                            throw Ids.noConnection(done == FilterPort.Paused.NO_RECEIVER ? RECEIVER : SENDER, body);
+                        }
+                        return parameters.echo(body);
+                    });
         });
     }
 
@@ -89,10 +87,11 @@ record PictureCalls(Owner owner, AllMembers members, FilterOperations filters, N
     private CompletionStage<JsonNode> requestKeyFrame(ObjectNode parameters) {
         ChannelId channel = Ids.channel(parameters);
         ConnectionId connection = Ids.connection(parameters);
-        owner.check(connection);
-        if (!node.requestKeyFrame(channel, connection)) {
-            throw Ids.noConnection(parameters);
-        }
-        return now(Ids.OF_CONNECTION.echo(parameters));
+        return owner.check(connection).thenApply(here -> {
+            if (!node.requestKeyFrame(channel, connection)) {
+                throw Ids.noConnection(parameters);
+            }
+            return Ids.OF_CONNECTION.echo(parameters);
+        });
     }
 }

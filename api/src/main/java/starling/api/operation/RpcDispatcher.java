@@ -55,6 +55,10 @@ public final class RpcDispatcher implements RpcPort {
         if (answer.status() == ApiAnswer.OK) {
             return new RpcResult.Done(answer.body());
         }
+        if (answer.location().isPresent()) {
+            return new RpcResult.Failed(RpcError.REFUSED,
+                    "the connection has moved to another node just now; call again");
+        }
         JsonNode why = answer.body().path("error_reason").path("message");
         return why.isTextual()
                 ? new RpcResult.Failed(RpcError.REFUSED, why.textValue())

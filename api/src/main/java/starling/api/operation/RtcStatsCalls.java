@@ -27,10 +27,8 @@ record RtcStatsCalls(Owner owner, AllMembers members, NodeControl node) {
                 reading("Sora_20211215.ListRtcStats",
                         Parameters.of(Parameters.Parameter.optional(LOCAL, Parameters.Type.BOOLEAN)), this::list),
                 reading("Sora_20211215.ListChannelRtcStats", Ids.OF_CHANNEL, this::listChannel),
-                reading("Sora_20211215.GetRtcStats", Ids.OF_CONNECTION, body -> {
-                    ListedConnection connection = owner.connection(body);
-                    return now(describe(connection, node.rtcStats(connection)));
-                }));
+                reading("Sora_20211215.GetRtcStats", Ids.OF_CONNECTION, body -> owner.connection(body)
+                        .thenApply(connection -> describe(connection, node.rtcStats(connection)))));
     }
 
     /** Those of the called node if nothing else is said. */

@@ -6,7 +6,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import starling.cluster.ChannelOperations;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
@@ -22,7 +24,7 @@ record SpotlightCalls(Owner owner, ChannelOperations channels) {
     private static final String NUMBER = "spotlight_number";
 
     List<Operation> all() {
-        Operation anywhere = wish(true, receiver -> {});
+        Operation anywhere = wish(true, receiver -> CompletableFuture.completedStage(null));
         return List.of(focus("Sora_20200807.FocusSpotlight", SpotlightChange.Kind.FOCUS),
                 focus("Sora_20200807.FocusSpotlightFixed", SpotlightChange.Kind.FOCUS_FIXED),
                 focus("Sora_20200807.UnfocusSpotlight", SpotlightChange.Kind.UNFOCUS),
@@ -65,7 +67,7 @@ record SpotlightCalls(Owner owner, ChannelOperations channels) {
      * @param requests else the receiver gets again what it began with
      * @param check sends the caller to the receiver's node, if it has to be called
      */
-    private Operation wish(boolean requests, Consumer<ConnectionId> check) {
+    private Operation wish(boolean requests, Function<ConnectionId, CompletionStage<Void>> check) {
         List<Parameters.Parameter> all = new ArrayList<>(List.of(Ids.CHANNEL, Ids.parameter(PictureCalls.RECEIVER)));
         if (requests) {
             all.add(Parameters.Parameter.oneOf(FOCUS_RID, SimulcastTerms.ALL_RIDS));
@@ -78,13 +80,13 @@ record SpotlightCalls(Owner owner, ChannelOperations channels) {
             SpotlightWish wish = new SpotlightWish(Ids.channel(body), Ids.connection(PictureCalls.RECEIVER, body),
                     sender,
                     requests ? Optional.of(pictures(body)) : Optional.empty());
-            check.accept(wish.receiver());
-            return channels.members().wish(wish).thenApply(outcome -> switch (outcome) {
-                case DONE -> parameters.echo(body);
-                case NO_RECEIVER -> throw Ids.noConnection(PictureCalls.RECEIVER, body);
-                case NO_SENDER -> throw Ids.noSender(PictureCalls.SENDER, body);
-                case NO_SPOTLIGHT -> throw Ids.noSpotlight(body);
-            });
+            return check.apply(wish.receiver()).thenCompose(here -> channels.members().wish(wish))
+                    .thenApply(outcome -> switch (outcome) {
+                        case DONE -> parameters.echo(body);
+                        case NO_RECEIVER -> throw Ids.noConnection(PictureCalls.RECEIVER, body);
+                        case NO_SENDER -> throw Ids.noSender(PictureCalls.SENDER, body);
+                        case NO_SPOTLIGHT -> throw Ids.noSpotlight(body);
+                    });
         });
     }
 

@@ -36,7 +36,7 @@ record StatisticsCalls(Owner owner, AllMembers members, NodeControl node, Instan
     List<Operation> all() {
         return List.of(
                 reading("Sora_20170529.GetStatsConnection", Ids.OF_CONNECTION,
-                        this::ofConnection),
+                        body -> owner.connection(body).thenCompose(connection -> ofConnection(connection, body))),
                 reading("Sora_20170529.GetStatsClient", Parameters.of(Ids.CHANNEL, Ids.CLIENT), this::ofClient),
                 reading("Sora_20171101.GetStatsAllConnections",
                         Parameters.of(Parameters.Parameter.optional(LOCAL, Parameters.Type.BOOLEAN)), this::ofAll),
@@ -46,8 +46,7 @@ record StatisticsCalls(Owner owner, AllMembers members, NodeControl node, Instan
     }
 
     /** With what it gets now. */
-    private CompletionStage<JsonNode> ofConnection(ObjectNode parameters) {
-        ListedConnection connection = owner.connection(parameters);
+    private CompletionStage<JsonNode> ofConnection(ListedConnection connection, ObjectNode parameters) {
         return node.mediaStats(connection.connection()).handleAsync((stats, failure) -> {
             Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
             if (cause instanceof NoSuchElementException) {

@@ -50,7 +50,7 @@ public final class TargetDispatcher {
 
     static List<Operation> catalogue(ClusterOperations cluster, ChannelOperations channels, NodeControl node,
             WebhookCounters webhooks) {
-        Owner owner = new Owner(cluster, channels, node);
+        Owner owner = new Owner(channels, node);
         AllMembers members = channels.members();
         InstantSource clock = InstantSource.system();
         return Stream.of(new ClusterCalls(cluster, node).all(), new DrainCalls(node.drain()).all(),

@@ -280,8 +280,13 @@ class OperatorMainTest {
             "cluster mode blocked | mode blocked: not a mode (expected: one of normal, block_new_session, block_new_connection)",
             "drain --deadline | --deadline : not a time (expected: 0..86400 seconds)",
             "drain --deadline 1.5 | --deadline 1.5: not a time (expected: 0..86400 seconds)",
-            "drain --cancel --close | --cancel: alone (not with --close or --deadline)",
-            "drain now | now: unknown argument (expected: --deadline SECONDS, --close, --cancel)",
+            "drain --cancel --close | --cancel: alone (not with --move, --close or --deadline)",
+            "drain now | now: unknown argument (expected: --move, --deadline SECONDS, --close, --cancel)",
+            "drain --cancel --move | --cancel: alone (not with --move, --close or --deadline)",
+            "move room | move: room (expected: CHANNEL NODE; cluster list shows the nodes)",
+            "move a@b room | room: not a node (expected: name@address, behind the channel; cluster list shows the nodes)",
+            "move room a@b --connection | --connection : not a connection (expected: a connection_id, 26 characters)",
+            "move room a@b --close | --close: unknown argument (expected: --connection CONNECTION)",
             "capture | capture: no connection (expected: its connection_id, as ListConnections tells it)",
             "capture ../a | ../a: not a connection (expected: its connection_id, as ListConnections tells it)",
             "capture --seconds 601 | --seconds 601: not a time (expected: 1 to 600 seconds)",
@@ -329,6 +334,58 @@ class OperatorMainTest {
                 2 connections in 1 channel left
                 1 connection in 1 channel left
                 Drained: no connections left; the node takes no new ones""", printed());
+    }
+
+    @Test
+    void shouldShowHowCallsMoveAndWhyOthersDidNot() throws CommandException {
+        answers.addAll(List.of(moving(3, "true,'obstacle':'b is older'"), moving(3, "true,'obstacle':'b is older'"),
+                moving(1, "true,'moved':1,'told_to_come_back':1"), moving(0, "true,'moved':1,'told_to_come_back':1"),
+                moving(0, "false,'moved':2,'told_to_come_back':1,'reasons':[{'reason':'WebSocket','connections':1}]")));
+
+        assertEquals(0, drain("--move"));
+
+        assertEquals("Starling_20261123.StartDrain {\"move\":true}", asked.get(0));
+        assertEquals("""
+                3 connections in 1 channel left; 0 moved, 0 told to come back
+                Calls cannot move: b is older. Nobody is cut; --close would tell them to connect again
+                1 connection in 1 channel left; 1 moved, 1 told to come back
+                2 moved, 1 told to come back
+                  1: WebSocket
+                Drained: no connections left; the node takes no new ones""", printed());
+    }
+
+    @Test
+    void shouldSayThatAnOlderNodeClosesInsteadOfMoving() throws CommandException {
+        answers.add(left(0, 0));
+
+        assertEquals(0, drain("--move", "--close"));
+
+        assertEquals("Starling_20261123.StartDrain {\"move\":true,\"close_seconds\":60}", asked.get(0));
+        assertEquals("""
+                Calls cannot move: this node is of a version that cannot. They are closed instead, one after the other
+                Drained: no connections left; the node takes no new ones""", printed());
+    }
+
+    private static String moving(int connections, String rest) {
+        return left(connections, 1).replace("'draining':true", "'draining':true,'moving':" + rest);
+    }
+
+    @Test
+    void shouldTellWhatBecameOfAChannelThatWasToMove() throws CommandException {
+        answers.addAll(List.of("200 {'node_name':'a@b','moved':1}", "200 {'node_name':'a@b','silent_nodes':['c@d']}",
+                "200 {'node_name':'a@b','moved':2,'already_there':3,'stayed':1,'reasons':[{'reason':'WebSocket','connections':1}]}"));
+
+        assertEquals(List.of(0, 3, 3),
+                List.of(run("move room a@b --connection " + CONNECTION), run("move room a@b"), run("move room a@b")));
+
+        assertEquals("Starling_20261225.MoveChannel {\"connection_id\":\"" + CONNECTION
+                + "\",\"channel_id\":\"room\",\"node_name\":\"a@b\"}", asked.get(0));
+        assertEquals("""
+                1 moved to a@b, 0 there already, 0 stayed
+                0 moved to a@b, 0 there already, 0 stayed
+                c@d did not answer: connections there are not counted
+                2 moved to a@b, 3 there already, 1 stayed
+                  1: WebSocket""", printed());
     }
 
     @Test

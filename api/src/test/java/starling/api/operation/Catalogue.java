@@ -12,7 +12,6 @@ import starling.cluster.ClusterNode;
 import starling.cluster.ClusterOperations;
 import starling.cluster.ledger.LedgerStatus;
 import starling.cluster.node.NodeMode;
-import starling.core.id.ConnectionId;
 
 /** All operations of a node that is alone, on a channel with one member. */
 final class Catalogue {
@@ -32,9 +31,7 @@ final class Catalogue {
                 .join();
     }
 
-    /** Of one other node it knows a connection. */
     private static final class Alone implements ClusterOperations {
-        private static final ConnectionId ELSEWHERE = new ConnectionId("0000000000000000000000000R");
 
         @Override
         public CompletionStage<Void> initCluster(List<String> nodeNames) {
@@ -72,11 +69,6 @@ final class Catalogue {
         @Override
         public List<ClusterNode> listNodes() {
             return List.of();
-        }
-
-        @Override
-        public Optional<String> apiUrlOf(ConnectionId connection) {
-            return connection.equals(ELSEWHERE) ? Optional.of(FakeChannels.OTHER_API) : Optional.empty();
         }
     }
 }

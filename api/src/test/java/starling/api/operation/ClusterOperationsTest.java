@@ -24,7 +24,6 @@ import starling.cluster.node.NodeMembership;
 import starling.cluster.node.NodeMode;
 import starling.cluster.node.NodePlaces;
 import starling.cluster.node.NodeUrls;
-import starling.core.id.ConnectionId;
 
 class ClusterOperationsTest {
     private final FakeControl control = new FakeControl();
@@ -67,11 +66,6 @@ class ClusterOperationsTest {
         @Override
         public NodeMode mode() {
             return NodeMode.BLOCK_NEW_SESSION;
-        }
-
-        @Override
-        public Optional<String> apiUrlOf(ConnectionId connection) {
-            return Optional.empty();
         }
 
         @Override
@@ -168,7 +162,7 @@ class ClusterOperationsTest {
 
     @Test
     void shouldDrainUntilCancelled() {
-        String left = "'connections':0,'channels':0,'largest_channels':[]}";
+        String left = "'connections':0,'channels':0,'largest_channels':[],'moving':false,'moved':0,'told_to_come_back':0,'reasons':[]}";
 
         assertEquals("{'draining':true,'closing':false,'mode':'block_new_connection'," + left,
                 call("Starling_20261123.StartDrain", "{}"));

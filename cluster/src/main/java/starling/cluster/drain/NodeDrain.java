@@ -11,9 +11,15 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import starling.cluster.membership.LocalNode;
+import starling.cluster.move.Destinations;
+import starling.cluster.move.Handover;
+import starling.cluster.move.Later;
+import starling.cluster.move.MoveTally;
 import starling.cluster.node.NodeMode;
 import starling.core.id.ConnectionId;
 import starling.core.member.CloseReason;
@@ -21,8 +27,8 @@ import starling.media.actor.LocalRegistry;
 import starling.media.port.Branch;
 
 /**
- * Takes a node out of service: blocks newcomers, tells what is left, and closes that spread out over time if asked to, so
- * that the other nodes are not met by everybody at once. Thread safe.
+ * Takes a node out of service: blocks newcomers, tells what is left, and if asked to moves that to the other nodes, or closes it spread out
+ * over time, so that these are not met by everybody at once. Thread safe.
  */
 public final class NodeDrain {
     /** The largest channels are listed, no more. */
@@ -33,12 +39,6 @@ public final class NodeDrain {
     /** Until the other nodes have heard that this one takes no more: else they would send back whom it has closed. */
     private static final Duration HEARD = Duration.ofMillis(400);
 
-    /** Runs something later, on any thread. */
-    @FunctionalInterface
-    public interface Later {
-        void run(Duration delay, Runnable task);
-    }
-
     /**
      * Where it stands.
      *
@@ -47,18 +47,31 @@ public final class NodeDrain {
      * @param connections that are left, in {@code channels}; {@code largest}: some of these
      */
     public record Status(boolean draining, boolean closing, NodeMode mode, int connections, int channels,
-            List<Branch> largest) {
+            List<Branch> largest, Moves moves) {
         public Status {
             largest = List.copyOf(largest);
         }
     }
 
+    /**
+     * What this draining has done to move calls.
+     *
+     * @param moving whether it goes on
+     * @param tally those that have not moved were told to connect again
+     * @param obstacle why nobody moves at present; empty: nothing is in the way
+     */
+    public record Moves(boolean moving, MoveTally tally, String obstacle) {}
+
     private final LocalNode local;
     private final LocalRegistry registry;
     private final LongSupplier nanoClock;
     private final Later later;
+    private final Supplier<Optional<Destinations>> cluster;
     private Optional<NodeMode> before = Optional.empty();
     private Closing closing;
+    private @Nullable Evacuation evacuation;
+    /** Of an evacuation that is over. */
+    private MoveTally evacuated = MoveTally.NONE;
 
     /** One spread-out closing; the queue is guarded by the drain's monitor. */
     private final class Closing {
@@ -72,7 +85,10 @@ public final class NodeDrain {
         }
     }
 
-    public NodeDrain(LocalNode local, LocalRegistry registry, LongSupplier nanoClock, Later later) {
+    /** @param cluster empty while this node is in none */
+    public NodeDrain(LocalNode local, LocalRegistry registry, Supplier<Optional<Destinations>> cluster,
+            LongSupplier nanoClock, Later later) {
+        this.cluster = cluster;
         this.local = requireNonNull(local, "local");
         this.registry = requireNonNull(registry, "registry");
         this.nanoClock = requireNonNull(nanoClock, "nanoClock");
@@ -82,6 +98,8 @@ public final class NodeDrain {
     /** Takes no more connections from now on. */
     public synchronized void start() {
         if (!draining()) {
+            finish();
+            evacuated = MoveTally.NONE;
             before = Optional.of(local.chosenMode());
             local.changeMode(NodeMode.BLOCK_NEW_CONNECTION);
             LOG.atInfo().addKeyValue("event", "drain.started").addKeyValue("connections", local.connections().count())
@@ -113,7 +131,41 @@ public final class NodeDrain {
         return started.done;
     }
 
-    /** Ends the draining: the mode of before is in force again. What was closed stays closed. */
+    /**
+     * Hands every call to the other nodes, and tells who cannot move to connect again; blocks newcomers first. A closing that goes on is
+     * replaced.
+     *
+     * @param closeWithin when whoever is left is closed; empty: nobody is while no node takes calls
+     */
+    public synchronized void move(Optional<Duration> closeWithin) {
+        long now = nanoClock.getAsLong();
+        start();
+        Evacuation running = evacuation;
+        if (running == null) {
+            finish();
+            Evacuation started = new Evacuation(Occupants.of(registry), cluster, now, now + HEARD.toNanos());
+            later.run(Duration.ZERO, () -> step(started));
+            running = started;
+        }
+        running.closeBy(closeWithin.stream().mapToLong(time -> now + time.toNanos()).findAny());
+        evacuation = running;
+    }
+
+    private synchronized void step(Evacuation running) {
+        if (evacuation != running) {
+            return;
+        }
+        if (draining()) {
+            running.step(nanoClock.getAsLong());
+        }
+        if (draining() && (running.waits() || local.connections().count() > 0)) {
+            later.run(Handover.TICK, () -> step(running));
+        } else {
+            finish();
+        }
+    }
+
+    /** Ends the draining: the mode of before is in force again. What was closed stays closed, and moves under way go to their end. */
     public synchronized void cancel() {
         finish();
         before.filter(mode -> draining()).ifPresent(mode -> {
@@ -129,8 +181,12 @@ public final class NodeDrain {
                 .sorted(Comparator.comparingInt(Branch::connections).reversed()
                         .thenComparing(branch -> branch.channel().value()))
                 .toList();
-        return new Status(draining(), closing != null, local.mode(), local.connections().count(),
-                branches.size(), branches.subList(0, Math.min(LISTED_CHANNELS, branches.size())));
+        Moves moves = evacuation == null
+                ? new Moves(false, evacuated, "")
+                : new Moves(true, evacuated.with(evacuation.tally()), evacuation.obstacle());
+        return new Status(draining(), closing != null || (evacuation != null && evacuation.closes()), local.mode(),
+                local.connections().count(),
+                branches.size(), branches.subList(0, Math.min(LISTED_CHANNELS, branches.size())), moves);
     }
 
     private void step(Closing running) {
@@ -160,6 +216,15 @@ public final class NodeDrain {
     }
 
     private void finish() {
+        if (evacuation != null) {
+            MoveTally tally = evacuation.tally();
+            evacuated = evacuated.with(tally);
+            evacuation = null;
+            LOG.atInfo().addKeyValue("event", "drain.moved").addKeyValue("moved", tally.moved())
+                    .addKeyValue("told_to_come_back", tally.countUnmoved())
+                    .log("DRAIN | {} connections moved, {} told to come back {}", tally.moved(), tally.countUnmoved(),
+                            tally.unmoved());
+        }
         if (closing != null) {
             closing.done.complete(null);
             closing = null;

@@ -4,10 +4,12 @@ import akka.actor.typed.ActorRef;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -82,7 +84,8 @@ public final class AllMembers {
         MemberSelection selection = own.selection();
         if (selection.connection().isPresent()) {
             boolean branch = here.hasBranch(selection.channel());
-            return ask(MembersActor.Reached.class, selection.connection().get(), question)
+            return ask(MembersActor.Reached.class, selection.connection().get(), question,
+                    answer -> answer.members() == 0)
                     .thenApply(there -> new MembersActor.Reached(branch || there.found(), there.members()));
         }
         return own.answer(here).thenCompose(reached -> others(question).thenApply(answers -> {
@@ -93,50 +96,64 @@ public final class AllMembers {
         }));
     }
 
-    /** Asks the node that a connection is on, which its id says; nobody else is asked. */
+    /**
+     * Asks the node that a connection is on.
+     *
+     * @param missed whether this is the answer of a node that does not have it, and has done nothing
+     */
     public <A> CompletionStage<A> ask(Class<A> type, ConnectionId connection,
-            Function<ActorRef<A>, ? extends MembersActor.Question<A>> question) {
-        return cluster.get().flatMap(calls -> calls.ask(connection, question))
-                .map(asked -> asked.thenApply(type::cast).exceptionally(silent -> {
-                    throw new ClusterException(ClusterError.NODE_UNREACHABLE,
-                            "the node of connection " + connection + " did not answer");
-                })).orElseGet(() -> question.apply(nobody.narrow()).answer(here));
+            Function<ActorRef<A>, ? extends MembersActor.Question<A>> question, Predicate<A> missed) {
+        Supplier<CompletionStage<A>> own = () -> question.apply(nobody.narrow()).answer(here);
+        return whereabouts().map(where -> where.ask(type, connection, question, missed, own)).orElseGet(own);
+    }
+
+    /** The other node that a call about a connection is sent to, which has it or knows further; empty: it is here, or nowhere. */
+    public CompletionStage<Optional<MemberNode>> owner(ConnectionId connection) {
+        return whereabouts().map(where -> where.next(connection)).orElseGet(() -> done(Optional.empty()));
+    }
+
+    private Optional<Whereabouts> whereabouts() {
+        return cluster.get().map(calls -> new Whereabouts(here, calls));
+    }
+
+    /** The next part of a capture, from the node where that was begun: the connection may have ended since, or moved on. */
+    public CompletionStage<CapturedPart> takeCapture(ConnectionId connection, String capture, boolean stop) {
+        Function<ActorRef<MembersActor.Captured>, MembersActor.TakeCapture> question = to -> new MembersActor.TakeCapture(
+                connection, capture, stop, to);
+        Predicate<MembersActor.Captured> missed = answer -> answer.part().state() == CapturedPart.State.NO_CAPTURE;
+        return question.apply(nobody.narrow()).answer(here)
+                .thenCompose(own -> whereabouts().filter(where -> missed.test(own))
+                        .map(where -> where.anywhere(MembersActor.Captured.class, connection, question, missed)
+                                .thenApply(found -> found.orElse(own)))
+                        .orElseGet(() -> done(own)))
+                .thenApply(MembersActor.Captured::part);
     }
 
     /** Has a receiver get another simulcast encoding. */
     public CompletionStage<EncodingWish.Outcome> wish(EncodingWish wish) {
-        return ask(MembersActor.Wished.class, wish.receiver(), to -> new MembersActor.Wish(wish, to))
+        return ask(MembersActor.Wished.class, wish.receiver(), to -> new MembersActor.Wish(wish, to),
+                AllMembers::missed)
                 .thenApply(MembersActor.Wished::outcome);
     }
 
     /** Has a receiver get other encodings of those who have the focus, and of the others. */
     public CompletionStage<EncodingWish.Outcome> wish(SpotlightWish wish) {
-        return ask(MembersActor.Wished.class, wish.receiver(), to -> new MembersActor.WishSpotlight(wish, to))
+        return ask(MembersActor.Wished.class, wish.receiver(), to -> new MembersActor.WishSpotlight(wish, to),
+                AllMembers::missed)
                 .thenApply(MembersActor.Wished::outcome);
     }
 
-    /** The next part of a capture. That stays on the node where it began, so all are asked if the connection's node does not know it. */
-    public CompletionStage<CapturedPart> takeCapture(ConnectionId connection, String capture, boolean stop) {
-        Function<ActorRef<MembersActor.Captured>, MembersActor.TakeCapture> question = to -> new MembersActor.TakeCapture(
-                connection, capture, stop, to);
-        Predicate<CapturedPart> known = part -> part.state() != CapturedPart.State.NO_CAPTURE;
-        return ask(MembersActor.Captured.class, connection, question).thenCompose(first -> {
-            CapturedPart near = known.test(first.part())
-                    ? first.part()
-                    : here.captures().next(connection, capture, stop);
-            Optional<MemberCalls> calls = cluster.get();
-            return known.test(near) || calls.isEmpty()
-                    ? done(near)
-                    : calls.get().askAll(MembersActor.Captured.class, question).thenApply(answers -> answers.stream()
-                            .flatMap(answer -> answer.value().stream()).map(MembersActor.Captured::part).filter(known)
-                            .findFirst().orElse(near));
-        });
+    private static boolean missed(MembersActor.Wished answer) {
+        return answer.outcome() == EncodingWish.Outcome.NO_RECEIVER;
     }
 
-    /** Passes on what a client without a WebSocket asks of its connection. */
+    /** Passes on what a client without a WebSocket asks of its connection. These never move, and a stranger cannot have all nodes asked. */
     public CompletionStage<ResourceAnswer> ask(ResourceRequest request) {
-        return ask(MembersActor.Asked.class, request.connection(), to -> new MembersActor.Ask(request, to))
-                .thenApply(MembersActor.Asked::answer);
+        return whereabouts()
+                .map(where -> where.askOrigin(MembersActor.Asked.class, request.connection(),
+                        to -> new MembersActor.Ask(request, to)))
+                .orElseGet(() -> done(Optional.empty()))
+                .thenCompose(there -> there.map(asked -> done(asked.answer())).orElseGet(() -> here.ask(request)));
     }
 
     /** The other node that has most members of a channel; empty: this one has some, or is the only one. */
@@ -179,7 +196,7 @@ public final class AllMembers {
     public CompletionStage<List<ListedConnection>> connections(Optional<ChannelId> channel) {
         return list(done(here.connections(channel, Optional.empty(), Integer.MAX_VALUE)),
                 MembersActor.Connections.class,
-                (after, to) -> new MembersActor.ListConnections(channel, after, to))
+                (after, to) -> new MembersActor.ListConnections(channel, after, to), ListedConnection::connection)
                 .thenApply(all -> all.stream().sorted(BY_CHANNEL).toList());
     }
 
@@ -187,7 +204,8 @@ public final class AllMembers {
     public CompletionStage<List<ConnectionStats>> statistics(Optional<ChannelId> channel, Optional<ClientId> client) {
         return list(here.statistics(channel, client, Optional.empty(), Integer.MAX_VALUE),
                 MembersActor.Statistics.class,
-                (after, to) -> new MembersActor.ListStatistics(channel, client, after, to)).thenApply(
+                (after, to) -> new MembersActor.ListStatistics(channel, client, after, to),
+                item -> item.connection().connection()).thenApply(
                         all -> all.stream().sorted(Comparator.comparing(ConnectionStats::connection, BY_CHANNEL))
                                 .toList());
     }
@@ -195,7 +213,8 @@ public final class AllMembers {
     /** What their clients have told of themselves last, in the same order; those that have told nothing are left out. */
     public CompletionStage<List<ConnectionRtcStats>> rtcStats(Optional<ChannelId> channel) {
         return list(done(here.rtcStats(channel, Optional.empty(), Long.MAX_VALUE).items()), MembersActor.RtcStats.class,
-                (after, to) -> new MembersActor.ListRtcStats(channel, after, to)).thenApply(
+                (after, to) -> new MembersActor.ListRtcStats(channel, after, to),
+                item -> item.connection().connection()).thenApply(
                         all -> all.stream()
                                 .sorted(Comparator.comparing(ConnectionRtcStats::connection, BY_CHANNEL)).toList());
     }
@@ -203,7 +222,7 @@ public final class AllMembers {
     /** What notify events tell of a channel's established connections, in no order. */
     public CompletionStage<List<MemberMetadata>> metadata(ChannelId channel) {
         return list(done(here.metadata(channel, Optional.empty(), Integer.MAX_VALUE)), MembersActor.Metadata.class,
-                (after, to) -> new MembersActor.ListMetadata(channel, after, to));
+                (after, to) -> new MembersActor.ListMetadata(channel, after, to), MemberMetadata::connection);
     }
 
     /**
@@ -241,6 +260,20 @@ public final class AllMembers {
         Map<SessionId, ListedSession> sessions = new LinkedHashMap<>();
         parts.forEach(part -> sessions.merge(part.session(), part, ListedSession::with));
         return sessions.values().stream().sorted(Comparator.comparing(session -> session.channel().value())).toList();
+    }
+
+    /** A connection that moves meanwhile is on two nodes, and is listed once. */
+    private <I, P extends MembersActor.Page<I, ConnectionId>> CompletionStage<List<I>> list(
+            CompletionStage<List<I>> own,
+            Class<P> type, BiFunction<Optional<ConnectionId>, ActorRef<P>, MembersActor.Question<P>> question,
+            Function<I, ConnectionId> id) {
+        return list(own, type, question).thenApply(all -> once(all, id));
+    }
+
+    /** Of the items of one connection the first. */
+    public static <I> List<I> once(List<I> items, Function<I, ConnectionId> id) {
+        Set<ConnectionId> seen = new HashSet<>();
+        return items.stream().filter(item -> seen.add(id.apply(item))).toList();
     }
 
     /** @param own what this node has, which need not be cut into pages */

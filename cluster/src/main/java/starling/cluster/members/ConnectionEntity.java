@@ -7,7 +7,7 @@ import akka.cluster.sharding.typed.javadsl.ClusterSharding;
 import akka.cluster.sharding.typed.javadsl.EntityTypeKey;
 
 /**
- * One connection as the cluster knows it: a sharded actor, pinned to the connection's node, that hands on what is meant for it
+ * One connection as the cluster knows it: a sharded actor, pinned to the node where the connection began, that hands on what is meant for it
  * there. Without state, it lives for one message.
  */
 final class ConnectionEntity {

@@ -104,16 +104,18 @@ public final class MemberCalls {
         }
     }
 
-    /**
-     * Asks about one connection on its node.
-     *
-     * @return empty: that is this node, or none of the cluster; else fails after some seconds without an answer
-     */
-    public <T> Optional<CompletionStage<T>> ask(ConnectionId connection,
+    /** The node where a connection began; empty: that is this one, or none of the cluster. */
+    Optional<MemberNode> origin(ConnectionId connection) {
+        return view.table().byKey(connection.nodeKey()).filter(node -> !node.ref().equals(view.self()));
+    }
+
+    /** Asks a node about one connection; fails after some seconds without an answer. */
+    <T> CompletionStage<T> ask(MemberNode node, Class<T> type, ConnectionId connection,
             Function<ActorRef<T>, ? extends MembersActor.Command> question) {
-        return view.table().byKey(connection.nodeKey()).filter(node -> !node.ref().equals(view.self()))
-                .map(node -> AskPattern.ask(connections,
+        return node.name().key() == connection.nodeKey()
+                ? AskPattern.<ShardingEnvelope<MembersActor.Command>, T>ask(connections,
                         replyTo -> new ShardingEnvelope<>(connection.value(), question.apply(replyTo)),
-                        CONNECTION_LIMIT, system.scheduler()));
+                        CONNECTION_LIMIT, system.scheduler()).thenApply(type::cast)
+                : ask(node, MembersActor.NAME, type, CONNECTION_LIMIT, question);
     }
 }

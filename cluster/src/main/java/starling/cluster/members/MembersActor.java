@@ -98,6 +98,15 @@ public final class MembersActor {
         }
     }
 
+    /** Is the connection on that node? Only for nodes that say that they can move: older ones drop it. */
+    public record Locate(ConnectionId connection, ActorRef<Reached> replyTo) implements Question<Reached> {
+        @Override
+        public CompletionStage<Reached> answer(MemberPort here) {
+            boolean found = here.channelOf(connection).isPresent();
+            return done(new Reached(found, found ? 1 : 0));
+        }
+    }
+
     /** Ends the selected connections of that node; {@code reason} is JSON text or empty. */
     public record Disconnect(MemberSelection selection, String reason,
             ActorRef<Reached> replyTo) implements ToSelected {
@@ -241,7 +250,7 @@ public final class MembersActor {
     public record Recorded(RecordingPart part) implements ClusterMessage {}
 
     /**
-     * @param found whether there is such a channel, or session, on the node
+     * @param found whether there is such a channel, session or connection on the node
      * @param members to whom it was done
      */
     public record Reached(boolean found, int members) implements ClusterMessage {}

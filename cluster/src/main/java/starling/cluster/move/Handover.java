@@ -103,8 +103,8 @@ public final class Handover {
         parties.forEach(party -> groups.add(new Group(party, nowNanos)));
     }
 
-    /** Looks what has become of the moves under way, and begins others; false: all is told. */
-    public boolean step(long nowNanos) {
+    /** Looks what has become of the moves under way, and begins no others; false: none is under way. */
+    public boolean collect(long nowNanos) {
         for (Iterator<Attempt> each = underWay.iterator(); each.hasNext();) {
             Attempt attempt = each.next();
             if (attempt.outcome().isDone()) {
@@ -112,6 +112,12 @@ public final class Handover {
                 ended(attempt, attempt.outcome().join(), nowNanos);
             }
         }
+        return !underWay.isEmpty();
+    }
+
+    /** The same, and begins others; false: all is told. */
+    public boolean step(long nowNanos) {
+        collect(nowNanos);
         long active = underWay.stream().filter(attempt -> nowNanos - attempt.sinceNanos() < OVERDUE_NANOS).count();
         for (Iterator<Group> each = groups.iterator(); each.hasNext() && active < SIDE_BY_SIDE;) {
             Group group = each.next();

@@ -37,7 +37,8 @@ public record MoveTally(int moved, Map<String, Integer> unmoved) implements Clus
         return new MoveTally(moved, more);
     }
 
-    MoveTally with(MoveTally other) {
+    /** Both together. */
+    public MoveTally with(MoveTally other) {
         MoveTally sum = new MoveTally(moved + other.moved, unmoved);
         for (Map.Entry<String, Integer> reason : other.unmoved.entrySet()) {
             sum = sum.with(reason.getKey(), reason.getValue());

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.net.InetAddress;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import starling.cluster.membership.LocalNode;
 import starling.cluster.membership.SharedSettings;
+import starling.cluster.move.MoveTally;
 import starling.cluster.node.NodeMode;
 import starling.cluster.node.NodeName;
 import starling.cluster.node.NodeUrls;
@@ -26,7 +28,7 @@ class NodeDrainTest {
             new ConnectionLimit(10), Optional.empty(), false,
             SharedSettings.of(PlacementRule.GATHER, List.of(), new SecureRandom()));
     private final Deque<Runnable> tasks = new ArrayDeque<>();
-    private final NodeDrain drain = new NodeDrain(local, new LocalRegistry(), () -> 0,
+    private final NodeDrain drain = new NodeDrain(local, new LocalRegistry(), Optional::empty, () -> 0,
             (delay, task) -> tasks.add(task));
 
     @Test
@@ -58,6 +60,34 @@ class NodeDrainTest {
     void shouldHaveClosedAtOnceWhenNobodyIsThere() {
         assertTrue(drain.close(Duration.ofMinutes(1)).toCompletableFuture().isDone());
         assertFalse(drain.status().closing());
+        assertEquals(0, tasks.size());
+    }
+
+    @Test
+    void shouldMoveUntilCancelledAndSayWhatIsInTheWay() {
+        local.connections().take(InetAddress.getLoopbackAddress(), () -> {});
+
+        drain.move(Optional.empty());
+        drain.move(Optional.empty());
+        tasks.remove().run();
+        assertEquals(NodeMode.BLOCK_NEW_CONNECTION, local.mode());
+        assertEquals(new NodeDrain.Moves(true, MoveTally.NONE, "this node is in no cluster at the moment"),
+                drain.status().moves());
+
+        drain.cancel();
+        tasks.remove().run();
+
+        assertEquals(new NodeDrain.Moves(false, MoveTally.NONE, ""), drain.status().moves());
+        assertEquals(0, tasks.size());
+    }
+
+    @Test
+    void shouldEndMovingWhenNobodyIsLeft() {
+        drain.move(Optional.empty());
+        tasks.remove().run();
+
+        assertTrue(drain.status().draining());
+        assertFalse(drain.status().moves().moving());
         assertEquals(0, tasks.size());
     }
 }

@@ -48,9 +48,18 @@ public final class PlannedView {
 
     /** A serving member with these figures; replaces what was known of it. */
     public PlannedView node(NodeRef node, int connections, NodeMode mode, boolean reachable) {
+        return node(node, connections, mode, reachable, true);
+    }
+
+    /** An idle one of a release that cannot move connections. */
+    public PlannedView older(NodeRef node) {
+        return node(node, 0, NodeMode.NORMAL, true, false);
+    }
+
+    private PlannedView node(NodeRef node, int connections, NodeMode mode, boolean reachable, boolean moves) {
         NodeFacts facts = new NodeFacts(node.name(), new NodeMembership(node.incarnation(), 1, Instant.EPOCH, false),
                 mode, new NodePlaces(connections, 0, 10), urls(node), "2026.1.0",
-                new NodeFacts.Sharing(Optional.empty(), rule, true), Map.of());
+                new NodeFacts.Sharing(Optional.empty(), rule, moves), Map.of());
         nodes.put(node.name(),
                 new MemberNode(new NodeName(node.name()), node, address, true, reachable, Optional.of(facts)));
         view.publish(NodeTable.of(nodes));

@@ -466,7 +466,7 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
                 .sorted(Comparator.comparing(session -> session.channel().value())).limit(limit).toList();
     }
 
-    /** The channel of a connection here; empty if it is not here, or in no channel yet. */
+    @Override
     public Optional<ChannelId> channelOf(ConnectionId connection) {
         return members.channelOf(connection);
     }

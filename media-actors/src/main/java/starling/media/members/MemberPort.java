@@ -18,6 +18,9 @@ public interface MemberPort {
     /** Whether the channel has a branch here, with members or without. */
     boolean hasBranch(ChannelId channel);
 
+    /** The channel of a connection here; empty if it is not here, or in no channel yet. */
+    Optional<ChannelId> channelOf(ConnectionId connection);
+
     /** Members here that are selected, those on their way in included. */
     int count(MemberSelection selection);
 

@@ -1,0 +1,243 @@
+package starling.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static starling.cluster.ClusterFixture.get;
+import static starling.cluster.ClusterFixture.name;
+import static starling.cluster.MovingMembers.ROOM;
+
+import com.typesafe.config.ConfigFactory;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+import starling.cluster.members.AllMembers;
+import starling.cluster.members.MembersActor;
+import starling.cluster.move.ClusterMoves;
+import starling.cluster.move.MoveTally;
+import starling.cluster.move.MovedChannel;
+import starling.cluster.node.ClusterError;
+import starling.cluster.node.NodeMode;
+import starling.cluster.node.NodeName;
+import starling.cluster.placement.PlacementRule;
+import starling.core.id.ChannelId;
+import starling.core.id.ConnectionId;
+import starling.media.members.CapturedPart;
+import starling.media.members.ListedSession;
+import starling.media.members.MemberSelection;
+import starling.media.move.MoveAnswer;
+import starling.media.move.MoveRequest;
+
+/** Connections go from node to node and are found there. One cluster for all, which loses a node at the end. */
+@Tag("slow")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class MovesAcrossNodesTest {
+    private static final String LIMIT = "starling.member-call-limit";
+    private static final List<MovingMembers> TABLES = List.of(new MovingMembers(), new MovingMembers(),
+            new MovingMembers());
+
+    @TempDir
+    private static Path dir;
+    private static ClusterFixture cluster;
+
+    /** With as much time for answers as a busy machine needs. */
+    @BeforeAll
+    static void startNodes() throws Exception {
+        System.setProperty(LIMIT, "30s");
+        ConfigFactory.invalidateCaches();
+        cluster = new ClusterFixture(dir, 3, 1);
+        cluster.rule = PlacementRule.GATHER;
+        cluster.members = number -> Optional.of(table(number).port());
+        cluster.startAndForm(3);
+        Await.await("reports of all", () -> IntStream.of(1, 2, 3).allMatch(node -> cluster.connected(node).size() == 3
+                && moves(node).destinations().obstacle().isEmpty()));
+    }
+
+    @AfterAll
+    static void stopNodes() throws Exception {
+        System.clearProperty(LIMIT);
+        ConfigFactory.invalidateCaches();
+        cluster.close();
+    }
+
+    @BeforeEach
+    void empty() {
+        TABLES.forEach(table -> {
+            table.here.clear();
+            table.pushed.clear();
+            table.looks.set(0);
+        });
+    }
+
+    @Test
+    @Order(1)
+    void shouldMoveAChannelFromWhereverItIs() throws Exception {
+        ConnectionId first = enter(1, 1);
+        enter(1, 1);
+        enter(2, 2);
+        table(2).immovable.add(enter(2, 2));
+        enter(3, 3);
+        assertEquals(Map.of(name(2), 2, name(3), 1), get(moves(1).destinations().company(ROOM)));
+
+        assertEquals(Optional.of(new MovedChannel(0, new MoveTally(1, Map.of()), List.of())),
+                get(moves(2).move(MemberSelection.of(ROOM, first), name(3))));
+        assertEquals(Optional.of(new MovedChannel(2, new MoveTally(2, Map.of("it needs its WebSocket", 1)), List.of())),
+                get(moves(1).move(MemberSelection.all(ROOM), name(3))));
+
+        assertEquals(List.of(0, 1, 4), TABLES.stream().map(table -> table.here.size()).toList());
+        assertEquals(Optional.empty(), get(moves(1).move(MemberSelection.all(new ChannelId("nobody")), name(3))));
+    }
+
+    @Test
+    @Order(1)
+    void shouldTakeTheLargestStepWhileTheNodeMakesAList() throws Exception {
+        table(2).lists = new CompletableFuture<>();
+        CompletionStage<List<ListedSession>> list = members(1).sessions(Optional.empty());
+        try {
+            assertTrue(table(2).listing.await(30, TimeUnit.SECONDS));
+
+            assertEquals(new MoveAnswer("", MovingMembers.STATE), get(moves(1).destinations().target(name(2))
+                    .ask(new MoveRequest(id(1), 7, MoveRequest.Step.HOLD, 0, MovingMembers.STATE),
+                            Duration.ofSeconds(20))));
+        } finally {
+            table(2).lists.complete(null);
+        }
+        get(list);
+    }
+
+    @Test
+    @Order(1)
+    void shouldAskNobodyElseAboutAConnectionThatNeverMoved() throws Exception {
+        ConnectionId settled = enter(1, 1);
+
+        assertEquals(List.of(2, 1), way(2, settled));
+        assertEquals(1, push(2, settled));
+
+        assertEquals(0, table(3).looks.get());
+    }
+
+    @Test
+    @Order(1)
+    void shouldFindAConnectionThatHasMovedAtEveryNode() throws Exception {
+        ConnectionId moved = enter(1, 2);
+
+        assertEquals(List.of(List.of(1, 2), List.of(2), List.of(3, 1, 2)),
+                List.of(way(1, moved), way(2, moved), way(3, moved)));
+        assertEquals(List.of(1, 1, 1), List.of(push(1, moved), push(2, moved), push(3, moved)));
+        assertEquals(3, table(2).pushed.size());
+
+        table(2).here.clear();
+        assertEquals(List.of(2, 1), way(2, moved));
+        assertEquals(0, push(3, moved));
+    }
+
+    @Test
+    @Order(1)
+    void shouldListAndReachOnceWhoIsOnTwoNodes() throws Exception {
+        ConnectionId moving = enter(1, 2);
+        table(3).here.add(moving);
+
+        assertEquals(1, get(members(1).connections(Optional.empty())).size());
+        assertEquals(1, push(1, moving));
+        assertEquals(1, table(2).pushed.size() + table(3).pushed.size());
+    }
+
+    @Test
+    @Order(1)
+    void shouldFetchTheEndOfACaptureFromTheNodeThatWasLeft() throws Exception {
+        ConnectionId moved = enter(1, 3);
+        table(2).capture = "c1";
+
+        for (int node = 1; node <= 3; node++) {
+            assertEquals(CapturedPart.State.CONNECTION_ENDED,
+                    get(members(node).takeCapture(moved, "c1", false)).state());
+            assertEquals(CapturedPart.State.NO_CAPTURE, get(members(node).takeCapture(moved, "c2", false)).state());
+        }
+    }
+
+    @Test
+    @Order(2)
+    void shouldRefuseNodesThatTakeNobody() throws Exception {
+        enter(2, 2);
+        assertEquals(ClusterError.NODE_UNKNOWN, refusal("x@127.0.0.9"));
+        assertEquals(Optional.empty(), cluster.node(1).refusesMoves());
+
+        cluster.node(1).changeMode(NodeMode.BLOCK_NEW_CONNECTION);
+
+        assertEquals(Optional.of("it is being drained, or blocks new connections"), cluster.node(1).refusesMoves());
+        assertEquals(ClusterError.MOVE_REFUSED, refusal(name(1)));
+    }
+
+    @Test
+    @Order(3)
+    void shouldFindAConnectionWhoseFirstNodeIsGone() throws Exception {
+        ConnectionId moved = enter(1, 2);
+        NodeSupervisor first = cluster.node(1);
+
+        cluster.stop(1);
+        Await.await("its absence is known", () -> cluster.connected(3).size() == 2);
+
+        assertEquals(Optional.of("it is stopping"), first.refusesMoves());
+        assertEquals(List.of(3, 2), way(3, moved));
+        assertEquals(1, push(3, moved));
+    }
+
+    private static ClusterError refusal(String node) throws Exception {
+        return cluster.error(moves(1).move(MemberSelection.all(ROOM), node).thenAccept(moved -> {}));
+    }
+
+    /** The nodes that a caller is led through. */
+    private static List<Integer> way(int first, ConnectionId connection) throws Exception {
+        List<Integer> way = new ArrayList<>();
+        for (Optional<Integer> next = Optional.of(first); next.isPresent() && way.size() < 5;) {
+            way.add(next.get());
+            next = get(members(next.get()).owner(connection))
+                    .map(node -> ClusterFixture.names(1, 2, 3).indexOf(node.name().value()) + 1);
+        }
+        return way;
+    }
+
+    private static int push(int asked, ConnectionId connection) throws Exception {
+        return get(members(asked).reach(to -> new MembersActor.Push(MemberSelection.of(ROOM, connection), "{}", to)))
+                .members();
+    }
+
+    private static ConnectionId enter(int began, int now) {
+        ConnectionId id = id(began);
+        table(now).here.add(id);
+        return id;
+    }
+
+    private static ConnectionId id(int began) {
+        return ConnectionId.random(cluster.random, new NodeName(name(began)).key());
+    }
+
+    private static MovingMembers table(int node) {
+        return TABLES.get(node - 1);
+    }
+
+    private static ClusterMoves moves(int node) {
+        return cluster.node(node).current().orElseThrow().moves();
+    }
+
+    private static AllMembers members(int node) {
+        ClusterSystem life = cluster.node(node).current().orElseThrow();
+        return new AllMembers(name(node), table(node).port(), () -> Optional.of(life.memberCalls()),
+                life.system().ignoreRef());
+    }
+}

@@ -1,0 +1,95 @@
+package starling.cluster;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
+import starling.cluster.move.FakeMoves;
+import starling.core.id.ChannelId;
+import starling.core.id.ConnectionId;
+import starling.core.member.Role;
+import starling.media.members.CapturePort;
+import starling.media.members.CapturedPart;
+import starling.media.members.MemberPort;
+import starling.media.members.MemberSelection;
+import starling.media.move.MoveAnswer;
+import starling.media.move.MoveOutcome;
+import starling.media.move.MovePort;
+import starling.media.move.MoveRequest;
+import starling.media.move.MoveTarget;
+
+/** The members of a node as a table, from which they move to that of another node by one step. */
+final class MovingMembers implements MovePort {
+    static final ChannelId ROOM = new ChannelId("room");
+    static final byte[] STATE = new byte[MoveRequest.MAX_BODY_BYTES];
+
+    final Set<ConnectionId> here = ConcurrentHashMap.newKeySet();
+    final Set<ConnectionId> immovable = ConcurrentHashMap.newKeySet();
+    final List<String> pushed = new CopyOnWriteArrayList<>();
+    /** How often somebody has wanted to know whether a connection is here. */
+    final AtomicInteger looks = new AtomicInteger();
+    /** Of the only capture here. */
+    volatile String capture = "";
+    /** Lists are made when this is complete. */
+    volatile CompletableFuture<Void> lists = CompletableFuture.completedFuture(null);
+    final CountDownLatch listing = new CountDownLatch(1);
+
+    /** With as much as these tests ask. */
+    MemberPort port() {
+        return fake(MemberPort.class, (method, arguments) -> switch (method) {
+            case "moves" -> this;
+            case "hasBranch" -> !here.isEmpty();
+            case "channelOf" -> {
+                looks.incrementAndGet();
+                yield Optional.of(ROOM).filter(room -> here.contains((ConnectionId) arguments[0]));
+            }
+            case "count" -> count((MemberSelection) arguments[0]);
+            case "push" -> count((MemberSelection) arguments[0]) > 0 && pushed.add((String) arguments[1]) ? 1 : 0;
+            case "connections" -> here.stream().map(id -> FakeMoves.member(ROOM.value(), Role.SENDRECV, id)).toList();
+            case "sessions" -> {
+                listing.countDown();
+                lists.join();
+                yield List.of();
+            }
+            case "captures" -> fake(CapturePort.class, (next, of) -> CapturedPart.refused(
+                    of[1].equals(capture) ? CapturedPart.State.CONNECTION_ENDED : CapturedPart.State.NO_CAPTURE));
+            default -> throw new UnsupportedOperationException(method);
+        });
+    }
+
+    private static <T> T fake(Class<T> type, BiFunction<String, Object[], Object> answers) {
+        return type.cast(java.lang.reflect.Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[]{type},
+                (proxy, method, arguments) -> answers.apply(method.getName(), arguments)));
+    }
+
+    private int count(MemberSelection selection) {
+        return (int) here.stream()
+                .filter(id -> selection.channel().equals(ROOM) && selection.connection().orElse(id).equals(id)).count();
+    }
+
+    @Override
+    public CompletionStage<MoveOutcome> move(ConnectionId connection, MoveTarget to) {
+        if (immovable.contains(connection)) {
+            return CompletableFuture
+                    .completedStage(new MoveOutcome(MoveOutcome.Kind.IMMOVABLE, "it needs its WebSocket"));
+        }
+        return to.ask(new MoveRequest(connection, 1, MoveRequest.Step.GO, 0, STATE), Duration.ofSeconds(20))
+                .thenApply(answer -> {
+                    here.remove(connection);
+                    return MoveOutcome.MOVED;
+                });
+    }
+
+    @Override
+    public CompletionStage<MoveAnswer> answer(MoveRequest request) {
+        here.add(request.connection());
+        return CompletableFuture.completedStage(new MoveAnswer("", request.body()));
+    }
+}

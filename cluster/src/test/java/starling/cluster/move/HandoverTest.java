@@ -1,0 +1,210 @@
+package starling.cluster.move;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static starling.cluster.move.FakeMoves.ends;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import starling.cluster.node.NodeMode;
+import starling.core.id.ChannelId;
+import starling.core.id.ConnectionId;
+import starling.core.member.Role;
+import starling.media.members.ListedConnection;
+import starling.media.move.MoveOutcome;
+
+/** Who goes where and when, in virtual time. */
+class HandoverTest implements Handover.Results {
+    private final FakeMoves moves = new FakeMoves();
+    private final List<ListedConnection> members = new ArrayList<>();
+    private final Map<String, Integer> told = new TreeMap<>();
+    private long nanos;
+
+    @Test
+    void shouldSpreadWholeChannelsByWhatIsOnItsWay() {
+        moves.node("b", 0, 100).node("c", 3, 100);
+        Stream.of("1", "2", "3", "4").forEach(channel -> enter(channel, 2));
+
+        begin().step(0);
+
+        assertEquals("bbbbccbb", moves.targets());
+    }
+
+    @Test
+    void shouldPreferTheNodeThatHasOthersOfTheChannelIfAllFit() {
+        moves.node("b", 0, 100).node("c", 90, 100, NodeMode.BLOCK_NEW_SESSION).node("d", 99, 100);
+        moves.company.put(enter("joins", 2), Map.of("c", 1, "d", 5));
+        enter("alone", 3);
+
+        finish(begin());
+
+        assertEquals("ccbbb", moves.targets());
+    }
+
+    @Test
+    void shouldSendNoMoreThanThereIsRoomFor() {
+        moves.node("b", 8, 10).node("c", 9, 10).node("d", 0, 10, NodeMode.BLOCK_NEW_CONNECTION)
+                .node("e", 0, 10, NodeMode.BLOCK_NEW_SESSION);
+        enter("room", 4);
+
+        finish(begin());
+
+        assertEquals("bbc", moves.targets());
+        assertEquals(Map.of("moved", 3, "unplaced " + Handover.NO_ROOM, 1), told);
+    }
+
+    @Test
+    void shouldTryAnotherNodeAfterARefusalAndTellAllRefusalsAtLast() {
+        moves.node("b", 0, 100).node("c", 50, 100);
+        enter("room", 2);
+        ConnectionId unwanted = members.get(1).connection();
+        moves.outcome = (connection, node) -> node.equals("b") || connection.equals(unwanted)
+                ? ends(MoveOutcome.Kind.REFUSED, "no")
+                : Optional.of(MoveOutcome.MOVED);
+
+        finish(begin());
+
+        assertEquals("bbcc", moves.targets());
+        assertEquals(Map.of("moved", 1, "unplaced b: no; c: no", 1), told);
+    }
+
+    @Test
+    void shouldTryWhoIsBusyAgainAtTheNodeOfTheOthersButNotForEver() {
+        moves.node("b", 0, 100).node("c", 0, 100);
+        enter("room", 3);
+        moves.outcome = (connection, node) -> connection.equals(members.get(0).connection())
+                || (connection.equals(members.get(1).connection()) && nanos < Handover.AGAIN_NANOS)
+                        ? ends(MoveOutcome.Kind.BUSY, "being set up")
+                        : Optional.of(MoveOutcome.MOVED);
+
+        finish(begin());
+
+        assertEquals(Map.of("moved", 2, "stays being set up", 1), told);
+        assertTrue(moves.targets().matches("b{20,25}"), moves.targets());
+    }
+
+    @Test
+    void shouldBoundWhatIsUnderWayAndNotWaitForClientsThatDoNotAnswer() {
+        moves.node("b", 0, 1000);
+        IntStream.range(0, 200).forEach(channel -> enter("call " + channel, 2));
+        moves.outcome = (connection, node) -> Optional.empty();
+        Handover handover = begin();
+
+        handover.step(0);
+        handover.step(Handover.OVERDUE_NANOS - 1);
+        assertEquals(Handover.SIDE_BY_SIDE, moves.begun.size());
+
+        handover.step(Handover.OVERDUE_NANOS);
+        assertEquals(2 * Handover.SIDE_BY_SIDE, moves.begun.size());
+    }
+
+    @Test
+    void shouldMoveACrowdInPortionsToOneNodeItsSenderFirst() {
+        moves.node("b", 0, 20_000).node("c", 0, 20_000);
+        IntStream.range(0, 10_000).forEach(viewer -> members.add(moves.member("stage", Role.RECVONLY)));
+        enter("stage", 1);
+        Handover handover = begin();
+
+        handover.step(0);
+        assertEquals(Handover.PORTION, moves.begun.size());
+        finish(handover);
+
+        assertEquals(members.get(10_000).connection(), moves.begun.get(0).connection());
+        assertEquals("b".repeat(10_001), moves.targets());
+    }
+
+    @Test
+    void shouldBeginNoMoreOnceAnOlderNodeHasCome() {
+        moves.node("b", 0, 1000);
+        enter("room", Handover.PORTION + 1);
+        Handover handover = begin();
+        handover.step(0);
+
+        moves.obstacle = Optional.of("older");
+        finish(handover);
+
+        assertEquals(Map.of("moved", Handover.PORTION, "unplaced older", 1), told);
+    }
+
+    @Test
+    void shouldAnswerAnOperatorInTimeAndTryOnlyHisNode() {
+        moves.node("b", 0, 100).node("c", 50, 100);
+        enter("room", 4);
+        Iterator<Optional<MoveOutcome>> outcomes = List
+                .of(Optional.of(MoveOutcome.MOVED), Optional.<MoveOutcome>empty(),
+                        ends(MoveOutcome.Kind.REFUSED, "full"), ends(MoveOutcome.Kind.IMMOVABLE, "WebSocket"))
+                .iterator();
+        moves.outcome = (connection, node) -> outcomes.next();
+        Deque<Runnable> tasks = new ArrayDeque<>();
+        MoveOrders orders = new MoveOrders(() -> moves, moves, () -> nanos, (delay, task) -> tasks.add(task));
+
+        CompletionStage<MoveTally> tally = orders.hand(Party.of(members).get(0), "c");
+        for (; !tasks.isEmpty() && nanos <= MoveOrders.LIMIT.toNanos(); nanos += Handover.TICK.toNanos()) {
+            tasks.remove().run();
+        }
+
+        assertEquals("cccc", moves.targets());
+        assertEquals(
+                new MoveTally(1,
+                        Map.of("c: full", 1, "WebSocket", 1, "still on its way after 30 s; it may yet arrive", 1)),
+                tally.toCompletableFuture().getNow(MoveTally.NONE));
+    }
+
+    @Test
+    void shouldKeepATallyShort() {
+        MoveTally tally = MoveTally.NONE;
+        for (int i = 0; i < 1000; i++) {
+            tally = tally.with("reason " + i, 1);
+        }
+
+        assertEquals(MoveTally.MAX_REASONS + 1, tally.unmoved().size());
+        assertEquals(1000, tally.countUnmoved());
+    }
+
+    private ChannelId enter(String channel, int count) {
+        IntStream.range(0, count).forEach(each -> members.add(moves.member(channel, Role.SENDRECV)));
+        return new ChannelId(channel);
+    }
+
+    private Handover begin() {
+        return new Handover(moves, moves, Optional.empty(), Party.of(members), this, nanos);
+    }
+
+    private void finish(Handover handover) {
+        while (handover.step(nanos)) {
+            nanos += Handover.TICK.toNanos();
+            assertTrue(nanos < TimeUnit.SECONDS.toNanos(20), "it comes to no end");
+        }
+    }
+
+    @Override
+    public void moved(ConnectionId connection) {
+        told.merge("moved", 1, Integer::sum);
+    }
+
+    @Override
+    public void gone(ConnectionId connection) {
+        told.merge("gone", 1, Integer::sum);
+    }
+
+    @Override
+    public void stays(ConnectionId connection, String why) {
+        told.merge("stays " + why, 1, Integer::sum);
+    }
+
+    @Override
+    public void unplaced(ConnectionId connection, String why) {
+        told.merge("unplaced " + why, 1, Integer::sum);
+    }
+}
