@@ -8,7 +8,6 @@ import starling.core.id.ConnectionId;
 import starling.core.member.Member;
 import starling.core.signaling.SignalingState;
 import starling.media.engine.MediaState;
-import starling.media.members.SpotlightWish;
 
 /**
  * The body of {@link MoveRequest.Step#HOLD}: all of a connection. Holds secrets.
@@ -18,8 +17,11 @@ import starling.media.members.SpotlightWish;
 public record Handover(Member member, Belonging belonging, String to, SignalingState signaling, MediaState media,
         Wishes wishes, List<String> heard) {
     /** Which simulcast encodings the client wants. */
-    public record Wishes(BySender<Optional<Integer>> encodings, BySender<SpotlightWish.Pictures> byFocus,
+    public record Wishes(BySender<Optional<Integer>> encodings, BySender<Sizes> byFocus,
             Set<ConnectionId> focused) {}
+
+    /** The encodings of a sender while he has the focus, and while he has not. */
+    public record Sizes(int focused, int unfocused) {}
 
     /** What is wished of everybody, and of single senders instead. */
     public record BySender<T>(T common, Map<ConnectionId, T> single) {}

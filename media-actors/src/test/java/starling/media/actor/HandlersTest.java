@@ -9,9 +9,11 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import java.lang.reflect.ParameterizedType;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import starling.media.actor.branch.BranchActor;
+import starling.media.actor.connection.ArrivalActor;
 import starling.media.actor.connection.ConnectionActor;
 
 /** Java does not check that a receive builder is complete: this does, from the class files. */
@@ -24,7 +26,11 @@ class HandlersTest {
     @ValueSource(classes = {ConnectionActor.class, BranchActor.class, NodeActor.class})
     void shouldHandleEveryMessage(Class<?> actor) {
         Class<?> command = (Class<?>) ((ParameterizedType) actor.getGenericSuperclass()).getActualTypeArguments()[0];
-        List<String> handled = ACTORS.get(actor).getMethods().stream()
+        // A connection that comes from another node is the one first, and then the other.
+        Stream<Class<?>> lives = actor == ConnectionActor.class
+                ? Stream.of(ArrivalActor.class, actor)
+                : Stream.of(actor);
+        List<String> handled = lives.flatMap(life -> ACTORS.get(life).getMethods().stream())
                 .filter(method -> Set.of("createReceive", "handlers").contains(method.getName()))
                 .flatMap(method -> method.getMethodReferencesFromSelf().stream())
                 .flatMap(reference -> reference.getTarget().getRawParameterTypes().stream()).map(JavaClass::getName)

@@ -93,13 +93,13 @@ public final class ArrivalActor extends AbstractBehavior<ConnectionCommand> {
     public Receive<ConnectionCommand> createReceive() {
         return newReceiveBuilder()
                 .onMessage(ConnectionCommand.MoveStep.class, this::onStep)
-                .onMessage(MemberMove.Expected.class, expected -> open())
+                .onMessage(MemberMove.Expected.class, this::onExpected)
                 .onMessage(Reached.class, this::onReached)
                 .onMessage(ConnectionCommand.Move.class, this::onMove)
                 .onMessage(ConnectionCommand.Ended.class, ended -> refuse(ended.reason().text()))
                 .onMessage(ConnectionCommand.ShutDown.class, stop -> refuse("it stops"))
                 .onMessage(ConnectionMedia.Ended.class, ended -> refuse("its media has ended: " + ended.reason()))
-                .onMessage(Overdue.class, late -> refuse("it has waited too long"))
+                .onMessage(Overdue.class, this::onOverdue)
                 .onAnyMessage(ofMedia -> this) // how ICE fares matters when the client is here
                 .onSignal(PostStop.class, this::onPostStop)
                 .build();
@@ -146,7 +146,7 @@ public final class ArrivalActor extends AbstractBehavior<ConnectionCommand> {
     }
 
     /** Not before the channel knows where its senders are. */
-    private Behavior<ConnectionCommand> open() {
+    private Behavior<ConnectionCommand> onExpected(MemberMove.Expected expected) {
         try {
             transport = Optional
                     .of(media.expect(preparation.orElseThrow().channel(), preparation.orElseThrow().media()));
@@ -190,6 +190,10 @@ public final class ArrivalActor extends AbstractBehavior<ConnectionCommand> {
     private Behavior<ConnectionCommand> onMove(ConnectionCommand.Move message) {
         message.reply().complete(new MoveOutcome(MoveOutcome.Kind.GONE, "it is not on this node yet"));
         return this;
+    }
+
+    private Behavior<ConnectionCommand> onOverdue(Overdue message) {
+        return refuse("it has waited for " + PATIENCE.toSeconds() + " s");
     }
 
     private Behavior<ConnectionCommand> answer(byte[] body) {

@@ -4,6 +4,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import starling.core.id.ConnectionId;
 import starling.media.move.Handover;
 
@@ -26,13 +28,14 @@ final class SenderWishes<T> {
         bySender.clear();
     }
 
-    Handover.BySender<T> state() {
-        return new Handover.BySender<>(common, Map.copyOf(bySender));
+    <S> Handover.BySender<S> state(Function<T, S> write) {
+        return new Handover.BySender<>(write.apply(common), bySender.entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, wish -> write.apply(wish.getValue()))));
     }
 
-    void resume(Handover.BySender<T> state) {
-        common = state.common();
-        bySender.putAll(state.single());
+    <S> void resume(Handover.BySender<S> state, Function<S, T> read) {
+        common = read.apply(state.common());
+        state.single().forEach((sender, wish) -> bySender.put(sender, read.apply(wish)));
     }
 
     T common() {

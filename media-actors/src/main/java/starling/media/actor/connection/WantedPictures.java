@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import starling.core.id.ConnectionId;
 import starling.core.media.WantedEncodings;
 import starling.core.member.Member;
@@ -44,12 +45,13 @@ final class WantedPictures {
     }
 
     Handover.Wishes state() {
-        return new Handover.Wishes(encodings.state(), byFocus.state(), focused);
+        return new Handover.Wishes(encodings.state(Function.identity()),
+                byFocus.state(wish -> new Handover.Sizes(wish.focused(), wish.unfocused())), focused);
     }
 
     void resume(Handover.Wishes state) {
-        encodings.resume(state.encodings());
-        byFocus.resume(state.byFocus());
+        encodings.resume(state.encodings(), Function.identity());
+        byFocus.resume(state.byFocus(), wish -> new Pictures(wish.focused(), wish.unfocused()));
         focus(state.focused());
     }
 
