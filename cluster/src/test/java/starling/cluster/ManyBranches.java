@@ -205,7 +205,8 @@ final class ManyBranches {
         return nodeOf.get(life(news));
     }
 
-    private static long life(HubNews news) {
+    /** The number of the branch's life, or of its stream: letters do not name the node that they are for. */
+    static long life(HubNews news) {
         if (news instanceof HubNews.OfSession of) {
             return of.life();
         }

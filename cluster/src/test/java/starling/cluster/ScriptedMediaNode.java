@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -49,6 +50,9 @@ final class ScriptedMediaNode implements MediaNode {
     private volatile boolean closed;
     final List<ConnectionId> keyFrameRequests = new CopyOnWriteArrayList<>();
 
+    /** The keys of the nodes where senders that have moved were said to be. */
+    final Map<ConnectionId, Integer> located = new ConcurrentHashMap<>();
+
     ScriptedMediaNode() {
         this.endpoint = Optional.empty();
     }
@@ -72,6 +76,11 @@ final class ScriptedMediaNode implements MediaNode {
     public boolean relayPeers(Collection<RelayEndpoint> others) {
         peers = List.copyOf(others);
         return true;
+    }
+
+    @Override
+    public void locate(ConnectionId connection, OptionalInt nodeKey) {
+        nodeKey.ifPresentOrElse(key -> located.put(connection, key), () -> located.remove(connection));
     }
 
     boolean isClosed() {

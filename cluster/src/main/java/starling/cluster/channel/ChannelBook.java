@@ -200,7 +200,7 @@ final class ChannelBook {
         if (branches.isEmpty()) {
             former.clear();
             moving.forget();
-        } else if (held.audience.total() > 0) {
+        } else if (held.audience.total() != 0) { // less than none if it has listed who came from another audience
             former.put(held.life, held.audience.total());
             former.keySet().removeIf(life -> former.size() > MAX_FORMER);
         }

@@ -11,12 +11,13 @@ import starling.core.media.TrackKey;
  * @param counted whether other nodes know only that there is one more, and not who
  * @param created when its media came up, as webhooks have told it, by {@link Instant#toString}; empty: its age says that
  * @param senders whose tracks it was told of, in that order
+ * @param forgotten how many there were in the audience of branches that are no more, of which the bookkeeping has never heard
  * @param past empty: another branch, or another member, takes care of that
  */
 public record ChannelTies(boolean counted, String created, List<ConnectionId> senders, Withheld withheld, Share share,
-        Optional<SessionPast> past) {
+        long forgotten, Optional<SessionPast> past) {
     public static final ChannelTies NONE = new ChannelTies(false, "", List.of(),
-            new Withheld(List.of(), List.of(), 0, ""), Share.ONE, Optional.empty());
+            new Withheld(List.of(), List.of(), 0, ""), Share.ONE, 0, Optional.empty());
 
     /**
      * What it does not get, beside what its own filters say.

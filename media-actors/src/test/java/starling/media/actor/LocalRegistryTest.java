@@ -2,10 +2,12 @@ package starling.media.actor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,6 +33,7 @@ import starling.core.member.Role;
 import starling.media.actor.branch.SessionTally;
 import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.ConnectionCommand;
+import starling.media.actor.command.MemberMove;
 import starling.media.actor.command.NodeCommand;
 import starling.media.actor.connection.ScriptedMediaNode;
 import starling.media.actor.connection.TestSocket;
@@ -38,7 +41,10 @@ import starling.media.members.Examined;
 import starling.media.members.ListedConnection;
 import starling.media.members.ListedSession;
 import starling.media.members.MemberSelection;
+import starling.media.move.Belonging;
 import starling.media.port.Branch;
+import starling.media.port.MediaMeter;
+import starling.media.port.MovedConnection;
 import starling.media.port.RecorderPort;
 
 class LocalRegistryTest {
@@ -79,6 +85,48 @@ class LocalRegistryTest {
 
     private void open(String channel) {
         registry.branchStarted(new Branch(new ChannelId(channel), session, 1), branch.getRef(), new SessionTally(NOW));
+    }
+
+    @Test
+    void shouldListWhoMovesAwayAndBackWithItsTimeAndItsNextActor() {
+        open("room");
+        Member member = join("room", Role.SENDONLY);
+        ConnectionId id = member.connectionId();
+        connect(member);
+        now = now.plusSeconds(90);
+        MovedConnection moved = new MovedConnection(member, new Belonging("a", 1, session, 0, registry.luggage(id)),
+                "b",
+                TransportKind.DIRECT_UDP);
+        TestProbe<ConnectionCommand> next = kit.createTestProbe();
+
+        registry.moved(new MemberMove.Depart(moved));
+        assertEquals(Optional.empty(), registry.connection(id));
+        assertEquals(0, registry.sessions(Optional.empty(), Optional.empty(), 1).get(0).total());
+        registry.moved(new MemberMove.Arrive(moved, next.getRef(), MediaMeter.NONE));
+        assertEquals(Optional.empty(), registry.connectionGone(id, inboxes.get(0).getRef()));
+
+        assertEquals(NOW, registry.connection(id).orElseThrow().created());
+        assertEquals(List.of(new ListedSession(ROOM, session, NOW, 1, 1, 1, "", false)),
+                registry.sessions(Optional.empty(), Optional.empty(), 1));
+        registry.push(MemberSelection.all(ROOM), "1");
+        next.expectMessage(new ConnectionCommand.Pushed("1"));
+    }
+
+    @Test
+    void shouldChangeNoMetadataThatWouldStayBehind() {
+        open("room");
+        Member member = join("room", Role.SENDONLY);
+        ConnectionId id = member.connectionId();
+        connect(member);
+        NotifyMetadata.Edit edit = new NotifyMetadata.Put(JsonNodeFactory.instance.objectNode());
+
+        registry.moved(new MemberMove.Describe(ROOM, id));
+        assertInstanceOf(NotifyMetadata.NoConnection.class, registry.editMetadata(ROOM, id, edit));
+        registry.moved(new MemberMove.Stay(ROOM, id));
+        assertInstanceOf(NotifyMetadata.Done.class, registry.editMetadata(ROOM, id, edit));
+        registry.moved(new MemberMove.Describe(ROOM, id));
+        now = now.plus(MemberMove.DESCRIBED);
+        assertInstanceOf(NotifyMetadata.Done.class, registry.editMetadata(ROOM, id, edit));
     }
 
     @Test

@@ -45,6 +45,15 @@ final class AudienceElsewhere {
         latest = now.latest();
     }
 
+    long forgotten() {
+        return forgotten;
+    }
+
+    /** A branch that is older than this one knows of so many. */
+    void forgotten(long total) {
+        forgotten = Math.max(forgotten, total);
+    }
+
     /** Without the latest. */
     Audience audience() {
         return new Audience(saysBack ? told.counts().plus(away).minus(awayHeard) : told.counts(),

@@ -106,7 +106,7 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
                 .onMessage(BranchCommand.Leave.class, this::onLeave)
                 .onMessage(MemberMove.class, this::onMove)
                 .onMessage(BranchMoves.Look.class, this::onMovesLook)
-                .onMessage(BranchHearing.SearchOver.class, this::onSearchOver)
+                .onMessage(BranchHearing.Searched.class, this::onSearched)
                 .onMessage(BranchCommand.MetadataChanged.class, this::onMetadataChanged)
                 .onMessage(BranchCommand.Attach.class, this::onAttach)
                 .onMessage(BranchCommand.HubSaid.class, this::onHubSaid)
@@ -197,7 +197,9 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
     }
 
     private Behavior<BranchCommand> onMove(MemberMove step) {
-        tracksChanged |= moves.take(step);
+        if (moves.take(step)) { // it may say so by changed(), too
+            tracksChanged = true;
+        }
         flushLater();
         return this;
     }
@@ -208,8 +210,8 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
         return this;
     }
 
-    private Behavior<BranchCommand> onSearchOver(BranchHearing.SearchOver message) {
-        hearing.endSearch();
+    private Behavior<BranchCommand> onSearched(BranchHearing.Searched message) {
+        hearing.searched();
         return this;
     }
 

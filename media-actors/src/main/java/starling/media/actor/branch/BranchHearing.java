@@ -22,11 +22,11 @@ final class BranchHearing {
     /** How long the first members here wait to be announced until it is known who is elsewhere. */
     static final Duration HEARING_LIMIT = Duration.ofSeconds(1);
 
-    /** How long a member that is no longer on its node may turn up on one that has not been heard of yet. */
-    static final Duration SEARCH = Duration.ofSeconds(3);
+    /** For so many seconds a member that is no longer on its node may turn up on one that has not been heard of yet. */
+    static final int SEARCH_SECONDS = 3;
 
-    /** That time is over. */
-    record SearchOver() implements BranchCommand {}
+    /** One of them is over. */
+    record Searched() implements BranchCommand {}
 
     /** The bookkeeping has not answered. */
     record NothingHeard() implements BranchCommand {}
@@ -42,6 +42,7 @@ final class BranchHearing {
     /** While nothing is known yet of a channel that others have: who is connected already. */
     private final Queue<BranchCommand.Connected> early = new ArrayDeque<>();
     private boolean waiting;
+    private int searchedSeconds;
 
     /**
      * @param changed told what has changed for the members here
@@ -87,6 +88,12 @@ final class BranchHearing {
         arrivals.count(remote.audience());
     }
 
+    /** Another branch knows of so many of a former audience that the bookkeeping does not. */
+    void forgotten(long total) {
+        remote.forgotten(total);
+        arrivals.count(remote.audience());
+    }
+
     /** A listed member has come here, or gone from here to another node, with so many moves. */
     void moved(ConnectionId id, int moves) {
         remote.moves().came(id, moves);
@@ -114,7 +121,7 @@ final class BranchHearing {
         } else if (news instanceof HubNews.Metadata metadata) {
             apply(metadata.node(), remote.metadata(metadata));
         } else if (news instanceof HubNews.Checked checked) {
-            if (remote.checked(checked)) {
+            if (remote.hasBegun(checked.stream()) && remote.checked(checked)) {
                 told(new RemoteArrivals.Change(false, false), arrivals.count(remote.audience()));
             } else {
                 voice.attach();
@@ -147,15 +154,28 @@ final class BranchHearing {
 
     private void search(List<ConnectionId> members, Optional<NodeLife> lostWith) {
         if (missing.isEmpty() && !members.isEmpty()) {
-            branch.later(new SearchOver(), SEARCH);
+            searchedSeconds = 0;
+            branch.later(new Searched(), Duration.ofSeconds(1));
         }
         missing.add(members, lostWith);
     }
 
+    /** The rest of the lists may have been lost. */
+    void searched() {
+        if (++searchedSeconds == SEARCH_SECONDS) {
+            endSearch();
+            return;
+        }
+        branch.later(new Searched(), Duration.ofSeconds(1));
+        if (!remote.isComplete()) {
+            voice.attach();
+        }
+    }
+
     /** Who has not turned up is gone. */
-    void endSearch() {
+    private void endSearch() {
         if (!missing.isEmpty()) {
-            branch.timers().cancel(SearchOver.class);
+            branch.timers().cancel(Searched.class);
             changed.accept(arrivals.remove(missing.take(this::lost), session.session(), branch.now()));
         }
     }

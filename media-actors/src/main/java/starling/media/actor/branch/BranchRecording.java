@@ -126,9 +126,14 @@ final class BranchRecording {
             return;
         }
         tell(entry, "recording.started", order.get());
+        arrived(entry);
+    }
+
+    /** A member has moved here, which knows whether the channel is recorded. */
+    void arrived(ChannelMembers.Entry entry) {
         Member member = entry.member;
-        if (!member.formats().isEmpty() && !member.capabilities().recordingBlock()) {
-            branch.node().recorder().begin(new Recording(branch.channel(), order.get()), member, 0);
+        if (order.isPresent() && !member.formats().isEmpty() && !member.capabilities().recordingBlock()) {
+            branch.node().recorder().begin(new Recording(branch.channel(), order.get()), member, entry.moves());
             tellWhoReports();
         }
     }
@@ -140,11 +145,18 @@ final class BranchRecording {
         }
     }
 
+    /** A member of this node goes on on another one. */
+    void departed(ConnectionId connection) {
+        if (order.isPresent()) {
+            branch.node().recorder().movedAway(connection);
+        }
+    }
+
     /** A member of another node, which records it. */
     void announcedElsewhere(ChannelMembers.Known known) {
         if (order.isPresent() && !known.member.formats().isEmpty()) {
             branch.node().recorder().elsewhere(new Recording(branch.channel(), order.get()),
-                    new RecordedElsewhere(known.member, known.node(), 0));
+                    new RecordedElsewhere(known.member, known.node(), known.moves()));
             tellWhoReports();
         }
     }

@@ -93,6 +93,7 @@ final class ComingMembers {
         Belonging belonging = arrival.moved().belonging();
         ChannelTies ties = belonging.ties();
         long now = branch.now();
+        parts.hearing().forgotten(ties.forgotten());
         ChannelMembers.Entry entry = new ChannelMembers.Entry(member, arrival.connection(), arrival.meter());
         boolean known = parts.members().arrive(entry, arrival.moved().transport(),
                 now - TimeUnit.MILLISECONDS.toNanos(belonging.ageMillis()), belonging.moves(), ties.senders());
@@ -116,7 +117,7 @@ final class ComingMembers {
         session.register();
         arrived.add(entry);
         entry.actor.tell(new ConnectionCommand.Joined(branch.self(), session.session()));
-        session.recording().announced(entry);
+        session.recording().arrived(entry);
         session.spotlight().arrived(entry);
         parts.bitRate().arrived(entry);
         return !known && !member.tracks().isEmpty();

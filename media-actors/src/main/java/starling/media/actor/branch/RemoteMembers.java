@@ -111,6 +111,16 @@ final class RemoteMembers {
         return moves;
     }
 
+    /** How many there were in the audience of branches that are no more, of which the bookkeeping has never heard. */
+    long forgotten() {
+        return audience.forgotten();
+    }
+
+    /** At least so many. */
+    void forgotten(long total) {
+        audience.forgotten(total);
+    }
+
     /** See {@link Audience#away}. */
     void away(ChannelCounts counts) {
         audience.away(counts);
@@ -244,6 +254,11 @@ final class RemoteMembers {
             news.audience().ifPresent(this::count);
         }
         return agrees;
+    }
+
+    /** Whether the beginning of this stream has arrived, and that of no other since. */
+    boolean hasBegun(long ofStream) {
+        return ofStream == stream;
     }
 
     /** A node's life is over: whatever is still said of it is old. */
