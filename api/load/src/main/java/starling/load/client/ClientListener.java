@@ -5,7 +5,7 @@ public interface ClientListener {
     /** A media packet came in. */
     default void heard(long nowNanos) {}
 
-    /** The server has ICE begin anew: the connection is about to move, or the move is taken back. */
+    /** The server has ICE begin anew: the connection is about to move, the move is taken back, or it has not heard the client. */
     default void restarted(long nowNanos) {}
 
     /** @param elsewhere whether it has got to another node by that, or is where it was */

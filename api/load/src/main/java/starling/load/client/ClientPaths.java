@@ -21,7 +21,7 @@ final class ClientPaths {
         /**
          * The client sends on another path from now on.
          *
-         * @param elsewhere whether to another candidate; false: the server has taken the move back
+         * @param elsewhere whether to another candidate; false: the server has taken the move back, or had lost the client
          */
         void followed(boolean elsewhere, long nowNanos);
 
@@ -54,6 +54,7 @@ final class ClientPaths {
     /** Begins to check another path, in place of one that has not been answered yet. */
     void restart(ClientPath.Plan plan, long nowNanos) throws IOException {
         if (next != null) {
+            next.release(nowNanos);
             next.close();
             next = null;
         }

@@ -50,6 +50,7 @@ final class ClientTransport implements ClientLoop.ClientSocket {
     private boolean closed;
 
     /** @param handshakes bounded pool; a handshake blocks one of its threads */
+    @SuppressWarnings("NullAway.Init") // paths begin on the loop's thread, the rest with the end of the handshake
     ClientTransport(TransportPlan plan, ClientLoop loop, Executor handshakes, SecureRandom random, Events events) {
         this.plan = plan;
         this.loop = loop;

@@ -47,6 +47,8 @@ public final class LoadClient {
     private volatile String connectionId = "";
     /** Of the latest offer. */
     private volatile @Nullable IceCredentials serverIce;
+    /** The one that it may not go without; empty: it may go any way. */
+    private volatile Optional<TurnAccess> onlyTurn = Optional.empty();
     private ClientListener listener = new ClientListener() {};
     /** Whether any media packet has come. */
     private boolean hearing;
@@ -169,6 +171,7 @@ public final class LoadClient {
         Optional<TurnAccess> turn = transportOptions.direct()
                 ? Optional.empty()
                 : Optional.of(TurnAccess.of(message.path("config").path("iceServers")));
+        onlyTurn = turn.filter(access -> message.path("config").path("iceTransportPolicy").asText().equals("relay"));
         serverIce = offer.ice();
         TransportPlan transportPlan = new TransportPlan(plan,
                 new ClientPath.Plan(offer.firstCandidate(), turn, ice, offer.ice()),
@@ -194,9 +197,9 @@ public final class LoadClient {
         }
     }
 
-    /** Straight to the candidate: a client's TURN server is that of its first node for ever, and leads to no other. */
+    /** Straight to the candidate if it may: a client's TURN server is that of its first node for ever, and leads to no other. */
     private void restart(OfferSdp offer) {
-        ClientPath.Plan path = new ClientPath.Plan(offer.firstCandidate(), Optional.empty(),
+        ClientPath.Plan path = new ClientPath.Plan(offer.firstCandidate(), onlyTurn,
                 IceCredentials.random(around.random()), offer.ice());
         serverIce = offer.ice();
         answers.rename(path.local());

@@ -12,7 +12,7 @@ final class MoveResult {
     private final PauseStats pauses = new PauseStats();
     private final Map<String, Integer> events = new TreeMap<>();
     private int followed;
-    private int takenBack;
+    private int inPlace;
 
     PauseStats pauses() {
         return pauses;
@@ -21,7 +21,7 @@ final class MoveResult {
     /** @param elsewhere false: it is where it was */
     void followed(boolean elsewhere) {
         followed += elsewhere ? 1 : 0;
-        takenBack += elsewhere ? 0 : 1;
+        inPlace += elsewhere ? 0 : 1;
     }
 
     void notified(String event) {
@@ -34,7 +34,7 @@ final class MoveResult {
 
     String text() {
         StringBuilder text = new StringBuilder(
-                followed + " moves followed, " + takenBack + " taken back; sound paused for "
+                followed + " moves followed, " + inPlace + " restarts of ICE in place; sound paused for "
                         + text(pauses.sound()) + "; pictures for " + text(pauses.picture()));
         events.forEach((event, count) -> text.append("\n  told    ").append(count).append(" x ").append(event));
         return text.toString();
@@ -45,7 +45,7 @@ final class MoveResult {
     }
 
     void write(ObjectNode json) {
-        json.put("moves_followed", followed).put("moves_taken_back", takenBack)
+        json.put("moves_followed", followed).put("restarts_in_place", inPlace)
                 .put("sound_pause_p50_ms", pauses.sound().millis(0.5))
                 .put("sound_pause_max_ms", pauses.sound().maxMillis())
                 .put("picture_pause_p50_ms", pauses.picture().millis(0.5))

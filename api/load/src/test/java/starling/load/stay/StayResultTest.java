@@ -47,9 +47,9 @@ class StayResultTest {
 
         JsonNode json = new ObjectMapper().readTree(result.json());
         assertEquals("2 1 100.0 2000.0 {\"connection.destroyed\":1}",
-                json.get("moves_followed") + " " + json.get("moves_taken_back") + " " + json.get("sound_pause_max_ms")
+                json.get("moves_followed") + " " + json.get("restarts_in_place") + " " + json.get("sound_pause_max_ms")
                         + " " + json.get("picture_pause_max_ms") + " " + json.get("notified"));
-        assertTrue(result.text().contains("2 moves followed, 1 taken back"), result.text());
+        assertTrue(result.text().contains("2 moves followed, 1 restarts of ICE in place"), result.text());
         assertTrue(result.passed(2));
         assertFalse(result.passed(1));
     }
