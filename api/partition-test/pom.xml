@@ -13,6 +13,8 @@
 
   <dependencies>
     <dependency><groupId>starling</groupId><artifactId>partition</artifactId></dependency>
+    <!-- The people whose calls are moved. -->
+    <dependency><groupId>starling</groupId><artifactId>load</artifactId></dependency>
     <!-- The nodes run as processes of their own, from what that module packs. -->
     <dependency><groupId>starling</groupId><artifactId>api</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

@@ -24,4 +24,7 @@ public sealed interface Action {
 
     /** RegisterClusterNode, called on the node with the other as contact. */
     record Register(int node, int via) implements Action {}
+
+    /** MoveChannel of a call to a node, called on the same or another. */
+    record Move(String channel, int to, int via) implements Action {}
 }

@@ -2,6 +2,7 @@ package starling.partition;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
@@ -36,6 +37,7 @@ public final class Experiment {
     private final Set<Integer> uncertain = new TreeSet<>();
     private long startNanos;
     private Truth truth;
+    private Optional<CallWatch> watch = Optional.empty();
 
     /**
      * @param pace the length of a schedule's second in seconds; less than 1 for clusters whose timers are shortened
@@ -49,6 +51,12 @@ public final class Experiment {
         this.progress = progress;
     }
 
+    /** As {@link #run(Schedule)}, for a {@link MoveSchedule}, with calls in which everybody sees and hears the other. */
+    public Report run(Schedule schedule, CallsUnderTest calls) throws InterruptedException {
+        watch = Optional.of(new CallWatch(calls, cluster.nodes(), this::now, progress));
+        return run(schedule);
+    }
+
     /** Runs the schedule; the cluster serves on every node again when this returns without violations. */
     public Report run(Schedule schedule) throws InterruptedException {
         truth = new Truth(cluster.nodes());
@@ -59,6 +67,7 @@ public final class Experiment {
         AtomicInteger round = new AtomicInteger();
         clients.scheduleAtFixedRate(() -> tryEverybody(round.getAndIncrement(), outstanding), 0, millis(200),
                 TimeUnit.MILLISECONDS);
+        watch.ifPresent(calls -> clients.scheduleAtFixedRate(calls::look, 0, millis(200), TimeUnit.MILLISECONDS));
         List<Violation> violations = new ArrayList<>();
         long healedMillis;
         try {
@@ -68,6 +77,9 @@ public final class Experiment {
             }
             repair();
             healedMillis = awaitService(violations);
+            if (watch.isPresent()) {
+                watch.get().awaitEverybody().ifPresent(violations::add);
+            }
         } finally {
             clients.shutdownNow();
             clients.awaitTermination(1, TimeUnit.MINUTES);
@@ -77,8 +89,10 @@ public final class Experiment {
         List<Observation> seen = List.copyOf(observations);
         violations.addAll(new Judge(TimeUnit.MILLISECONDS.toNanos(millis(10_000)), oneOwner,
                 TimeUnit.MILLISECONDS.toNanos(millis(8_000))).judge(truth, seen));
+        CallLog calls = watch.map(CallWatch::log).orElse(new CallLog(List.of(), List.of(), List.of()));
+        violations.addAll(new CallJudge(truth, calls).judge());
         return new Report(schedule, seen.size(), (int) seen.stream().filter(one -> one.answer().served()).count(),
-                healedMillis, violations);
+                healedMillis, calls.followed(), calls.ended(), violations);
     }
 
     private void tryEverybody(int round, AtomicInteger outstanding) {
@@ -104,6 +118,10 @@ public final class Experiment {
 
     private void perform(Action action) throws InterruptedException {
         progress.accept(String.format(java.util.Locale.ROOT, "%6.1f s  %s", now() / 1e9, action));
+        if (action instanceof Action.Move move) {
+            watch.orElseThrow().move(move);
+            return;
+        }
         if (action instanceof Action.Purge purge) {
             membership(purge, purge.node(), false);
             return;

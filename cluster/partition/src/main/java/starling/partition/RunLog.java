@@ -23,7 +23,9 @@ public record RunLog(Path file) {
                 .put("nodes", report.schedule().nodes())
                 .put("attempts", report.attempts())
                 .put("served", report.served())
-                .put("healed_ms", report.healedMillis());
+                .put("healed_ms", report.healedMillis())
+                .put("moves", report.moves())
+                .put("calls_ended", report.ended());
         ArrayNode violations = line.putArray("violations");
         report.violations().forEach(one -> violations.add(one.promise() + ": " + one.what()));
         Files.writeString(file, JSON.writeValueAsString(line) + "\n", StandardOpenOption.CREATE,

@@ -77,6 +77,17 @@ public final class Truth {
         return !anyTime(fromNanos, toNanos, () -> !isRunning(node));
     }
 
+    /** Whether it did, and none of its links was cut. */
+    boolean wasLeftAlone(int node, long fromNanos, long toNanos) {
+        return !anyTime(fromNanos, toNanos, () -> !isRunning(node)
+                || disturbances.cuts().stream().anyMatch(cut -> cut.from() == node || cut.to() == node));
+    }
+
+    /** Whether the two could talk to each other at any time within these limits. */
+    boolean wereInContact(int one, int other, long fromNanos, long toNanos) {
+        return anyTime(fromNanos, toNanos, () -> inContact(one, other));
+    }
+
     private interface Question {
         boolean ask();
     }

@@ -14,6 +14,12 @@ public record Violation(Promise promise, String what) {
         /** No registration is lost, none comes back. */
         REGISTRATIONS_KEPT,
         /** When everything is repaired, everybody serves. */
-        EVERYBODY_SERVES
+        EVERYBODY_SERVES,
+        /** A call is never in two places. */
+        ONE_PLACE,
+        /** A call ends only if a node failed that had it or was taking it. */
+        CALLS_GO_ON,
+        /** Whose nodes are left alone receives; when everything is repaired, everybody does. */
+        NEVER_NOWHERE
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -12,6 +13,29 @@ class ScheduleTest {
     @Test
     void shouldBeTheSameForTheSameSeed() {
         assertEquals(Schedule.random(7, 5), Schedule.random(7, 5));
+    }
+
+    @Test
+    void shouldHaveTheSameFailuresWithMovesAndAMoveUnderWayAtMostOfThem() {
+        int failures = 0;
+        int met = 0;
+        for (int seed = 0; seed < 200; seed++) {
+            List<TimedAction> steps = MoveSchedule.random(seed, 3).steps();
+            assertEquals(steps, MoveSchedule.random(seed, 3).steps());
+            assertEquals(Schedule.random(seed, 3).steps(),
+                    steps.stream().filter(step -> !(step.action() instanceof Action.Move))
+                            .map(step -> new TimedAction(step.atMillis() - MoveSchedule.PRELUDE_MILLIS, step.action()))
+                            .toList());
+            for (TimedAction step : steps) {
+                if (step.action() instanceof Action.Kill kill) {
+                    failures++;
+                    met += steps.stream().anyMatch(before -> before.action() instanceof Action.Move move
+                            && before.atMillis() < step.atMillis() && before.atMillis() >= step.atMillis() - 300
+                            && (move.to() == kill.node() || move.via() == kill.node())) ? 1 : 0;
+                }
+            }
+        }
+        assertTrue(met > failures * 2 / 3, met + " of " + failures);
     }
 
     @Test

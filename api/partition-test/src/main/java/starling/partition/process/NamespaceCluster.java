@@ -167,7 +167,7 @@ final class NamespaceCluster implements ClusterUnderTest, AutoCloseable {
         });
     }
 
-    private CompletionStage<HttpResponse<String>> api(int node, String target, String body) {
+    CompletionStage<HttpResponse<String>> api(int node, String target, String body) {
         return http.sendAsync(
                 HttpRequest.newBuilder(URI.create(file(node).apiUrl())).timeout(Duration.ofSeconds(50))
                         .header("x-sora-target", target).POST(HttpRequest.BodyPublishers.ofString(body)).build(),
@@ -208,7 +208,7 @@ final class NamespaceCluster implements ClusterUnderTest, AutoCloseable {
         return lines;
     }
 
-    private NodeFiles file(int node) {
+    NodeFiles file(int node) {
         return files.get(node - 1);
     }
 

@@ -9,6 +9,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import starling.partition.Experiment;
+import starling.partition.MoveSchedule;
 import starling.partition.Report;
 import starling.partition.RunLog;
 import starling.partition.Schedule;
@@ -33,6 +34,9 @@ public final class PartitionTestMain implements Callable<Integer> {
     @Option(names = "--relay", description = "Channels may have members on several nodes; without it each has one owner, which is judged too.")
     private boolean relay;
 
+    @Option(names = "--moves", description = "People are in calls meanwhile, which are moved between the nodes, also while these fail. Includes --relay.")
+    private boolean moves;
+
     @Option(names = "--append", description = "Add one JSON line per run to this file, and sum up all of its lines.")
     private Path append;
 
@@ -55,6 +59,7 @@ public final class PartitionTestMain implements Callable<Integer> {
             OUT.println("--runs " + runs + ", --nodes " + sizes + " (expected: at least 1, and sizes of 2 to 5)");
             return 2;
         }
+        relay |= moves;
         int broken = 0;
         int done = 0;
         for (int i = 0; i < sizes.size(); i++) {
@@ -77,13 +82,15 @@ public final class PartitionTestMain implements Callable<Integer> {
         try (NamespaceCluster cluster = NamespaceCluster.start(size, relay, namespaces, root, directory)) {
             for (int i = 0; i < count; i++) {
                 OUT.println("seed " + (firstSeed + i) + ", " + size + " nodes");
-                Report report = new Experiment(cluster, 1, !relay, OUT::println)
-                        .run(Schedule.random(firstSeed + i, size));
+                Report report = run(cluster, firstSeed + i);
                 OUT.println("  " + report.attempts() + " attempts, " + report.served() + " served; everybody served "
                         + report.healedMillis() + " ms after the last repair");
+                if (moves) {
+                    OUT.println("  " + report.moves() + " moves followed, " + report.ended() + " connections ended");
+                }
                 report.violations().forEach(one -> OUT.println("  BROKEN " + one.promise() + ": " + one.what()));
                 if (append != null) {
-                    new RunLog(append).add(report, relay ? "processes, relay" : "processes");
+                    new RunLog(append).add(report, "processes" + (relay ? ", relay" : "") + (moves ? ", moves" : ""));
                 }
                 if (!report.violations().isEmpty()) {
                     broken++;
@@ -92,5 +99,16 @@ public final class PartitionTestMain implements Callable<Integer> {
             }
         }
         return broken;
+    }
+
+    private Report run(NamespaceCluster cluster, long ofSeed) throws IOException, InterruptedException {
+        Experiment experiment = new Experiment(cluster, 1, !relay, OUT::println);
+        if (!moves) {
+            return experiment.run(Schedule.random(ofSeed, cluster.nodes()));
+        }
+        try (TalkingPeople people = new TalkingPeople(cluster)) {
+            people.awaitEverybody();
+            return experiment.run(MoveSchedule.random(ofSeed, cluster.nodes()), people);
+        }
     }
 }

@@ -1,11 +1,13 @@
 package starling.partition.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,15 +19,29 @@ class ShortSchedulesTest {
 
     @Test
     void shouldKeepEveryPromise() throws IOException, InterruptedException {
+        assertKept("--runs", "2", "--seed", "1");
+    }
+
+    @Test
+    void shouldKeepEveryPromiseWhileCallsMove() throws IOException, InterruptedException {
+        String output = assertKept("--moves", "--runs", "1", "--seed", "1");
+
+        assertFalse(output.contains(" 0 moves followed"), output);
+    }
+
+    /** Returns what the program has said. */
+    private static String assertKept(String... options) throws IOException, InterruptedException {
         assumeTrue("root".equals(System.getProperty("user.name")), "network namespaces need root");
         assumeTrue(exists("ip") && exists("iptables"), "needs the commands ip and iptables");
-        ProcessBuilder builder = new ProcessBuilder(ROOT.resolve("scripts/partition-test").toString(), "--runs", "2",
-                "--nodes", "3", "--seed", "1").redirectErrorStream(true);
+        ProcessBuilder builder = new ProcessBuilder(ROOT.resolve("scripts/partition-test").toString(), "--nodes", "3")
+                .redirectErrorStream(true);
+        builder.command().addAll(List.of(options));
         builder.environment().put("PARTITION_TEST_CLASSPATH", System.getProperty("java.class.path"));
         Process process = builder.start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
         assertEquals(0, process.waitFor(), output);
+        return output;
     }
 
     private static boolean exists(String command) throws IOException, InterruptedException {
