@@ -1,6 +1,7 @@
 // What the browser tests drive: one participant per page, through sora-js-sdk.
 
 import Sora from '/sora.js';
+import { takePauses, watchPauses } from '/pauses.mjs';
 
 let connection = null;
 // Others who came in from this page.
@@ -11,6 +12,8 @@ let local = null;
 let turn = {};
 let turnOver = null;
 let turnAt = null;
+// An address that nothing gets through to.
+let walled = null;
 // A codec that this browser does not know, whatever it says itself.
 let lacking = null;
 // An encoder that makes no key frames any more once it is told so.
@@ -73,7 +76,8 @@ window.RTCPeerConnection = class extends Native {
     return super.createAnswer(...rest);
   }
 
-  setRemoteDescription({ type, sdp }) {
+  setRemoteDescription({ type, sdp: told }) {
+    const sdp = told.replace(/^a=candidate:.*\r\n/gm, (line) => (line.includes(` ${walled} `) ? '' : line));
     const offer = turnOver && !isLed() ? this.#narrowed(sdp) : sdp;
     return super.setRemoteDescription({ type, sdp: lacking ? offer.replaceAll(` ${lacking}/`, ' none/') : offer });
   }
@@ -553,6 +557,19 @@ async function pause({ kind, milliseconds }) {
   await sender.replaceTrack(track);
 }
 
+/** Says a number to the others every 20 ms from now on. */
+let counted = 0;
+let counting = 0;
+function count({ label }) {
+  counting = setInterval(() => connection.sendMessage(label, new TextEncoder().encode(`${counted++}`)), 20);
+}
+
+/** Answers how many it has said. */
+function stopCounting() {
+  clearInterval(counting);
+  return counted;
+}
+
 /** Sends these simulcast encodings, and no other. */
 async function activate({ rids }) {
   const sender = senderOf('video');
@@ -657,4 +674,5 @@ window.sends = (r, rid) => r.outbound.some((s) => s.rid === rid && s.framesSent 
 window.target = (r) => r.outbound.find((s) => s.kind === 'video').targetBitrate / 1000;
 window.notified = (r, event, id) => r.notifications.find((n) => n.event_type === event && n.connection_id === id);
 
-window.session = { narrow, join, speak, stopDrawing, attempt, refused, heard, say, said, gather, meet, converse, call, change, rejoin, pause, activate, senderOf, makeNoKeyFrames, leave, report, until, watch };
+window.session = { narrow, join, speak, stopDrawing, attempt, refused, heard, say, said, gather, meet, converse, call, change, rejoin, pause, activate, senderOf, makeNoKeyFrames, leave, report, until, watch,
+  count, stopCounting, takePauses, wallOff: (host) => { walled = host; }, watchPauses: () => watchPauses(() => connection.pc) };

@@ -204,7 +204,12 @@ final class NodeProcess {
 
     /** Has everybody on the node go elsewhere within so many seconds; returns the exit code of the command. */
     int drain(int seconds) throws IOException, InterruptedException {
-        return new ProcessBuilder(program.resolve("scripts/starling").toString(), "drain", "--close", "--deadline",
+        return drain("--close", seconds);
+    }
+
+    /** @param how {@code --close} or {@code --move} */
+    int drain(String how, int seconds) throws IOException, InterruptedException {
+        return new ProcessBuilder(program.resolve("scripts/starling").toString(), "drain", how, "--deadline",
                 Integer.toString(seconds), "--config", directory.resolve("sora.conf").toString())
                 .redirectErrorStream(true).redirectOutput(directory.resolve("drain.log").toFile()).start().waitFor();
     }

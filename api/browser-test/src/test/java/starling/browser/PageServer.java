@@ -20,7 +20,8 @@ final class PageServer implements AutoCloseable {
     private static final Map<String, String> OLD_SDKS = Map.of(OLD_SDK, NPM + "sora-js-sdk/dist/sora.mjs", SDK_OF_2024,
             NPM + "sora-js-sdk-2024/dist/sora.mjs");
     private static final Map<String, String> FILES = Map.of("/", "/page/index.html", "/page.js", "/page/page.js",
-            "/channels.mjs", "/page/channels.mjs", "/whip.html", "/page/whip.html", "/whip.mjs", "/page/whip.mjs", SDK,
+            "/channels.mjs", "/page/channels.mjs", "/pauses.mjs", "/page/pauses.mjs", "/whip.html", "/page/whip.html",
+            "/whip.mjs", "/page/whip.mjs", SDK,
             "/devtools/vendor/sora.js");
 
     private final HttpServer server;

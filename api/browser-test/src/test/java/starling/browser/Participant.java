@@ -315,6 +315,31 @@ final class Participant implements AutoCloseable {
         return page.start("(o) => session.speak(o)", Driver.parameters().put("milliseconds", length.toMillis()));
     }
 
+    /** Says a number to the others every 20 ms, from 0 on. */
+    void count(String label) {
+        page.call("(o) => session.count(o)", Driver.parameters().put("label", label));
+    }
+
+    /** Answers how many it has said. */
+    int stopCounting() {
+        return page.call("() => session.stopCounting()").intValue();
+    }
+
+    /** Looks from now on how long it hears and sees nothing of somebody. */
+    void watchPauses() {
+        page.call("() => session.watchPauses()");
+    }
+
+    /** The longest since the last call: {@code audio} and {@code video}, milliseconds. */
+    JsonNode takePauses() {
+        return page.call("() => session.takePauses()");
+    }
+
+    /** From now on it learns of no candidate at this address, as if a firewall stood before that node. */
+    void wallOff(String host) {
+        page.call("(host) => session.wallOff(host)", new TextNode(host));
+    }
+
     /** With all whom it brought. */
     void leave() {
         page.call("() => session.leave()");
