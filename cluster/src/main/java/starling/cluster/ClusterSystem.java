@@ -71,7 +71,7 @@ final class ClusterSystem {
     private volatile ActorRef<OverviewActor.Command> overview;
     private volatile ActorRef<PurgeReportActor.Command> purgeReport;
     private volatile MemberCalls memberCalls;
-    private volatile ClusterMoves moves;
+    private volatile Optional<ClusterMoves> moves = Optional.empty();
 
     private record Started(ClusterView view, ActorRef<MembershipActor.Command> membership) {}
 
@@ -144,11 +144,11 @@ final class ClusterSystem {
     /** Lets operations called on other nodes reach this node's members. */
     void serveMembers(MemberPort members) {
         memberCalls = MemberCalls.start(system, view, members);
-        moves = ClusterMoves.start(system, view, memberCalls, members, nanoClock);
+        moves = Optional.of(ClusterMoves.start(system, view, memberCalls, members, nanoClock));
     }
 
-    /** The way for connections to other nodes. */
-    ClusterMoves moves() {
+    /** The way for connections to other nodes; empty until members are served. */
+    Optional<ClusterMoves> moves() {
         return moves;
     }
 

@@ -30,6 +30,7 @@ import starling.cluster.membership.LocalNode;
 import starling.cluster.membership.MemberNode;
 import starling.cluster.membership.NodeFacts;
 import starling.cluster.membership.SharedSettings;
+import starling.cluster.move.ClusterMoves;
 import starling.cluster.move.Later;
 import starling.cluster.node.NodeName;
 import starling.cluster.node.NodeStartException;
@@ -103,7 +104,7 @@ final class RunningNode implements StarlingNode {
                 new ClusterRecordings(recording, cluster),
                 (channel, change) -> ClusterSystem.change(cluster.get(), channel,
                         (self, replyTo) -> new ChannelActor.ChangeSpotlight(self, change, replyTo)),
-                () -> cluster.get().map(ClusterSystem::moves));
+                () -> cluster.get().flatMap(ClusterSystem::moves));
         this.journal = journal;
         this.recorder = recorder;
         RecordingParts parts = new RecordingParts(others);
@@ -154,7 +155,7 @@ final class RunningNode implements StarlingNode {
         supervisor.reportTo(journal.vanished(), journal::purged);
         supervisor.serveMembers(registry);
         NodeDrain drain = new NodeDrain(local, registry, () -> supervisor.current().filter(life -> life.view().member())
-                .map(life -> life.moves().destinations()), System::nanoTime, Later.SYSTEM);
+                .flatMap(ClusterSystem::moves).map(ClusterMoves::destinations), System::nanoTime, Later.SYSTEM);
         ThisNode node = new ThisNode(local, registry, media, drain);
         supervisor.describeBy(new LocalOverview(node));
         RpcDesk rpc = new RpcDesk();

@@ -232,7 +232,7 @@ class MovesAcrossNodesTest {
     }
 
     private static ClusterMoves moves(int node) {
-        return cluster.node(node).current().orElseThrow().moves();
+        return cluster.node(node).current().flatMap(ClusterSystem::moves).orElseThrow();
     }
 
     private static AllMembers members(int node) {

@@ -222,8 +222,8 @@ public final class NodeDrain {
             evacuation = null;
             LOG.atInfo().addKeyValue("event", "drain.moved").addKeyValue("moved", tally.moved())
                     .addKeyValue("told_to_come_back", tally.countUnmoved())
-                    .log("DRAIN | {} connections moved, {} told to come back {}", tally.moved(), tally.countUnmoved(),
-                            tally.unmoved());
+                    .log("DRAIN | {} connections moved, {} told to come back{}", tally.moved(), tally.countUnmoved(),
+                            tally.unmoved().isEmpty() ? "" : " " + tally.unmoved());
         }
         if (closing != null) {
             closing.done.complete(null);
