@@ -210,6 +210,22 @@ class MovingMembersTest {
     }
 
     @Test
+    void shouldKeepTheSessionForAWhileWhenThoseWhoStayedLeave() {
+        begin(6, 0, SessionTerms.NONE);
+        MovingClient mover = enter(0, Role.RECVONLY);
+        MovingClient stays = enter(0, Role.RECVONLY);
+        mover.move(nodes.node(1), () -> {});
+        rest();
+
+        mover.leave();
+        stays.leave();
+        nodes.pass(MovingNodes.SESSION_IDLE.minusSeconds(1));
+        assertTrue(nodes.node(0).registry.hasBranch(MovingNodes.ROOM));
+        nodes.pass(LONG);
+        expectOneSession(2, 2);
+    }
+
+    @Test
     void shouldKeepFiltersPausesAndFocus() {
         spotlight = true;
         begin(3, EVERYBODY, SessionTerms.NONE);

@@ -191,7 +191,7 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
             events.destroyed(entry, session.session(), branch.now());
             flushLater();
         }
-        moves.going().idleIfEmpty();
+        session.idleIfEmpty();
         session.register();
         return this;
     }

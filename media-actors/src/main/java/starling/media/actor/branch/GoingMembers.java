@@ -43,8 +43,6 @@ final class GoingMembers {
     private final List<ChannelMembers.Entry> released = new ArrayList<>();
     /** Who takes along the numbers of those who are gone. */
     private Optional<ConnectionId> bearer = Optional.empty();
-    /** Whether somebody has moved away since the branch was last without members. */
-    private boolean given;
 
     GoingMembers(BranchContext branch, BranchParts parts, Onward onward) {
         this.branch = branch;
@@ -111,7 +109,6 @@ final class GoingMembers {
         Optional<Onward.Heard> heard = onward.after(id, entry.moves());
         described.remove(id);
         onward.watch(id);
-        given = true;
         parts.filters().left(id);
         session.recording().departed(id);
         parts.book().departed(entry);
@@ -179,15 +176,12 @@ final class GoingMembers {
         released.clear();
     }
 
-    /** Nobody may be left. A branch whose members have moved away ends as soon as another one tells of the session. */
-    void idleIfEmpty() {
+    /** Nobody may be left. A branch whose last member has moved away ends as soon as another one tells of the session. */
+    private void idleIfEmpty() {
         session.idleIfEmpty();
-        if (given && members.isEmpty() && !session.gate().isBusy()) {
-            given = false;
-            if (!parts.hearing().isAlone()) {
-                session.vacate();
-                parts.hearing().idle();
-            }
+        if (members.isEmpty() && !session.gate().isBusy() && !parts.hearing().isAlone()) {
+            session.vacate();
+            parts.hearing().idle();
         }
     }
 
