@@ -103,7 +103,7 @@ class MovingMembersTest {
                 disturb(what);
             }
             List.copyOf(clients).forEach(this::leave);
-            nodes.pass(Duration.ofMinutes(1));
+            nodes.pass(Duration.ofMinutes(4)); // a branch whose last word was lost is asked after a while
             if (rough && mostListed != EVERYBODY) {
                 expectOneSession();
             } else {

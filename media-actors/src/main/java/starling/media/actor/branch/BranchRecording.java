@@ -14,6 +14,7 @@ import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.ConnectionCommand;
 import starling.media.channel.BranchNews;
 import starling.media.channel.HubNews;
+import starling.media.channel.NodeLife;
 import starling.media.channel.RecordedElsewhere;
 import starling.media.channel.Recording;
 import starling.media.port.ChannelReport;
@@ -154,9 +155,10 @@ final class BranchRecording {
 
     /** A member of another node, which records it. */
     void announcedElsewhere(ChannelMembers.Known known) {
-        if (order.isPresent() && !known.member.formats().isEmpty()) {
+        NodeLife node = known.node();
+        if (order.isPresent() && node != null && !known.member.formats().isEmpty()) {
             branch.node().recorder().elsewhere(new Recording(branch.channel(), order.get()),
-                    new RecordedElsewhere(known.member, known.node(), known.moves()));
+                    new RecordedElsewhere(known.member, node, known.moves()));
             tellWhoReports();
         }
     }

@@ -319,7 +319,9 @@ final class RemoteMembers {
     private List<ConnectionId> removeNode(String name) {
         Node node = nodes.remove(name);
         doubted.remove(name);
-        return List.copyOf(node.members.keySet()).stream().filter(id -> remove(node, id)).toList();
+        return node == null
+                ? List.of()
+                : List.copyOf(node.members.keySet()).stream().filter(id -> remove(node, id)).toList();
     }
 
     private void dropIfEmpty(String name, Node node) {
