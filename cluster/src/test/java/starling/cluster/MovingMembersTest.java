@@ -35,6 +35,7 @@ import starling.core.member.FilterReader;
 import starling.core.member.Role;
 import starling.core.member.SessionTerms;
 import starling.core.spotlight.SpotlightChange;
+import starling.media.channel.BranchNews;
 import starling.media.members.FilterPort;
 import starling.media.port.ChannelReport;
 import starling.media.port.ConnectionFacts;
@@ -226,6 +227,19 @@ class MovingMembersTest {
     }
 
     @Test
+    void shouldEndTheSessionAlthoughTheLastWordOfAVacatedBranchWasLost() {
+        begin(7, EVERYBODY, SessionTerms.NONE);
+        MovingClient mover = enter(0, Role.SENDRECV);
+        nodes.losing = BranchNews.Closed.class::isInstance;
+        mover.move(nodes.node(1), () -> {});
+        rest();
+
+        leave(mover);
+        nodes.pass(Duration.ofMinutes(2));
+        expectOneSession(1, 1);
+    }
+
+    @Test
     void shouldKeepFiltersPausesAndFocus() {
         spotlight = true;
         begin(3, EVERYBODY, SessionTerms.NONE);
@@ -259,7 +273,7 @@ class MovingMembersTest {
     @ValueSource(ints = {EVERYBODY, 0})
     void shouldCountASeatOnceAndFreeItAtTheEnd(int mostListed) {
         begin(4, mostListed, new SessionTerms(3, ""));
-        enter(0, Role.SENDRECV);
+        enter(0, Role.SENDRECV).move(nodes.node(1), () -> {});
         MovingClient mover = enter(0, Role.RECVONLY);
         MovingClient third = enter(0, Role.RECVONLY);
         mover.move(nodes.node(1), () -> {});

@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import starling.cluster.channel.BranchesActor;
 import starling.cluster.channel.ChannelActor;
 import starling.cluster.channel.ChannelsHere;
@@ -128,7 +129,9 @@ final class MovingNodes implements AutoCloseable {
         @Override
         public void tell(BranchNews news) {
             addressees.put(news.life(), this);
-            toHub(this, new ChannelActor.BranchSays(ref, news));
+            if (!losing.test(news)) {
+                toHub(this, new ChannelActor.BranchSays(ref, news));
+            }
         }
 
         @Override
@@ -151,6 +154,8 @@ final class MovingNodes implements AutoCloseable {
     final Set<ConnectionId> lost = new HashSet<>();
     /** The share of the messages between branches and bookkeeping that get lost. */
     double loss;
+    /** And what always does. */
+    Predicate<BranchNews> losing = news -> false;
     private final ActorTestKit kit;
     private final VirtualTime time;
     private final SignalingSettings signaling;

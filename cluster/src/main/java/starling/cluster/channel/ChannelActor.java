@@ -131,6 +131,7 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
     private final SessionDesk desk;
     private final SharedValues shared;
     private final long youngUntilNanos;
+    private long tickNanos;
 
     private ChannelActor(ActorContext<Command> context, TimerScheduler<Command> timers, ChannelId id,
             ClusterView view, ChannelsHere here, ActorRef<ClusterSharding.ShardCommand> shard, LongSupplier nanoClock) {
@@ -351,7 +352,11 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
                             ? Duration.ofNanos(Math.max(0, home.claimNanos()))
                             : book.branches().size() > 1 ? LOOK : VERIFICATION;
         }
-        timers.startSingleTimer(Tick.class, new Tick(), delay);
+        long due = now() + delay.toNanos();
+        if (!timers.isTimerActive(Tick.class) || due - tickNanos < 0) { // branches that attach again and again put off no look
+            tickNanos = due;
+            timers.startSingleTimer(Tick.class, new Tick(), delay);
+        }
     }
 
     private boolean young() {
