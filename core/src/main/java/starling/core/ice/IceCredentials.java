@@ -23,4 +23,10 @@ public record IceCredentials(String ufrag, String password) {
         }
         return word.toString();
     }
+
+    /** Without the password. */
+    @Override
+    public String toString() {
+        return "IceCredentials[" + ufrag + "]";
+    }
 }

@@ -60,4 +60,10 @@ public record LocalTransport(String iceUfrag, String icePassword, String fingerp
                 Stream.concat(other.tcpCandidates.stream(), tcpCandidates.stream()).distinct().toList(), turnUrls,
                 turnUsername, turnPassword);
     }
+
+    /** Without the passwords. */
+    @Override
+    public String toString() {
+        return "LocalTransport[" + iceUfrag + ", " + candidates + ", " + tcpCandidates + ", " + turnUrls + "]";
+    }
 }

@@ -32,4 +32,11 @@ public record RemoteTransport(String iceUfrag, String icePassword, String finger
     public RemoteTransport(String iceUfrag, String icePassword, String fingerprintAlgorithm, String fingerprint) {
         this(iceUfrag, icePassword, fingerprintAlgorithm, fingerprint, 0, 0);
     }
+
+    /** Without the password. */
+    @Override
+    public String toString() {
+        return "RemoteTransport[" + iceUfrag + ", " + fingerprintAlgorithm + " " + fingerprint + ", " + sctpPort + ", "
+                + maxMessageBytes + ", " + roles + "]";
+    }
 }

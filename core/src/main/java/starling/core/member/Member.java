@@ -178,6 +178,11 @@ public record Member(Ids ids, Role role, boolean audio, boolean video, List<Code
                 names);
     }
 
+    /** The same member on a node whose operators are told names like this. */
+    public Member named(MemberNames how) {
+        return new Member(ids, role, audio, video, formats, metadata, soraClient, details, how);
+    }
+
     private Member with(Metadata other) {
         return new Member(ids, role, audio, video, formats, other, soraClient, details, names);
     }

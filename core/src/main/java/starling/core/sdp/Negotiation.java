@@ -1,8 +1,10 @@
 package starling.core.sdp;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import starling.core.ice.IceCredentials;
 import starling.core.media.LocalTransport;
 import starling.core.media.MediaKind;
@@ -85,6 +87,13 @@ public final class Negotiation {
     public boolean keepsIce(String sdp) {
         Optional<String> ufrag = SdpParser.parse(sdp).flatMap(said -> new TransportReader(said).attribute("ice-ufrag"));
         return ufrag.equals(established.map(RemoteTransport::iceUfrag));
+    }
+
+    /** Whether that answer has the sections of the last offer, as far as it names them. */
+    public boolean hasSections(String sdp) {
+        List<SdpSection> said = SdpParser.parse(sdp).map(SdpDescription::sections).orElse(List.of());
+        return said.size() == plan.sections().size() && IntStream.range(0, said.size()).allMatch(
+                i -> said.get(i).attributes().first("mid").map(plan.sections().get(i).mid::equals).orElse(true));
     }
 
     private String offer(LocalTransport ways) {

@@ -27,15 +27,11 @@ final class Relocation {
     }
 
     /**
-     * An answer by which ICE does not begin anew is one to an older offer, or else that of a client which does not know how. The first is put
+     * An answer by which ICE does not begin anew is one to an older offer, or else that of a client which does not know how. The latest is put
      * aside until it is known whether another one comes.
-     *
-     * @return false: it is to be taken
      */
-    boolean doubt(String sdp) {
-        boolean first = doubted.isEmpty();
+    void doubt(String sdp) {
         doubted = Optional.of(sdp);
-        return first;
     }
 
     /** What was put aside, unless the true answer has come. */

@@ -39,6 +39,8 @@ final class Renegotiation {
     private Optional<IceCredentials> next = Optional.empty();
     /** Those of the outstanding offer, if they are others than before. */
     private Optional<IceCredentials> offered = Optional.empty();
+    /** Those of an offer towards another node, until the client has answered with new ones of its own: however late, they count then. */
+    private Optional<IceCredentials> owed = Optional.empty();
     private boolean outstanding;
     private long offerAt = Long.MAX_VALUE;
     private long restUntil = Long.MIN_VALUE;
@@ -54,6 +56,12 @@ final class Renegotiation {
         this.negotiation = negotiation;
         this.member = member;
         this.limits = limits;
+    }
+
+    /** The client has come from another node, whose last offer may have had other tracks than these. */
+    void resume(List<RemoteTrack> tracks, long nowNanos) {
+        changed = true;
+        want(tracks, nowNanos);
     }
 
     String firstOffer(long nowNanos) {
@@ -100,7 +108,7 @@ final class Renegotiation {
         schedule(nowNanos);
     }
 
-    /** The answer that {@link #doubts} has put aside, if no other one has come. */
+    /** The answer that {@link #takes} has put aside, if no other one has come. */
     Optional<String> doubted() {
         return relocation == null ? Optional.empty() : relocation.doubted();
     }
@@ -113,9 +121,23 @@ final class Renegotiation {
         return back;
     }
 
-    /** Whether an answer is put aside, as it does not seem to be meant for the outstanding offer. */
-    boolean doubts(String sdp) {
-        return relocation != null && relocation.isOffered() && negotiation.keepsIce(sdp) && relocation.doubt(sdp);
+    /** Whether an answer is to be read now; not if none is awaited, or it does not seem to be meant for the offer towards another node. */
+    boolean takes(String sdp) {
+        if (isOwed(sdp)) {
+            return true;
+        }
+        if (owed.isEmpty() || offered.isEmpty()) {
+            return outstanding;
+        }
+        boolean fits = negotiation.hasSections(sdp); // those that it lacks would count as refused for good
+        if (fits && relocation != null) {
+            relocation.doubt(sdp);
+        }
+        return fits && relocation == null;
+    }
+
+    private boolean isOwed(String sdp) {
+        return owed.isPresent() && !negotiation.keepsIce(sdp);
     }
 
     /** With what ICE begins anew by the answer that has just been read; empty if it does not. */
@@ -140,6 +162,10 @@ final class Renegotiation {
 
     /** The answer to the outstanding offer; empty if it cannot be one. */
     Optional<Answer> answer(String sdp, long nowNanos) {
+        if (isOwed(sdp)) {
+            offered = owed;
+            owed = Optional.empty();
+        }
         Optional<Answer> answer = negotiation.answer(sdp);
         if (answer.isPresent()) {
             outstanding = false;
@@ -173,6 +199,7 @@ final class Renegotiation {
         if (next.isPresent()) {
             negotiation.restartIce(next.get());
             offered = next;
+            owed = Optional.empty();
             next = Optional.empty();
         }
         return due ? Optional.of(offer(negotiation.offer(), nowNanos)) : Optional.empty();
@@ -181,14 +208,11 @@ final class Renegotiation {
     /** Who does not answer it stays where he is, for as long as there is nothing else to offer. */
     private String offerTowards(LocalTransport there, long nowNanos) {
         offered = Optional.of(there.ice());
+        owed = offered;
         changed = next.isPresent();
         String sdp = offer(negotiation.offerTowards(there), nowNanos);
         answerBy = Long.MAX_VALUE;
         return sdp;
-    }
-
-    boolean isOutstanding() {
-        return outstanding;
     }
 
     /** An offer will go out within the next moments. */

@@ -60,7 +60,8 @@ public final class SignalingSession extends ClientProtocol implements Movable {
         session.calls = new RpcCalls(state.rpcMethods(), nowNanos);
         session.renegotiation = new Renegotiation(new Negotiation(transport, state.negotiation()), member,
                 settings.limits());
-        session.onPeersChanged(state.peers(), nowNanos);
+        session.peers = state.peers();
+        session.renegotiation.resume(state.peers(), nowNanos);
         session.keepAlive.start(state.service().rtcStats().orElse(true), nowNanos);
         session.keepAlive.switchOver(false, nowNanos);
         session.keepAlive.closeWebSocket();
@@ -176,7 +177,7 @@ public final class SignalingSession extends ClientProtocol implements Movable {
         if (sdp.isEmpty()) {
             return close(CloseReason.INVALID_JSON, "sdp");
         }
-        if (renegotiation == null || !renegotiation.isOutstanding() || renegotiation.doubts(sdp.get())) {
+        if (renegotiation == null || !renegotiation.takes(sdp.get())) {
             return List.of();
         }
         return take(sdp.get(), nowNanos);

@@ -95,6 +95,22 @@ class SettingsReaderTest {
     }
 
     @Test
+    void shouldMoveCallsOnlyInAClusterWithRelayAndHostCandidates() throws Exception {
+        String cluster = """
+                node_name = node-01@127.0.0.1
+                cluster = true
+                cluster_signaling_url = ws://127.0.0.1:5000/signaling
+                cluster_api_url = http://127.0.0.1:3000/
+                """;
+
+        assertTrue(read(cluster).signaling().moves());
+        assertFalse(read("").signaling().moves());
+        for (String key : List.of("cluster_move", "cluster_relay", "ice_host_candidate")) {
+            assertFalse(read(cluster + key + " = false").signaling().moves(), key);
+        }
+    }
+
+    @Test
     void shouldReadAWholeNode() throws Exception {
         NodeSettings settings = read("""
                 # first node

@@ -44,6 +44,12 @@ public final class Conversation {
         session = new SignalingSession(settings, ID, new Random(1), now);
     }
 
+    /** With a session that has begun elsewhere. */
+    Conversation(SignalingSession session, long now) {
+        this.session = session;
+        this.now = now;
+    }
+
     public static SignalingSettings settings() {
         return settings(ConnectRules.STANDARD, true);
     }
