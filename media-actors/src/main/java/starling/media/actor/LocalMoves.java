@@ -1,9 +1,13 @@
 package starling.media.actor;
 
+import akka.actor.typed.ActorRef;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import starling.core.id.ConnectionId;
 import starling.media.actor.command.ConnectionCommand;
@@ -15,17 +19,20 @@ import starling.media.move.MoveTarget;
 
 /** Brings the wish to move, and the steps of other nodes, to the actor of their connection. Thread safe. */
 final class LocalMoves implements MovePort {
-    /** An actor that has just ended does not answer. */
+    /** For an actor that hangs, and for a step that comes to one that has just ended. */
     private static final int MOVE_SECONDS = 60;
+    private static final MoveOutcome GONE = new MoveOutcome(MoveOutcome.Kind.GONE, "it is not on this node");
 
-    private final BiPredicate<ConnectionId, ConnectionCommand> connections;
+    private final Function<ConnectionId, Optional<ActorRef<ConnectionCommand>>> connections;
     private final Predicate<ConnectionCommand.MoveStep> newcomers;
+    /** Outcomes that are not known yet, and who was asked: a connection that comes back has two actors for a while. */
+    private final Map<CompletableFuture<MoveOutcome>, ActorRef<?>> awaited = new ConcurrentHashMap<>();
 
     /**
-     * @param connections tells one something; false if it is not here
-     * @param newcomers starts an actor for a connection that is to come; false if the node has none yet
+     * @param connections finds the actor of one; empty if it is not here
+     * @param newcomers starts and ends actors for connections that are to come, in order; false if the node has none yet
      */
-    LocalMoves(BiPredicate<ConnectionId, ConnectionCommand> connections,
+    LocalMoves(Function<ConnectionId, Optional<ActorRef<ConnectionCommand>>> connections,
             Predicate<ConnectionCommand.MoveStep> newcomers) {
         this.connections = connections;
         this.newcomers = newcomers;
@@ -33,21 +40,41 @@ final class LocalMoves implements MovePort {
 
     @Override
     public CompletionStage<MoveOutcome> move(ConnectionId connection, MoveTarget to) {
-        MoveOutcome gone = new MoveOutcome(MoveOutcome.Kind.GONE, "it is not on this node");
         CompletableFuture<MoveOutcome> reply = new CompletableFuture<>();
-        return connections.test(connection, new ConnectionCommand.Move(to, reply))
-                ? reply.completeOnTimeout(gone, MOVE_SECONDS, TimeUnit.SECONDS)
-                : CompletableFuture.completedStage(gone);
+        Optional<ActorRef<ConnectionCommand>> actor = connections.apply(connection);
+        actor.ifPresent(asked -> awaited.put(reply, asked));
+        if (actor.isPresent() && actor.equals(connections.apply(connection))) { // else its end may have been told just now
+            actor.get().tell(new ConnectionCommand.Move(to, reply));
+        } else {
+            reply.complete(GONE);
+        }
+        return reply.completeOnTimeout(GONE, MOVE_SECONDS, TimeUnit.SECONDS)
+                .whenComplete((outcome, failure) -> awaited.remove(reply));
+    }
+
+    /** It has ended and is found no more, perhaps with a wish in its mailbox. */
+    void gone(ActorRef<?> actor) {
+        awaited.forEach((reply, asked) -> {
+            if (asked.equals(actor)) {
+                reply.complete(GONE);
+            }
+        });
     }
 
     @Override
     public CompletionStage<MoveAnswer> answer(MoveRequest request) {
         ConnectionCommand.MoveStep step = new ConnectionCommand.MoveStep(request, new CompletableFuture<>());
-        boolean told = request.step() == MoveRequest.Step.PREPARE
+        boolean told = request.step() == MoveRequest.Step.PREPARE || request.step() == MoveRequest.Step.CANCEL
                 ? newcomers.test(step)
-                : connections.test(request.connection(), step);
+                : tell(step);
         return told
-                ? step.reply()
+                ? step.reply().orTimeout(MOVE_SECONDS, TimeUnit.SECONDS)
                 : CompletableFuture.completedStage(MoveAnswer.refused("it does not expect the connection"));
+    }
+
+    private boolean tell(ConnectionCommand.MoveStep step) {
+        Optional<ActorRef<ConnectionCommand>> actor = connections.apply(step.request().connection());
+        actor.ifPresent(here -> here.tell(step));
+        return actor.isPresent();
     }
 }

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,6 +73,7 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
 
     /** In the luggage of a member that moves. */
     private static final String CREATED = "registry.created";
+    private static final String RTC_STATS = "registry.rtc-stats";
 
     private final InstantSource clock;
     private final Map<ConnectionId, ActorRef<ConnectionCommand>> connections = new ConcurrentHashMap<>();
@@ -82,7 +84,7 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
     private final Map<ChannelId, Local> branches = new ConcurrentHashMap<>();
     private final FilterPort filters = new BranchFilters(this::tell);
     private volatile Optional<ActorRef<NodeCommand>> node = Optional.empty();
-    private final MovePort moves = new LocalMoves(this::tell, this::receive);
+    private final LocalMoves moves = new LocalMoves(id -> Optional.ofNullable(connections.get(id)), this::receive);
     private volatile MediaNode media;
     private volatile RecorderPort recorder = RecorderPort.NONE;
     private volatile PastCalls past = PastCalls.NONE;
@@ -126,7 +128,9 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
 
     /** As {@link #connectionGone(ConnectionId)}, unless the connection has another actor by now. */
     Optional<ChannelId> connectionGone(ConnectionId id, ActorRef<?> actor) {
-        return actor.equals(connections.get(id)) ? connectionGone(id) : Optional.empty();
+        Optional<ChannelId> channel = actor.equals(connections.get(id)) ? connectionGone(id) : Optional.empty();
+        moves.gone(actor);
+        return channel;
     }
 
     /** What a step of a move changes here; told by the parent of all connections before the branch hears of it. */
@@ -142,6 +146,8 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
             connections.put(member.connectionId(), arrive.connection());
             members.arrived(member, Optional.ofNullable(belonging.luggage().get(CREATED)).map(Instant::parse)
                     .orElseGet(() -> clock.instant().minusMillis(belonging.ageMillis())));
+            Optional.ofNullable(belonging.luggage().get(RTC_STATS))
+                    .ifPresent(luggage -> rtcStats.unpack(member.connectionId(), luggage));
             tally.ifPresent(here -> here.arrived(belonging.ties().share()));
         } else if (step instanceof MemberMove.Depart depart) {
             ConnectionId id = depart.moved().member().connectionId();
@@ -154,8 +160,11 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
 
     @Override
     public Map<String, String> luggage(ConnectionId connection) {
-        return members.row(connection).flatMap(MemberTable.Row::created)
-                .map(created -> Map.of(CREATED, created.toString())).orElse(Map.of());
+        Map<String, String> luggage = new HashMap<>();
+        members.row(connection).flatMap(MemberTable.Row::created)
+                .ifPresent(created -> luggage.put(CREATED, created.toString()));
+        rtcStats.pack(connection).ifPresent(packed -> luggage.put(RTC_STATS, packed));
+        return luggage;
     }
 
     /** The channel it was in, if any. */
@@ -281,8 +290,8 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
         return moves;
     }
 
-    private boolean receive(ConnectionCommand.MoveStep first) {
-        node.ifPresent(actor -> actor.tell(new NodeCommand.Receive(first)));
+    private boolean receive(ConnectionCommand.MoveStep step) {
+        node.ifPresent(actor -> actor.tell(new NodeCommand.Receive(step)));
         return node.isPresent();
     }
 

@@ -35,6 +35,7 @@ import starling.media.actor.connection.ConnectionInput;
 import starling.media.actor.connection.Turnstile;
 import starling.media.members.MemberSelection;
 import starling.media.move.MoveForm;
+import starling.media.move.MoveRequest;
 import starling.media.port.NodeContext;
 import starling.media.port.SignalingInput;
 import starling.media.port.SignalingSocket;
@@ -79,6 +80,7 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
     private final Map<ChannelId, Channel> channels = new HashMap<>();
     private final Map<ActorRef<?>, ChannelId> channelsByActor = new HashMap<>();
     private final Set<ActorRef<Done>> shutDownRequests = new HashSet<>();
+    private final Arrivals arrivals = new Arrivals(this::startArrival);
     private long spawned;
     private boolean stopping;
 
@@ -144,12 +146,15 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
     }
 
     private Behavior<NodeCommand> onReceive(NodeCommand.Receive message) {
-        startConnection(message.first().request().connection(),
-                ArrivalActor.create(node, turnstile, getContext().getSelf(),
-                        (handover, transport) -> SignalingSession.resume(node.settings().signaling(), handover.member(),
-                                handover.signaling(), transport, node.random(), node.clocks().nanos()),
-                        message.first()));
+        arrivals.take(message.step());
         return this;
+    }
+
+    private ActorRef<ConnectionCommand> startArrival(MoveRequest first) {
+        return startConnection(first.connection(), ArrivalActor.create(node, turnstile, getContext().getSelf(),
+                (handover, transport) -> SignalingSession.resume(node.settings().signaling(), handover.member(),
+                        handover.signaling(), transport, node.random(), node.clocks().nanos()),
+                first));
     }
 
     /** A connection that moves away and back may have two actors for a moment. */
@@ -164,6 +169,9 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
         if (step instanceof MemberMove.Expect expect) {
             expect(expect);
             return this;
+        }
+        if (step instanceof MemberMove.Arrive arrive) {
+            arrivals.arrived(arrive.moved().member().connectionId());
         }
         Channel channel = channels.get(step.channel());
         if (step instanceof MemberMove.Arrive arrive
@@ -276,6 +284,7 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
         Connection connection = connections.remove(signal.getRef());
         if (connection != null) {
             registry.connectionGone(connection.id(), connection.actor()).ifPresent(this::endWithoutMembers);
+            arrivals.ended(connection.id(), connection.actor());
             answerWhenEmpty();
         }
         ChannelId channel = channelsByActor.remove(signal.getRef());

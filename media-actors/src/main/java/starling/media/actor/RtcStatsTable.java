@@ -1,7 +1,9 @@
 package starling.media.actor;
 
+import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +24,8 @@ import starling.media.members.RtcStatsPage;
 final class RtcStatsTable {
     /** Packed; so much crosses nodes in one message. */
     static final int MAX_ITEM_BYTES = 192 << 10;
+    /** Packed; those of some dozen tracks. */
+    static final int MAX_MOVED_BYTES = 32 << 10;
     private static final Logger LOG = LoggerFactory.getLogger(RtcStatsTable.class);
     private static final long MAX_BYTES = 64L << 20;
 
@@ -40,7 +44,28 @@ final class RtcStatsTable {
     }
 
     void put(ConnectionId connection, Instant at, String json) {
-        PackedText stats = PackedText.of(json);
+        put(connection, at, PackedText.of(json));
+    }
+
+    /** For the node that the connection moves to; empty: there are none, or the client would have to wait for them to cross. */
+    Optional<String> pack(ConnectionId connection) {
+        return get(connection).filter(entry -> entry.stats().packed().length <= MAX_MOVED_BYTES)
+                .map(entry -> entry.at() + " " + entry.stats().length() + " "
+                        + Base64.getEncoder().encodeToString(entry.stats().packed()));
+    }
+
+    /** What {@link #pack} has made on another node. */
+    void unpack(ConnectionId connection, String luggage) {
+        String[] words = luggage.split(" ", -1);
+        try {
+            put(connection, Instant.parse(words[0]),
+                    new PackedText(Base64.getDecoder().decode(words[2]), Integer.parseInt(words[1])));
+        } catch (DateTimeException | IllegalArgumentException | IndexOutOfBoundsException e) {
+            remove(connection); // the client tells them again within a minute
+        }
+    }
+
+    private void put(ConnectionId connection, Instant at, PackedText stats) {
         int size = stats.packed().length;
         remove(connection);
         if (size > MAX_ITEM_BYTES || bytes.addAndGet(size) > maxBytes) {

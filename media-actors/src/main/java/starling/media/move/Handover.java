@@ -15,7 +15,10 @@ import starling.media.engine.MediaState;
  * @param heard of whom the client was told since the move began that they came or went: the next node may hear of it later
  */
 public record Handover(Member member, Belonging belonging, String to, SignalingState signaling, MediaState media,
-        Wishes wishes, List<String> heard) {
+        Wishes wishes, List<String> heard, IceTimes ice) {
+    /** How long ICE has been in these states, on all nodes so far. */
+    public record IceTimes(long checkingMillis, long disconnectedMillis) {}
+
     /** Which simulcast encodings the client wants. */
     public record Wishes(BySender<Optional<Integer>> encodings, BySender<Sizes> byFocus,
             Set<ConnectionId> focused) {}

@@ -78,7 +78,8 @@ public final class MoveForm<T> {
     /** @throws IllegalArgumentException if it is none; says nothing of the body, which may hold secrets */
     public T read(byte[] body) {
         try {
-            return reader.readValue(body);
+            return Optional.ofNullable(reader.<T>readValue(body))
+                    .orElseThrow(() -> new IllegalArgumentException(type.getSimpleName() + " is missing"));
         } catch (IOException e) {
             String where = e instanceof JsonMappingException wrong ? " at " + wrong.getPathReference() : "";
             throw new IllegalArgumentException(type.getSimpleName() + " cannot be read" + where);

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -64,5 +66,21 @@ class RtcStatsTableTest {
 
         assertEquals(Optional.empty(), table.get(A));
         assertTrue(table.get(B).isPresent());
+    }
+
+    @Test
+    void shouldLeaveBehindWhatWouldHoldUpAMoveOrCannotBeRead() {
+        RtcStatsTable kept = new RtcStatsTable();
+        ConnectionId id = ConnectionId.random(new Random(1), 1);
+        byte[] noise = new byte[RtcStatsTable.MAX_MOVED_BYTES];
+        new Random(1).nextBytes(noise);
+
+        kept.put(id, Instant.EPOCH, Base64.getEncoder().encodeToString(noise));
+        assertEquals(Optional.empty(), kept.pack(id));
+
+        for (String luggage : List.of("", "1970-01-01T00:00:00Z", "1970-01-01T00:00:00Z 1 ?", "then 1 AA==")) {
+            kept.unpack(id, luggage);
+            assertEquals(Optional.empty(), kept.get(id), luggage);
+        }
     }
 }

@@ -21,8 +21,8 @@ public interface NodeCommand {
     record JoinChannel(Member member, Optional<SessionId> session, ActorRef<ConnectionCommand> connection,
             MediaMeter meter) implements NodeCommand {}
 
-    /** Another node wants to hand a connection over. */
-    record Receive(ConnectionCommand.MoveStep first) implements NodeCommand {}
+    /** Another node wants to hand a connection over, or does not any more. */
+    record Receive(ConnectionCommand.MoveStep step) implements NodeCommand {}
 
     /** A connection that has entered, or is about to, is gone. */
     record LeaveChannel(ChannelId channel, ConnectionId connection, ConnectionEnd end) implements NodeCommand {}

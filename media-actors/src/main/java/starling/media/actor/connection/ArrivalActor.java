@@ -38,7 +38,7 @@ import starling.media.port.NodeContext;
  */
 public final class ArrivalActor extends AbstractBehavior<ConnectionCommand> {
     /** Longer than the other node waits for all steps together. */
-    static final Duration PATIENCE = Duration.ofSeconds(20);
+    static final Duration PATIENCE = Duration.ofSeconds(30);
 
     /** Makes what goes on speaking with the client. */
     public interface Protocols {
@@ -46,6 +46,8 @@ public final class ArrivalActor extends AbstractBehavior<ConnectionCommand> {
     }
 
     private record Reached(TransportKind path) implements ConnectionCommand {}
+
+    private record NotReached() implements ConnectionCommand {}
 
     private record Overdue() implements ConnectionCommand {}
 
@@ -60,7 +62,7 @@ public final class ArrivalActor extends AbstractBehavior<ConnectionCommand> {
     private final MoveBodies bodies = new MoveBodies();
     private final Cancellable overdue;
     /** Of the step that is being taken. */
-    private CompletableFuture<MoveAnswer> reply;
+    private CompletableFuture<MoveAnswer> reply = new CompletableFuture<>();
     private Optional<Preparation> preparation = Optional.empty();
     private Optional<FairPlaces.Place> place = Optional.empty();
     private Optional<LocalTransport> transport = Optional.empty();
@@ -69,23 +71,21 @@ public final class ArrivalActor extends AbstractBehavior<ConnectionCommand> {
     private Optional<ClientProtocol> protocol = Optional.empty();
 
     private ArrivalActor(ActorContext<ConnectionCommand> context, NodeContext node, Turnstile turnstile,
-            ActorRef<NodeCommand> nodeActor, Protocols protocols, ConnectionCommand.MoveStep first) {
+            ActorRef<NodeCommand> nodeActor, Protocols protocols, MoveRequest first) {
         super(context);
         this.node = node;
         this.turnstile = turnstile;
         this.nodeActor = nodeActor;
         this.protocols = protocols;
-        this.id = first.request().connection();
-        this.move = first.request().move();
-        this.reply = first.reply();
+        this.id = first.connection();
+        this.move = first.move();
         this.media = new ConnectionMedia(node.media(), id, context.getSelf(), input, node.clocks().monotonic());
         this.overdue = context.scheduleOnce(PATIENCE, context.getSelf(), new Overdue());
-        context.getSelf().tell(first);
     }
 
-    /** @param first the step {@link MoveRequest.Step#PREPARE} */
+    /** @param first the step {@link MoveRequest.Step#PREPARE}, which has to be its first message, too */
     public static Behavior<ConnectionCommand> create(NodeContext node, Turnstile turnstile,
-            ActorRef<NodeCommand> nodeActor, Protocols protocols, ConnectionCommand.MoveStep first) {
+            ActorRef<NodeCommand> nodeActor, Protocols protocols, MoveRequest first) {
         return Behaviors.setup(context -> new ArrivalActor(context, node, turnstile, nodeActor, protocols, first));
     }
 
@@ -95,6 +95,7 @@ public final class ArrivalActor extends AbstractBehavior<ConnectionCommand> {
                 .onMessage(ConnectionCommand.MoveStep.class, this::onStep)
                 .onMessage(MemberMove.Expected.class, this::onExpected)
                 .onMessage(Reached.class, this::onReached)
+                .onMessage(NotReached.class, this::onNotReached)
                 .onMessage(ConnectionCommand.Move.class, this::onMove)
                 .onMessage(ConnectionCommand.Ended.class, ended -> refuse(ended.reason().text()))
                 .onMessage(ConnectionCommand.ShutDown.class, stop -> refuse("it stops"))
@@ -110,6 +111,7 @@ public final class ArrivalActor extends AbstractBehavior<ConnectionCommand> {
             step.reply().complete(MoveAnswer.refused("it expects the connection by another move"));
             return this;
         }
+        reply.complete(MoveAnswer.refused("it was not waited for"));
         reply = step.reply();
         try {
             Optional<byte[]> body = bodies.add(step.request());
@@ -136,6 +138,9 @@ public final class ArrivalActor extends AbstractBehavior<ConnectionCommand> {
         if (refusal.isPresent()) {
             return refuse(refusal.get());
         }
+        if (node.limit().expired()) {
+            return refuse("its license_expired_at is over");
+        }
         place = node.limit().take(wanted.client(), () -> {}).filter(FairPlaces.Place::keep);
         if (place.isEmpty()) {
             return refuse("it has all the " + node.limit().max() + " connections of its max_connections");
@@ -157,14 +162,18 @@ public final class ArrivalActor extends AbstractBehavior<ConnectionCommand> {
     }
 
     private Behavior<ConnectionCommand> reach(IceCredentials client) {
-        ActorRef<ConnectionCommand> self = getContext().getSelf();
-        media.moves().reach(id, client).thenAccept(kind -> self.tell(new Reached(kind)));
+        getContext().pipeToSelf(media.moves().reach(id, client),
+                (kind, failure) -> failure == null ? new Reached(kind) : new NotReached());
         return this;
     }
 
     private Behavior<ConnectionCommand> onReached(Reached reached) {
         path = Optional.of(reached.path());
         return answer(MoveForm.PATH.write(reached.path()));
+    }
+
+    private Behavior<ConnectionCommand> onNotReached(NotReached message) {
+        return refuse("its media is gone, or its loop does not keep up");
     }
 
     private Behavior<ConnectionCommand> hold(Handover all) {
@@ -209,6 +218,7 @@ public final class ArrivalActor extends AbstractBehavior<ConnectionCommand> {
 
     private Behavior<ConnectionCommand> onPostStop(PostStop signal) {
         giveBack();
+        reply.complete(MoveAnswer.refused("it has failed to take the step"));
         return this;
     }
 

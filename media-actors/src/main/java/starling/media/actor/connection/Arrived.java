@@ -14,7 +14,7 @@ import starling.media.move.MoveForm;
 import starling.media.move.MoveRequest;
 
 /**
- * A connection that has come from another node: what its actor has got until then, and what that node still says. Part of {@link ConnectionActor}.
+ * A connection that has come from another node: what its actor has got until then, and what that node still says. Part of {@link ConnectionMoves}.
  */
 final class Arrived {
     private final long move;

@@ -11,7 +11,6 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import starling.core.id.ConnectionId;
 import starling.core.media.LocalTransport;
 import starling.core.member.CloseReason;
@@ -19,7 +18,6 @@ import starling.core.member.Notify;
 import starling.core.signaling.ClientProtocol;
 import starling.core.signaling.Effect;
 import starling.core.signaling.Label;
-import starling.core.signaling.Mobility;
 import starling.core.signaling.Placement;
 import starling.core.stream.ReceiveLimit;
 import starling.core.terms.AuthVerdict;
@@ -32,9 +30,6 @@ import starling.media.engine.MediaNode;
 import starling.media.members.EncodingWish;
 import starling.media.move.Handover;
 import starling.media.move.Late;
-import starling.media.move.MoveAnswer;
-import starling.media.move.MoveOutcome;
-import starling.media.move.MoveSteps;
 import starling.media.port.NodeContext;
 import starling.media.port.SignalingSocket;
 
@@ -63,13 +58,10 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
     private final ConnectionMedia media;
     private final SignalingReporter reporter;
     private final ConnectionEffects effects;
+    private final ConnectionMoves moves;
     /** What comes by data channel grows a thousandfold when it is inflated, and costs as much as it has grown. */
     private final ReceiveLimit texts;
     private long timerNanos = Long.MAX_VALUE;
-    /** Null unless it is on its way to another node. */
-    private @Nullable Departure departure;
-    /** Null unless it has just come from one. */
-    private @Nullable Arrived arrived;
 
     private ConnectionActor(ActorContext<ConnectionCommand> context, TimerScheduler<ConnectionCommand> timers,
             NodeContext node, Turnstile turnstile, ActorRef<NodeCommand> nodeActor, ConnectionId id,
@@ -83,6 +75,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         this.media = media;
         this.reporter = new SignalingReporter(id, socket.client(), node.events()::signaled, now());
         this.effects = new ConnectionEffects(context, node, turnstile, nodeActor, protocol, socket, media, reporter);
+        this.moves = new ConnectionMoves(context, node, protocol, effects, media);
         this.texts = new ReceiveLimit(TEXT_KBPS, TEXTS_PER_SECOND, now());
         input.bind(context.getSelf());
         armTimer();
@@ -104,10 +97,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
             ConnectionActor actor = new ConnectionActor(context, timers, node, turnstile, nodeActor,
                     handover.member().connectionId(), protocol, new NoSocket(here.client()), here.input(),
                     here.media());
-            Arrived arrived = new Arrived(here.move(), handover.heard(), actor.now());
-            actor.arrived = arrived;
-            actor.effects.arrive(handover, here);
-            return actor.onLate(arrived, late);
+            return actor.run(actor.moves.arrive(handover, here, late));
         }));
     }
 
@@ -138,7 +128,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
                 .on(ConnectionCommand.Ended.class, ConnectionActor::onEnded)
                 .on(ConnectionCommand.ShutDown.class, ConnectionActor::onShutDown)
                 .on(ConnectionCommand.Move.class, ConnectionActor::onMove)
-                .on(Departure.Continued.class, ConnectionActor::onContinued)
+                .on(DepartureProgress.Continued.class, ConnectionActor::onContinued)
                 .on(MemberMove.Described.class, ConnectionActor::onDescribed)
                 .on(MemberMove.Released.class, ConnectionActor::onReleased)
                 .on(ConnectionCommand.MoveStep.class, ConnectionActor::onMoveStep)
@@ -252,7 +242,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
     }
 
     private Behavior<ConnectionCommand> onMediaEnded(ConnectionMedia.Ended message) {
-        if (departure != null && effects.hasEnded()) {
+        if (moves.isUnderWay() && effects.hasEnded()) {
             return this; // as it has left
         }
         if (message.reason() == MediaCloseReason.ICE_FAILED) {
@@ -272,7 +262,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
     }
 
     private Behavior<ConnectionCommand> onStreamChange(StreamChange change) {
-        if (departure != null && departure.isHandedOver() && change instanceof StreamChange.Wished wished) {
+        if (moves.isHandedOver() && change instanceof StreamChange.Wished wished) {
             wished.reply().complete(EncodingWish.Outcome.NO_RECEIVER); // it would stay behind
             return this;
         }
@@ -280,61 +270,33 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
     }
 
     private Behavior<ConnectionCommand> onNotified(ConnectionCommand.Notified message) {
-        return run(message.events().stream().filter(json -> isNew(Label.NOTIFY, json))
+        return run(message.events().stream().filter(json -> moves.isNew(Label.NOTIFY, json))
                 .flatMap(json -> protocol.onNotify(json, now()).stream()).toList());
     }
 
     private Behavior<ConnectionCommand> onPushed(ConnectionCommand.Pushed message) {
-        return isNew(Label.PUSH, message.json()) ? run(protocol.onPush(message.json(), now())) : this;
-    }
-
-    private boolean isNew(Label label, String json) {
-        if (arrived != null && arrived.isOver(now())) {
-            arrived = null;
-        }
-        return arrived == null || arrived.isNew(label, json, now());
+        return moves.isNew(Label.PUSH, message.json()) ? run(protocol.onPush(message.json(), now())) : this;
     }
 
     private Behavior<ConnectionCommand> onMove(ConnectionCommand.Move message) {
-        Mobility mobility = departure == null && effects.isConnected() ? protocol.mobility() : Mobility.NOT_YET;
-        if (effects.hasEnded()) {
-            message.reply().complete(new MoveOutcome(MoveOutcome.Kind.GONE, "it is not on this node any more"));
-        } else if (mobility != Mobility.READY) {
-            message.reply().complete(new MoveOutcome(
-                    mobility == Mobility.NOT_YET ? MoveOutcome.Kind.BUSY : MoveOutcome.Kind.IMMOVABLE, mobility.why()));
-        } else {
-            departure = new Departure(getContext(), effects, media, protocol.movable().orElseThrow(),
-                    node.clocks().monotonic(), new MoveSteps(message.to(), effects.id(), node.random().nextLong()),
-                    message.reply());
-            departure.begin();
-        }
+        moves.begin(message);
         return this;
     }
 
-    private Behavior<ConnectionCommand> onContinued(Departure.Continued message) {
+    private Behavior<ConnectionCommand> onContinued(DepartureProgress.Continued message) {
         return run(message.next().get());
     }
 
     private Behavior<ConnectionCommand> onDescribed(MemberMove.Described message) {
-        return departure == null ? this : run(departure.onDescribed(message));
+        return run(moves.onDescribed(message));
     }
 
     private Behavior<ConnectionCommand> onReleased(MemberMove.Released message) {
-        return departure == null ? this : run(departure.onReleased());
+        return run(moves.onReleased());
     }
 
     private Behavior<ConnectionCommand> onMoveStep(ConnectionCommand.MoveStep message) {
-        Arrived from = arrived;
-        if (from == null) {
-            message.reply().complete(MoveAnswer.refused("it does not expect the connection"));
-            return this;
-        }
-        return from.onStep(message).map(late -> onLate(from, late)).orElse(this);
-    }
-
-    private Behavior<ConnectionCommand> onLate(Arrived from, Late late) {
-        late.disconnect().ifPresent(reason -> getContext().getSelf().tell(new ConnectionCommand.Disconnect(reason)));
-        return run(from.tell(late, protocol, now()));
+        return run(moves.onStep(message));
     }
 
     private Behavior<ConnectionCommand> onAskStats(ConnectionCommand.AskStats message) {
@@ -371,37 +333,29 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
 
     /** The system ends, or a handler threw: nothing of this connection may stay behind. */
     private Behavior<ConnectionCommand> onPostStop(PostStop signal) {
-        if (departure != null) {
-            departure.onEnded();
-        }
+        moves.stop();
         effects.end(Effect.Close.of(CloseReason.SERVER_SHUTDOWN));
         return this;
     }
 
     private Behavior<ConnectionCommand> run(List<Effect> next) {
-        effects.execute(departure == null ? next : departure.filter(next));
+        moves.execute(next);
         boolean ended = effects.hasEnded();
-        if (departure != null && ended && !departure.isHandedOver()) {
-            departure.onEnded();
-        }
-        if (departure != null && departure.isOver()) {
-            departure = null;
-        }
         if (ended) {
             timers.cancelAll();
         }
-        boolean handedOver = media.flush(now());
-        if (!handedOver && !ended && departure == null && media.blockedTooLong(now())) {
+        boolean flushed = media.flush(now());
+        if (!flushed && !ended && !moves.isUnderWay() && media.blockedTooLong(now())) {
             return run(protocol.onEnded(CloseReason.CHANNEL_UNAVAILABLE, now()));
         }
-        if (!handedOver) {
+        if (!flushed) {
             timers.startSingleTimer(MediaRetry.class, new MediaRetry(), MediaNode.RETRY);
         }
         if (!ended) {
             armTimer();
             return this;
         }
-        return handedOver && departure == null ? Behaviors.stopped() : this;
+        return flushed && !moves.isUnderWay() ? Behaviors.stopped() : this;
     }
 
     /** A deadline that moved away is left to fire: the protocol then says when to come back. */

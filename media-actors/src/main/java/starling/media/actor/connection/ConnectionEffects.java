@@ -144,7 +144,8 @@ final class ConnectionEffects {
 
     /** The connection has come from another node, and is in its channel already. */
     void arrive(Handover handover, ArrivalPlace here) {
-        MovedConnection moved = new MovedConnection(handover.member(), handover.belonging(), handover.to(),
+        MovedConnection moved = new MovedConnection(handover.member().named(node.settings().signaling().names()),
+                handover.belonging(), handover.to(),
                 here.path());
         member = Optional.of(moved.member());
         joined = Optional
@@ -154,7 +155,7 @@ final class ConnectionEffects {
         connectedNanos = now() - TimeUnit.MILLISECONDS.toNanos(moved.belonging().ageMillis());
         reporter.in(moved.member().channelId());
         reporter.admitted();
-        media.moves().resume(id(), handover.media());
+        media.resume(handover);
         streams.resume(handover);
         nodeActor.tell(new MemberMove.Arrive(moved, context.getSelf(), media));
         node.events().connectionMovedHere(moved);

@@ -34,6 +34,7 @@ import starling.media.engine.MediaMoves;
 import starling.media.engine.MediaNode;
 import starling.media.engine.MediaState;
 import starling.media.engine.MediaStats;
+import starling.media.move.Handover;
 import starling.media.port.MediaMeter;
 
 /**
@@ -139,6 +140,21 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
 
     void thaw() {
         moves().thaw(id);
+    }
+
+    Handover.IceTimes iceTimes() {
+        IceTroubles troubles = iceTroubles();
+        return new Handover.IceTimes(troubles.checkingMillis(), troubles.disconnectedMillis());
+    }
+
+    /** The client that was expected has come. */
+    void resume(Handover handover) {
+        moves().resume(id, handover.media());
+        ice.resume(handover.ice(), nanoClock.getAsLong());
+        RtpLoss loss = handover.signaling().service().loss();
+        if (!loss.equals(RtpLoss.NONE)) {
+            lose(loss);
+        }
     }
 
     /** It goes on on the node with this key. */

@@ -1,16 +1,13 @@
 package starling.media.actor.connection;
 
-import akka.actor.typed.javadsl.ActorContext;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,11 +16,10 @@ import starling.core.media.LocalTransport;
 import starling.core.media.TransportKind;
 import starling.core.member.CloseReason;
 import starling.core.signaling.Effect;
-import starling.core.signaling.Label;
 import starling.core.signaling.Mobility;
 import starling.core.signaling.Movable;
-import starling.media.actor.command.ConnectionCommand;
 import starling.media.actor.command.MemberMove;
+import starling.media.actor.connection.DepartureProgress.Step;
 import starling.media.engine.ExpectedMedia;
 import starling.media.engine.MediaState;
 import starling.media.move.Handover;
@@ -36,13 +32,13 @@ import starling.media.port.MovedConnection;
 
 /**
  * Takes a connection to another node, step by step (ADR 52). Until {@link MoveRequest.Step#GO} is sent it is this node's, whatever goes wrong;
- * from then on it is the other one's, unless that says no. Part of {@link ConnectionActor}, whose context it uses.
+ * from then on it is the other one's, unless that says no. Part of {@link ConnectionMoves}.
  */
 final class Departure {
     private static final Logger LOG = LoggerFactory.getLogger(Departure.class);
     /** The other node may have to begin the channel's branch. */
     private static final Duration PREPARED = Duration.ofSeconds(5);
-    static final Duration ANSWERED = Duration.ofSeconds(5);
+    private static final Duration ANSWERED = Duration.ofSeconds(5);
     /** The client's checks are not answered meanwhile: it has to be repeating them still if it is called back. */
     private static final Duration REACHED = Duration.ofSeconds(3);
     /** The client hears nothing meanwhile. */
@@ -50,16 +46,7 @@ final class Departure {
     static final int GO_ATTEMPTS = 3;
     private static final Duration RELEASED = Duration.ofSeconds(25);
 
-    /** Something that was waited for is there, or its time is over. */
-    record Continued(Supplier<List<Effect>> next) implements ConnectionCommand {}
-
-    private enum Step {
-        PREPARING, OFFERED, REACHING, DESCRIBING,
-        /** From here on the client is sent nothing. */
-        HANDING_OVER, GOING, LEFT, OVER
-    }
-
-    private final ActorContext<ConnectionCommand> context;
+    private final DepartureProgress progress;
     private final ConnectionEffects effects;
     private final ConnectionMedia media;
     private final Movable protocol;
@@ -67,15 +54,14 @@ final class Departure {
     private final MoveSteps steps;
     private final CompletableFuture<MoveOutcome> outcome;
     private final LateMessages late = new LateMessages();
-    private final List<String> heard = new ArrayList<>();
-    private Step step = Step.PREPARING;
     private TransportKind path = TransportKind.DIRECT_UDP;
-    /** What was passed on last. */
-    private CompletionStage<?> passedOn = CompletableFuture.completedStage(null);
+    /** Whether late messages are under way; the next ones wait for that, and keep their order. */
+    private boolean passing;
+    private boolean released;
 
-    Departure(ActorContext<ConnectionCommand> context, ConnectionEffects effects, ConnectionMedia media,
-            Movable protocol, LongSupplier nanoClock, MoveSteps steps, CompletableFuture<MoveOutcome> outcome) {
-        this.context = context;
+    Departure(DepartureProgress progress, ConnectionEffects effects, ConnectionMedia media, Movable protocol,
+            LongSupplier nanoClock, MoveSteps steps, CompletableFuture<MoveOutcome> outcome) {
+        this.progress = progress;
         this.effects = effects;
         this.media = media;
         this.protocol = protocol;
@@ -90,15 +76,16 @@ final class Departure {
     }
 
     boolean isOver() {
-        return step == Step.OVER;
+        return progress.isAt(Step.OVER);
     }
 
     /** Whether its state is with the other node already, so that nothing can be changed in it. */
     boolean isHandedOver() {
-        return step.compareTo(Step.HANDING_OVER) >= 0;
+        return progress.hasReached(Step.HANDING_OVER);
     }
 
     private List<Effect> prepare(ExpectedMedia expected) {
+        progress.enter(Step.PREPARING);
         return await(steps
                 .take(MoveRequest.Step.PREPARE, MoveForm.PREPARATION.write(effects.preparation(expected)), PREPARED)
                 .thenApply(MoveForm.TRANSPORT::read), MoveOutcome.Kind.REFUSED, this::offer);
@@ -108,180 +95,161 @@ final class Departure {
         if (!protocol.leadTo(there, nanoClock.getAsLong())) {
             return stay(MoveOutcome.Kind.BUSY, Mobility.NOT_YET.why());
         }
-        step = Step.OFFERED;
-        after(ANSWERED, () -> stay(MoveOutcome.Kind.NOT_FOLLOWED,
+        progress.enter(Step.OFFERED);
+        return progress.after(ANSWERED, () -> stay(MoveOutcome.Kind.NOT_FOLLOWED,
                 "the client has not answered within " + ANSWERED.toSeconds() + " s"));
-        return List.of();
     }
 
     private void reach(IceCredentials client) {
-        step = Step.REACHING;
+        progress.enter(Step.REACHING);
         await(steps.take(MoveRequest.Step.REACH, MoveForm.CLIENT.write(client), REACHED).thenApply(MoveForm.PATH::read),
-                MoveOutcome.Kind.NOT_FOLLOWED, found -> {
-                    path = found;
-                    step = Step.DESCRIBING;
-                    effects.describe();
-                    after(TAKEN, () -> stay(MoveOutcome.Kind.BUSY, "its channel does not answer"));
-                    return List.of();
-                });
+                MoveOutcome.Kind.NOT_FOLLOWED, this::describe);
+    }
+
+    private List<Effect> describe(TransportKind found) {
+        path = found;
+        progress.enter(Step.DESCRIBING);
+        effects.describe();
+        return progress.after(TAKEN, () -> stay(MoveOutcome.Kind.BUSY, "its channel does not answer"));
     }
 
     List<Effect> onDescribed(MemberMove.Described described) {
-        if (step != Step.DESCRIBING) {
+        if (!progress.isAt(Step.DESCRIBING)) {
             return List.of();
         }
         if (!media.flush(nanoClock.getAsLong())) {
             return stay(MoveOutcome.Kind.BUSY, "its media loop does not keep up");
         }
-        step = Step.HANDING_OVER;
+        progress.enter(Step.HANDING_OVER);
         MovedConnection moved = new MovedConnection(described.member(), described.belonging(), steps.node(), path);
         return await(media.freeze(), MoveOutcome.Kind.BUSY, frozen -> hold(moved, frozen));
     }
 
     private List<Effect> hold(MovedConnection moved, MediaState frozen) {
         Handover all = new Handover(moved.member(), moved.belonging(), moved.to(),
-                protocol.state(nanoClock.getAsLong()), frozen, effects.wishes(), heard);
+                protocol.state(nanoClock.getAsLong()), frozen, effects.wishes(), late.heard(), media.iceTimes());
         return await(steps.take(MoveRequest.Step.HOLD, MoveForm.HANDOVER.write(all), TAKEN), MoveOutcome.Kind.REFUSED,
                 held -> {
-                    step = Step.GOING;
+                    progress.enter(Step.GOING);
                     List<Effect> waited = late.take();
                     return go(moved, waited, MoveForm.LATE.write(LateMessages.late(waited, effects.apiReason())), 1);
                 });
     }
 
     private List<Effect> go(MovedConnection moved, List<Effect> waited, byte[] body, int attempt) {
-        context.pipeToSelf(steps.take(MoveRequest.Step.GO, body, TAKEN), (done, failure) -> during(Step.GOING, () -> {
-            if (failure == null) {
-                return left(moved);
-            }
-            if (cause(failure) instanceof MoveSteps.RefusedException) {
+        return progress.await(steps.take(MoveRequest.Step.GO, body, TAKEN), done -> left(moved), failure -> {
+            if (failure instanceof MoveSteps.RefusedException) {
                 // Later it may have taken the connection, and seen it end.
                 return attempt == 1
                         ? Stream.concat(waited.stream(), stay(MoveOutcome.Kind.REFUSED, why(failure)).stream()).toList()
                         : lost(failure);
             }
             return attempt < GO_ATTEMPTS ? go(moved, waited, body, attempt + 1) : lost(failure);
-        }));
-        return List.of();
+        });
     }
 
     private List<Effect> left(MovedConnection moved) {
-        step = Step.LEFT;
+        progress.enter(Step.LEFT);
         effects.depart(moved);
-        passOn();
-        after(RELEASED, this::onReleased);
-        return List.of();
+        return progress.after(RELEASED, this::onReleased);
     }
 
     /** The channel has nothing more to tell the client by this node. */
     List<Effect> onReleased() {
-        if (step == Step.LEFT) {
-            context.pipeToSelf(passedOn, (done, failure) -> during(Step.LEFT, () -> over(MoveOutcome.MOVED)));
-        }
+        released = progress.isAt(Step.LEFT);
         return List.of();
     }
 
-    /** Its keys may be in use there, so it cannot go on here. */
+    /** Its keys may be in use there, so it cannot go on here. Nor is it to turn up there after its end was told, if that can be helped. */
     private List<Effect> lost(Throwable failure) {
         LOG.warn("MOVE-LOST | connection_id={} was handed to a node that has not confirmed it, and ends here: {}",
                 effects.id(), why(failure));
+        cancel();
         over(new MoveOutcome(MoveOutcome.Kind.GONE, why(failure)));
         return List.of(Effect.Close.of(CloseReason.CHANNEL_UNAVAILABLE));
     }
 
     private List<Effect> stay(MoveOutcome.Kind kind, String why) {
-        steps.take(MoveRequest.Step.CANCEL, new byte[0], TAKEN);
+        if (progress.hasReached(Step.PREPARING)) {
+            cancel();
+        }
         media.thaw();
-        if (step.compareTo(Step.DESCRIBING) >= 0) {
+        if (progress.hasReached(Step.DESCRIBING)) {
             effects.stay();
         }
         over(new MoveOutcome(kind, why));
         return Stream.concat(protocol.stay(nanoClock.getAsLong()).stream(), late.take().stream()).toList();
     }
 
+    private void cancel() {
+        steps.take(MoveRequest.Step.CANCEL, new byte[0], TAKEN);
+    }
+
     /** The connection has ended here. */
     void onEnded() {
-        if (step.compareTo(Step.GOING) < 0) {
+        if (!progress.hasReached(Step.GOING)) {
             stay(MoveOutcome.Kind.GONE, "it has ended");
         }
-        over(step == Step.LEFT ? MoveOutcome.MOVED : new MoveOutcome(MoveOutcome.Kind.GONE, "it has ended"));
+        over(progress.isAt(Step.LEFT) ? MoveOutcome.MOVED : new MoveOutcome(MoveOutcome.Kind.GONE, "it has ended"));
     }
 
-    private List<Effect> over(MoveOutcome how) {
-        step = Step.OVER;
+    private void over(MoveOutcome how) {
+        progress.enter(Step.OVER);
         outcome.complete(how);
-        return List.of();
     }
 
-    /** What the protocol wants done: returns what is done here and now. */
+    /** What the protocol wants done: returns what is done here and now. To be called after everything that its actor hears. */
     List<Effect> filter(List<Effect> wanted) {
         List<Effect> now = new ArrayList<>();
         for (Effect effect : wanted) {
             if (effect instanceof Effect.Follows follows) {
                 reach(follows.client());
-            } else if (step == Step.HANDING_OVER && effect instanceof Effect.Close) {
+            } else if (progress.isAt(Step.HANDING_OVER) && effect instanceof Effect.Close) {
                 now.addAll(stay(MoveOutcome.Kind.GONE, "it has ended"));
                 now.add(effect);
             } else if (isHandedOver() && !isOver()
                     && (effect instanceof Effect.Send || effect instanceof Effect.Close)) {
                 late.add(effect);
             } else {
-                note(effect);
+                late.told(effect);
                 now.add(effect);
             }
         }
-        if (step == Step.LEFT) {
+        if (progress.isAt(Step.LEFT) && !passing) {
             passOn();
         }
         return now;
     }
 
-    private void note(Effect effect) {
-        if (effect instanceof Effect.Send send && send.label() == Label.NOTIFY
-                && heard.size() < ToldOnce.MAX_REMEMBERED) {
-            ToldOnce.passage(send.json()).ifPresent(heard::add);
+    /** What gets lost is lost like what a node that dies had to say. */
+    private void passOn() {
+        Late more = LateMessages.late(late.take(), effects.apiReason());
+        passing = !more.messages().isEmpty() || more.disconnect().isPresent();
+        if (passing) {
+            progress.await(steps.take(MoveRequest.Step.LATE, MoveForm.LATE.write(more), TAKEN), done -> passed(),
+                    failure -> passed());
+        } else if (released) {
+            over(MoveOutcome.MOVED);
         }
     }
 
-    /** One after the other; what gets lost is lost like what a node that dies had to say. */
-    private void passOn() {
-        Late more = LateMessages.late(late.take(), effects.apiReason());
-        if (!more.messages().isEmpty() || more.disconnect().isPresent()) {
-            passedOn = passedOn
-                    .thenCompose(before -> steps.take(MoveRequest.Step.LATE, MoveForm.LATE.write(more), TAKEN));
-        }
+    private List<Effect> passed() {
+        passing = false;
+        return List.of();
     }
 
     /** @param failed what it means if it does not come */
     private <T> List<Effect> await(CompletionStage<T> awaited, MoveOutcome.Kind failed,
             Function<T, List<Effect>> next) {
-        Step now = step;
-        context.pipeToSelf(awaited,
-                (value, failure) -> during(now, () -> failure == null
-                        ? next.apply(value)
-                        : stay(cause(failure) instanceof MoveSteps.RefusedException ? MoveOutcome.Kind.REFUSED : failed,
-                                why(failure))));
-        return List.of();
+        return progress.await(awaited, next, failure -> stay(
+                failure instanceof MoveSteps.RefusedException ? MoveOutcome.Kind.REFUSED : failed, why(failure)));
     }
 
-    private void after(Duration limit, Supplier<List<Effect>> next) {
-        context.scheduleOnce(limit, context.getSelf(), during(step, next));
-    }
-
-    private Continued during(Step asked, Supplier<List<Effect>> next) {
-        return new Continued(() -> step == asked ? next.get() : List.of());
-    }
-
-    private static Throwable cause(Throwable failure) {
-        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-    }
-
-    private String why(Throwable failure) {
-        Throwable cause = cause(failure);
+    private String why(Throwable cause) {
         if (cause instanceof MoveSteps.RefusedException) {
             return steps.node() + " does not take it: " + cause.getMessage();
         }
-        if (step == Step.REACHING) {
+        if (progress.isAt(Step.REACHING)) {
             return "the client has not got through to " + steps.node() + " within " + REACHED.toSeconds()
                     + " s, or that has not said so";
         }

@@ -1,6 +1,7 @@
 package starling.media.actor.connection;
 
 import java.util.concurrent.TimeUnit;
+import starling.media.move.Handover;
 import starling.media.port.MediaMeter;
 
 /** Adds up how long a connection's ICE state machine was in trouble. Thread safe; time is a parameter. */
@@ -17,6 +18,13 @@ final class IceClock {
         checkingNanos += inState(CHECKING, nowNanos);
         disconnectedNanos += inState(DISCONNECTED, nowNanos);
         state = next;
+        sinceNanos = nowNanos;
+    }
+
+    /** The client has come from another node, which has counted this; what it took to get here was no trouble. */
+    synchronized void resume(Handover.IceTimes before, long nowNanos) {
+        checkingNanos = TimeUnit.MILLISECONDS.toNanos(before.checkingMillis());
+        disconnectedNanos = TimeUnit.MILLISECONDS.toNanos(before.disconnectedMillis());
         sinceNanos = nowNanos;
     }
 

@@ -8,6 +8,7 @@ import starling.core.json.JsonText;
 import starling.core.member.CloseReason;
 import starling.core.signaling.Effect;
 import starling.core.signaling.Label;
+import starling.media.move.Handover;
 import starling.media.move.Late;
 
 /** What is meant for a client whose node has fallen silent: it waits here until it is known which node goes on. For one thread. */
@@ -17,11 +18,25 @@ final class LateMessages {
     private static final int MAX_MESSAGES = 1000;
 
     private final List<Effect> waiting = new ArrayList<>();
+    private final List<String> heard = new ArrayList<>();
 
     void add(Effect effect) {
         if (waiting.size() < MAX_MESSAGES || effect instanceof Effect.Close) {
             waiting.add(effect);
         }
+    }
+
+    /** The client is told this by this node after the move began, so that the next one is not to tell it again. */
+    void told(Effect effect) {
+        if (effect instanceof Effect.Send send && send.label() == Label.NOTIFY
+                && heard.size() < ToldOnce.MAX_REMEMBERED) {
+            ToldOnce.passage(send.json()).ifPresent(heard::add);
+        }
+    }
+
+    /** See {@link Handover}. */
+    List<String> heard() {
+        return heard;
     }
 
     /** What has waited, for this node. */

@@ -13,9 +13,9 @@ import starling.core.signaling.Label;
 final class ToldOnce {
     /** More than that is told twice rather than remembered. */
     static final int MAX_REMEMBERED = 1000;
-    /** Somebody comes and goes once, so that can be remembered for as long as nodes may take to hear of it. */
+    /** As long as the node before may pass something on, and as nodes may take to hear that somebody came or went, which happens once. */
     static final long ONCE_NANOS = 30_000_000_000L;
-    /** All else may truly happen again. */
+    /** All else that the node before has told may truly happen again here. */
     private static final long AGAIN_NANOS = 1_000_000_000L;
 
     private record Told(String what, boolean here, long untilNanos) {}
@@ -54,7 +54,7 @@ final class ToldOnce {
             }
         }
         if (told.size() < MAX_REMEMBERED) {
-            told.add(new Told(what, here, nowNanos + (isPassage(what) ? ONCE_NANOS : AGAIN_NANOS)));
+            told.add(new Told(what, here, nowNanos + (here || isPassage(what) ? ONCE_NANOS : AGAIN_NANOS)));
         }
         return true;
     }

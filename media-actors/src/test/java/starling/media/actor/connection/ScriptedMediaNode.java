@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import starling.core.datachannel.ChannelOffer;
 import starling.core.health.FlowHistory;
+import starling.core.ice.IceCredentials;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.media.LocalTransport;
@@ -28,6 +29,7 @@ import starling.core.media.WantedEncodings;
 import starling.core.messaging.MessagingChannel;
 import starling.core.messaging.MessagingTerms;
 import starling.media.engine.MediaEvents;
+import starling.media.engine.MediaMoves;
 import starling.media.engine.MediaNode;
 import starling.media.engine.MediaStats;
 import starling.media.engine.NodeMediaStats;
@@ -48,6 +50,8 @@ public final class ScriptedMediaNode implements MediaNode {
     public volatile boolean looked;
     /** Connections, by one question. */
     public volatile int mostLookedAt;
+    /** Its part in moves; empty: it exchanges no media with other nodes. */
+    volatile Optional<MediaMoves> moves = Optional.empty();
     private volatile boolean full;
 
     /** From now on every command finds the loop's queue full, or not. */
@@ -137,6 +141,16 @@ public final class ScriptedMediaNode implements MediaNode {
     }
 
     @Override
+    public Optional<MediaMoves> moves() {
+        return moves;
+    }
+
+    @Override
+    public boolean restart(ConnectionId connection, IceCredentials own, IceCredentials client) {
+        return accept("restart " + own.ufrag() + " " + client.ufrag());
+    }
+
+    @Override
     public boolean lose(ConnectionId connection, RtpLoss loss) {
         return accept("lose " + loss.incomingPercent() + " " + loss.outgoingPercent());
     }
@@ -166,7 +180,12 @@ public final class ScriptedMediaNode implements MediaNode {
         sessions.clear();
     }
 
-    private synchronized boolean accept(String call) {
+    /** A session ends without being told to close. */
+    void forget(ConnectionId connection) {
+        sessions.remove(connection);
+    }
+
+    synchronized boolean accept(String call) {
         if (!full) {
             calls.add(call);
         }
