@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import starling.cluster.move.Destinations;
-import starling.cluster.move.Handover;
+import starling.cluster.move.MoveRound;
 import starling.cluster.move.MoveTally;
 import starling.cluster.move.Party;
 import starling.cluster.placement.NodeLoad;
@@ -25,7 +25,7 @@ import starling.core.id.ConnectionId;
  * calls nobody is cut, as he would have nowhere to go, unless there is a time by which the node has to be empty. Does something only in
  * {@link #step}; not thread safe.
  */
-final class Evacuation implements Handover.Results {
+final class Evacuation implements MoveRound.Results {
     /** 200 a second: each costs another node a whole set-up. */
     static final int DISMISSED_PER_STEP = 10;
     static final long BETWEEN_ROUNDS_NANOS = Duration.ofSeconds(1).toNanos();
@@ -43,7 +43,7 @@ final class Evacuation implements Handover.Results {
     private final Map<ConnectionId, String> immovable = new LinkedHashMap<>();
     private final Deque<ConnectionId> closing = new ArrayDeque<>();
     private @Nullable ClosingPlan plan;
-    private @Nullable Handover round;
+    private @Nullable MoveRound round;
     private long nextRoundNanos;
     private boolean unplacedInRound;
     private OptionalLong closeByNanos = OptionalLong.empty();
@@ -84,7 +84,7 @@ final class Evacuation implements Handover.Results {
         return plan != null;
     }
 
-    /** Every {@link Handover#TICK}. */
+    /** Every {@link MoveRound#TICK}. */
     void step(long now) {
         nowNanos = now;
         boolean heard = now - heardNanos >= 0;
@@ -122,13 +122,13 @@ final class Evacuation implements Handover.Results {
 
     private void beginRound(Destinations others) {
         Optional<String> why = others.obstacle()
-                .or(() -> Optional.of(Handover.NO_ROOM).filter(full -> !hasRoom(others)));
+                .or(() -> Optional.of(MoveRound.NO_ROOM).filter(full -> !hasRoom(others)));
         if (why.isPresent()) {
             hinder(why.get());
             return;
         }
         unplacedInRound = false;
-        round = new Handover(occupants.moves(), others, Optional.empty(), Party.of(occupants.established().stream()
+        round = new MoveRound(occupants.moves(), others, Optional.empty(), Party.of(occupants.established().stream()
                 .filter(one -> !done.contains(one.connection()) && !immovable.containsKey(one.connection())).toList()),
                 this, nowNanos);
     }

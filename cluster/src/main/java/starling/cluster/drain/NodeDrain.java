@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import starling.cluster.membership.LocalNode;
 import starling.cluster.move.Destinations;
-import starling.cluster.move.Handover;
+import starling.cluster.move.MoveRound;
 import starling.cluster.move.Later;
 import starling.cluster.move.MoveTally;
 import starling.cluster.node.NodeMode;
@@ -159,7 +159,7 @@ public final class NodeDrain {
             running.step(nanoClock.getAsLong());
         }
         if (draining() && (running.waits() || local.connections().count() > 0)) {
-            later.run(Handover.TICK, () -> step(running));
+            later.run(MoveRound.TICK, () -> step(running));
         } else {
             finish();
         }

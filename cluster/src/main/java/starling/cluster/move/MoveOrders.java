@@ -52,25 +52,25 @@ final class MoveOrders {
     }
 
     /** Each step is begun by the one before. */
-    private final class Order implements Handover.Results {
+    private final class Order implements MoveRound.Results {
         private final CompletableFuture<MoveTally> done = new CompletableFuture<>();
         private final long sinceNanos = nanoClock.getAsLong();
-        private final Handover handover;
+        private final MoveRound round;
         private MoveTally tally = MoveTally.NONE;
 
         Order(Party party, String node) {
-            handover = new Handover(port.get(), destinations, Optional.of(node), List.of(party), this, sinceNanos);
+            round = new MoveRound(port.get(), destinations, Optional.of(node), List.of(party), this, sinceNanos);
         }
 
         void step() {
             long now = nanoClock.getAsLong();
-            if (handover.step(now) && now - sinceNanos < LIMIT.toNanos()) {
-                later.run(Handover.TICK, this::step);
+            if (round.step(now) && now - sinceNanos < LIMIT.toNanos()) {
+                later.run(MoveRound.TICK, this::step);
                 return;
             }
             String late = " after " + LIMIT.toSeconds() + " s";
-            done.complete(tally.with("its turn had not come" + late + "; move the channel again", handover.waiting())
-                    .with("still on its way" + late + "; it may yet arrive", handover.underWay()));
+            done.complete(tally.with("its turn had not come" + late + "; move the channel again", round.waiting())
+                    .with("still on its way" + late + "; it may yet arrive", round.underWay()));
         }
 
         @Override

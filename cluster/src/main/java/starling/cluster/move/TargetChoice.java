@@ -9,7 +9,7 @@ import java.util.Optional;
 import starling.cluster.placement.NodeLoad;
 
 /**
- * Chooses the nodes for the channels of one {@link Handover}, and counts what it has sent to each: reports of that come too late for a
+ * Chooses the nodes for the channels of one {@link MoveRound}, and counts what it has sent to each: reports of that come too late for a
  * burst. Not thread safe.
  */
 final class TargetChoice {

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import starling.cluster.move.FakeMoves;
-import starling.cluster.move.Handover;
+import starling.cluster.move.MoveRound;
 import starling.cluster.move.MoveTally;
 import starling.core.id.ConnectionId;
 import starling.core.member.Role;
@@ -82,7 +82,7 @@ class EvacuationTest implements Occupants {
         moves.obstacle = Optional.empty();
         moves.node("b", 1000, 1000);
         until(200 * SECOND);
-        assertEquals(Handover.NO_ROOM, evacuation.obstacle());
+        assertEquals(MoveRound.NO_ROOM, evacuation.obstacle());
 
         moves.node("b", 0, 1000).outcome = (connection, node) -> ends(MoveOutcome.Kind.REFUSED, "it has no majority");
         until(300 * SECOND);
@@ -141,7 +141,7 @@ class EvacuationTest implements Occupants {
     }
 
     private void until(long endNanos) {
-        for (; nanos <= endNanos; nanos += Handover.TICK.toNanos()) {
+        for (; nanos <= endNanos; nanos += MoveRound.TICK.toNanos()) {
             evacuation.step(nanos);
         }
     }

@@ -77,7 +77,7 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
     private final Map<Integer, Recorded> byTap = new HashMap<>();
     private final Map<RecordingId, Here> recordings = new HashMap<>();
     private final ClosedRecordings closed = new ClosedRecordings();
-    private final HandOver handOver = new HandOver();
+    private final ArchiveNotices notices = new ArchiveNotices();
     private final Thread thread = new Thread(this::run, "recorder");
     private volatile Function<RecordingId, CompletionStage<OtherParts>> others = id -> CompletableFuture
             .completedStage(OtherParts.NONE);
@@ -135,13 +135,13 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
 
     /** What is done here is told to these nodes where connections move; see {@link #heard}. */
     public void handOverTo(BiFunction<RecordingId, RecordingPart, CompletionStage<?>> nodes) {
-        handOver.to(nodes);
+        notices.to(nodes);
     }
 
     /** Completes when the others know of the files of all who have moved away by now, or are not going to. */
     public CompletionStage<Boolean> handedOver() {
         CompletableFuture<Boolean> told = new CompletableFuture<>();
-        order(() -> finishing.execute(() -> handOver.done().thenAccept(told::complete)));
+        order(() -> finishing.execute(() -> notices.done().thenAccept(told::complete)));
         return told;
     }
 
@@ -159,7 +159,7 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
     public void movedAway(ConnectionId connection) {
         order(() -> tapsOf(connection).forEach(tap -> {
             NodeRecording files = endHere(tap, true).files();
-            finishing.execute(() -> handOver.tell(files.recording.order().id(), files.afterMove()));
+            finishing.execute(() -> notices.tell(files.recording.order().id(), files.afterMove()));
         }));
     }
 
@@ -332,7 +332,7 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
         if (!reports) {
             finishing.execute(() -> {
                 closed.add(part.files());
-                handOver.tell(recording.order().id(), part.files().legacy());
+                notices.tell(recording.order().id(), part.files().legacy());
                 part.files().close(end, null);
             });
             return;

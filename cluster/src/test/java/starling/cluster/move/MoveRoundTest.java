@@ -25,7 +25,7 @@ import starling.media.members.ListedConnection;
 import starling.media.move.MoveOutcome;
 
 /** Who goes where and when, in virtual time. */
-class HandoverTest implements Handover.Results {
+class MoveRoundTest implements MoveRound.Results {
     private final FakeMoves moves = new FakeMoves();
     private final List<ListedConnection> members = new ArrayList<>();
     private final Map<String, Integer> told = new TreeMap<>();
@@ -61,7 +61,7 @@ class HandoverTest implements Handover.Results {
         finish(begin());
 
         assertEquals("bbc", moves.targets());
-        assertEquals(Map.of("moved", 3, "unplaced " + Handover.NO_ROOM, 1), told);
+        assertEquals(Map.of("moved", 3, "unplaced " + MoveRound.NO_ROOM, 1), told);
     }
 
     @Test
@@ -84,7 +84,7 @@ class HandoverTest implements Handover.Results {
         moves.node("b", 0, 100).node("c", 0, 100);
         enter("room", 3);
         moves.outcome = (connection, node) -> connection.equals(members.get(0).connection())
-                || (connection.equals(members.get(1).connection()) && nanos < Handover.AGAIN_NANOS)
+                || (connection.equals(members.get(1).connection()) && nanos < MoveRound.AGAIN_NANOS)
                         ? ends(MoveOutcome.Kind.BUSY, "being set up")
                         : Optional.of(MoveOutcome.MOVED);
 
@@ -99,14 +99,14 @@ class HandoverTest implements Handover.Results {
         moves.node("b", 0, 1000);
         IntStream.range(0, 200).forEach(channel -> enter("call " + channel, 2));
         moves.outcome = (connection, node) -> Optional.empty();
-        Handover handover = begin();
+        MoveRound round = begin();
 
-        handover.step(0);
-        handover.step(Handover.OVERDUE_NANOS - 1);
-        assertEquals(Handover.SIDE_BY_SIDE, moves.begun.size());
+        round.step(0);
+        round.step(MoveRound.OVERDUE_NANOS - 1);
+        assertEquals(MoveRound.SIDE_BY_SIDE, moves.begun.size());
 
-        handover.step(Handover.OVERDUE_NANOS);
-        assertEquals(2 * Handover.SIDE_BY_SIDE, moves.begun.size());
+        round.step(MoveRound.OVERDUE_NANOS);
+        assertEquals(2 * MoveRound.SIDE_BY_SIDE, moves.begun.size());
     }
 
     @Test
@@ -114,11 +114,11 @@ class HandoverTest implements Handover.Results {
         moves.node("b", 0, 20_000).node("c", 0, 20_000);
         IntStream.range(0, 10_000).forEach(viewer -> members.add(moves.member("stage", Role.RECVONLY)));
         enter("stage", 1);
-        Handover handover = begin();
+        MoveRound round = begin();
 
-        handover.step(0);
-        assertEquals(Handover.PORTION, moves.begun.size());
-        finish(handover);
+        round.step(0);
+        assertEquals(MoveRound.PORTION, moves.begun.size());
+        finish(round);
 
         assertEquals(members.get(10_000).connection(), moves.begun.get(0).connection());
         assertEquals("b".repeat(10_001), moves.targets());
@@ -127,14 +127,14 @@ class HandoverTest implements Handover.Results {
     @Test
     void shouldBeginNoMoreOnceAnOlderNodeHasCome() {
         moves.node("b", 0, 1000);
-        enter("room", Handover.PORTION + 1);
-        Handover handover = begin();
-        handover.step(0);
+        enter("room", MoveRound.PORTION + 1);
+        MoveRound round = begin();
+        round.step(0);
 
         moves.obstacle = Optional.of("older");
-        finish(handover);
+        finish(round);
 
-        assertEquals(Map.of("moved", Handover.PORTION, "unplaced older", 1), told);
+        assertEquals(Map.of("moved", MoveRound.PORTION, "unplaced older", 1), told);
     }
 
     @Test
@@ -150,7 +150,7 @@ class HandoverTest implements Handover.Results {
         MoveOrders orders = new MoveOrders(() -> moves, moves, () -> nanos, (delay, task) -> tasks.add(task));
 
         CompletionStage<MoveTally> tally = orders.hand(Party.of(members).get(0), "c");
-        for (; !tasks.isEmpty() && nanos <= MoveOrders.LIMIT.toNanos(); nanos += Handover.TICK.toNanos()) {
+        for (; !tasks.isEmpty() && nanos <= MoveOrders.LIMIT.toNanos(); nanos += MoveRound.TICK.toNanos()) {
             tasks.remove().run();
         }
 
@@ -177,13 +177,13 @@ class HandoverTest implements Handover.Results {
         return new ChannelId(channel);
     }
 
-    private Handover begin() {
-        return new Handover(moves, moves, Optional.empty(), Party.of(members), this, nanos);
+    private MoveRound begin() {
+        return new MoveRound(moves, moves, Optional.empty(), Party.of(members), this, nanos);
     }
 
-    private void finish(Handover handover) {
-        while (handover.step(nanos)) {
-            nanos += Handover.TICK.toNanos();
+    private void finish(MoveRound round) {
+        while (round.step(nanos)) {
+            nanos += MoveRound.TICK.toNanos();
             assertTrue(nanos < TimeUnit.SECONDS.toNanos(20), "it comes to no end");
         }
     }

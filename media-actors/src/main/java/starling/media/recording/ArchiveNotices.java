@@ -13,7 +13,7 @@ import starling.media.channel.RecordingPart;
  * Tells the other nodes whose files are done here. A node that connections leave is mostly about to be stopped: when the report is
  * written it cannot be asked any more, or has forgotten. Any thread.
  */
-final class HandOver {
+final class ArchiveNotices {
     private final Set<CompletableFuture<?>> underWay = ConcurrentHashMap.newKeySet();
     private volatile BiFunction<RecordingId, RecordingPart, CompletionStage<?>> others = (id,
             page) -> CompletableFuture.completedStage(true);

@@ -26,7 +26,7 @@ import starling.media.move.MoveTarget;
  * Moves some connections of this node to others: those of a channel to the same node and at the same time, as they share key frames, and
  * several channels side by side. Does something only in {@link #step}; not thread safe.
  */
-public final class Handover {
+public final class MoveRound {
     /** From one {@link #step} to the next. */
     public static final Duration TICK = Duration.ofMillis(50);
     /** Why nobody moves, if the other nodes could take them in principle. */
@@ -94,7 +94,7 @@ public final class Handover {
     private final List<Attempt> underWay = new ArrayList<>();
 
     /** @param wanted the only node to move to; empty: the best for each channel */
-    public Handover(MovePort port, Destinations destinations, Optional<String> wanted, List<Party> parties,
+    public MoveRound(MovePort port, Destinations destinations, Optional<String> wanted, List<Party> parties,
             Results results, long nowNanos) {
         this.port = port;
         this.destinations = destinations;
