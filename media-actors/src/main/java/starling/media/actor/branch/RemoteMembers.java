@@ -142,7 +142,8 @@ final class RemoteMembers {
         attached = true;
         stream = news.stream();
         next = 1;
-        pending = !news.pending().isEmpty();
+        // One that counts no audience never says that it has heard from all. Nobody moves in its cluster.
+        pending = !news.pending().isEmpty() && news.audience().isPresent();
         Set<String> kept = new HashSet<>(news.pending());
         expected.clear();
         branches.clear();

@@ -45,6 +45,7 @@ import starling.media.actor.command.FilterRequest;
 import starling.media.actor.command.MemberMove;
 import starling.media.actor.command.NodeCommand;
 import starling.media.actor.command.StreamChange;
+import starling.media.channel.Audience;
 import starling.media.channel.BranchNews;
 import starling.media.channel.HubNews;
 import starling.media.channel.NewsPage;
@@ -276,7 +277,8 @@ class BranchMovesTest {
     void shouldWaitOnlySoLongForANodeThatHasNotSaidWhomItHas() {
         enterBoth();
         change(A, List.of(facts(carol, 0)));
-        hears(new HubNews.Attached(++stream, life, session, List.of(), Set.of(A.node(), B.node()), true));
+        hears(new HubNews.Attached(++stream, life, session, List.of(), Set.of(A.node(), B.node()), true,
+                Optional.of(Audience.NONE)));
         branch.tell(new BranchCommand.NodeGone(A));
         pass(BranchHearing.SEARCH_SECONDS - 1);
         assertEquals(0, events("connection.destroyed", toBob));
@@ -284,6 +286,18 @@ class BranchMovesTest {
         pass(1);
         assertEquals(1, events("connection.destroyed", toBob));
         assertEquals(1, fixture.cluster.heard.size());
+    }
+
+    @Test
+    void shouldMissNobodyForLongerUnderABookkeepingOfAnOlderVersion() {
+        enterBoth();
+        change(A, List.of(facts(carol, 0)));
+        hears(new HubNews.Attached(++stream, life, session, List.of(), Set.of(A.node(), B.node()), true));
+
+        branch.tell(new BranchCommand.NodeGone(A));
+        pass(1);
+
+        assertEquals(1, events("connection.destroyed", toBob));
     }
 
     @Test
