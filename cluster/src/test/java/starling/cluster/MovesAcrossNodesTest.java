@@ -148,6 +148,21 @@ class MovesAcrossNodesTest {
 
     @Test
     @Order(1)
+    void shouldSendACallAfterAConnectionThatIsBeingHandedOver() throws Exception {
+        ConnectionId moving = enter(1, 1);
+        table(1).handedOver = new CompletableFuture<>();
+        CompletionStage<Optional<String>> owner = members(1).owner(moving)
+                .thenApply(node -> node.map(found -> found.name().value()));
+
+        table(2).here.add(moving);
+        table(1).here.remove(moving);
+        table(1).handedOver.complete(null);
+
+        assertEquals(Optional.of(name(2)), get(owner));
+    }
+
+    @Test
+    @Order(1)
     void shouldListAndReachOnceWhoIsOnTwoNodes() throws Exception {
         ConnectionId moving = enter(1, 2);
         table(3).here.add(moving);

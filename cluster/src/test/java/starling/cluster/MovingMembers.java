@@ -39,12 +39,15 @@ final class MovingMembers implements MovePort {
     volatile String capture = "";
     /** Lists are made when this is complete. */
     volatile CompletableFuture<Void> lists = CompletableFuture.completedFuture(null);
+    /** Who is here is being handed over until this is complete. */
+    volatile CompletableFuture<Void> handedOver = CompletableFuture.completedFuture(null);
     final CountDownLatch listing = new CountDownLatch(1);
 
     /** With as much as these tests ask. */
     MemberPort port() {
         return fake(MemberPort.class, (method, arguments) -> switch (method) {
             case "moves" -> this;
+            case "afterMove" -> handedOver;
             case "hasBranch" -> !here.isEmpty();
             case "channelOf" -> {
                 looks.incrementAndGet();

@@ -109,7 +109,8 @@ public final class AllMembers {
 
     /** The other node that a call about a connection is sent to, which has it or knows further; empty: it is here, or nowhere. */
     public CompletionStage<Optional<MemberNode>> owner(ConnectionId connection) {
-        return whereabouts().map(where -> where.next(connection)).orElseGet(() -> done(Optional.empty()));
+        return here.afterMove(connection).thenCompose(
+                over -> whereabouts().map(where -> where.next(connection)).orElseGet(() -> done(Optional.empty())));
     }
 
     private Optional<Whereabouts> whereabouts() {

@@ -82,6 +82,7 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
     private final MemberTable members = new MemberTable();
     private final RtcStatsTable rtcStats = new RtcStatsTable();
     private final Map<ChannelId, Local> branches = new ConcurrentHashMap<>();
+    private final MoveWaits waits = new MoveWaits();
     private final FilterPort filters = new BranchFilters(this::tell);
     private volatile Optional<ActorRef<NodeCommand>> node = Optional.empty();
     private final LocalMoves moves = new LocalMoves(id -> Optional.ofNullable(connections.get(id)), this::receive);
@@ -133,11 +134,26 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
         return channel;
     }
 
+    /** The branch has been told of a step, too: operations that have waited for it come behind it there. */
+    void passedOn(MemberMove step) {
+        if (step instanceof MemberMove.Stay stay) {
+            waits.end(stay.id());
+        } else if (step instanceof MemberMove.Depart depart) {
+            waits.end(depart.moved().member().connectionId());
+        }
+    }
+
+    @Override
+    public CompletionStage<?> afterMove(ConnectionId connection) {
+        return waits.over(connection);
+    }
+
     /** What a step of a move changes here; told by the parent of all connections before the branch hears of it. */
     void moved(MemberMove step) {
         Optional<SessionTally> tally = Optional.ofNullable(branches.get(step.channel())).map(Local::tally);
         if (step instanceof MemberMove.Describe describe) {
             members.described(describe.id(), clock.instant().plus(MemberMove.DESCRIBED));
+            waits.begin(describe.id());
         } else if (step instanceof MemberMove.Stay stay) {
             members.stays(stay.id());
         } else if (step instanceof MemberMove.Arrive arrive) {
@@ -173,6 +189,7 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
         resources.remove(id);
         rtcStats.remove(id);
         Optional<MemberTable.Row> gone = members.left(id);
+        waits.end(id);
         gone.filter(row -> row.created().isPresent()).map(row -> branches.get(row.member().channelId()))
                 .ifPresent(local -> local.tally().left());
         return gone.map(row -> row.member().channelId());

@@ -186,6 +186,7 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
         } else if (step instanceof MemberMove.Depart depart) {
             registry.tell(depart.moved().member().connectionId(), new MemberMove.Released());
         }
+        registry.passedOn(step);
         return this;
     }
 

@@ -2,6 +2,7 @@ package starling.media.members;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import starling.core.id.ChannelId;
 import starling.core.id.ClientId;
@@ -20,6 +21,11 @@ public interface MemberPort {
 
     /** The channel of a connection here; empty if it is not here, or in no channel yet. */
     Optional<ChannelId> channelOf(ConnectionId connection);
+
+    /** Completes at once, unless the connection is being handed to another node: then when it has gone or stayed, or after a few seconds. */
+    default CompletionStage<?> afterMove(ConnectionId connection) {
+        return CompletableFuture.completedFuture(true);
+    }
 
     /** Members here that are selected, those on their way in included. */
     int count(MemberSelection selection);

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -110,6 +111,27 @@ class LocalRegistryTest {
                 registry.sessions(Optional.empty(), Optional.empty(), 1));
         registry.push(MemberSelection.all(ROOM), "1");
         next.expectMessage(new ConnectionCommand.Pushed("1"));
+    }
+
+    @Test
+    void shouldHaveOperationsWaitUntilAMemberHasGoneOrStayed() {
+        open("room");
+        Member member = join("room", Role.SENDONLY);
+        ConnectionId id = member.connectionId();
+        connect(member);
+        MovedConnection moved = new MovedConnection(member, new Belonging("a", 1, session, 0, registry.luggage(id)),
+                "b", TransportKind.DIRECT_UDP);
+
+        for (MemberMove last : List.of(new MemberMove.Stay(ROOM, id), new MemberMove.Depart(moved))) {
+            registry.moved(new MemberMove.Describe(ROOM, id));
+            CompletableFuture<?> waiting = registry.afterMove(id).toCompletableFuture();
+            registry.moved(last);
+            assertFalse(waiting.isDone());
+
+            registry.passedOn(last);
+            assertTrue(registry.afterMove(id).toCompletableFuture().isDone());
+            assertEquals(true, waiting.join());
+        }
     }
 
     @Test
