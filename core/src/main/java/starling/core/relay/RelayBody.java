@@ -14,7 +14,8 @@ import starling.core.media.TrackKey;
  *
  * <pre>
  * MEDIA        handle, number (48 bits), RTP packet in forward form, or nothing with SKIPPED
- * SUBSCRIBE    handle, encoding (4 bits), kind (4 bits; 0 audio, 1 video), connection id (26 characters)
+ * SUBSCRIBE    handle, encoding (4 bits), kind (4 bits; 0 audio, 1 video), connection id (26 characters), and with GOES_ON:
+ *              highest number that the node has (48 bits)
  * UNSUBSCRIBE  handle
  * KEY_FRAME    handle
  * NACK         handle, generic NACK (RFC 4585 6.2.1) with the numbers' low 16 bits
@@ -46,6 +47,8 @@ public final class RelayBody {
     public static final int SKIPPED = 2;
     /** MEDIA: sent again on request. */
     public static final int AGAIN = 4;
+    /** SUBSCRIBE: the node has had the pictures by another way until now, so it needs no key frame. Older nodes are never told: only a move makes it so. */
+    public static final int GOES_ON = 1;
     /** STATE: has a sender report. */
     public static final int REPORT = 1;
     /** STATE: its sender may make no key frame when asked, so nobody is to wait for one; older nodes do not look at it. */
@@ -58,6 +61,7 @@ public final class RelayBody {
     public static final int MEDIA_SIZE = 10;
     private static final int ID_SIZE = 26;
     private static final int SUBSCRIBE_SIZE = HANDLE_SIZE + 1 + ID_SIZE;
+    private static final int GOES_ON_SIZE = SUBSCRIBE_SIZE + 6;
     private static final int STATE_SIZE = 10;
     private static final int REPORT_SIZE = STATE_SIZE + 20;
     private static final int RATES_SIZE = HANDLE_SIZE + 3 * SourceKey.ENCODINGS;
@@ -71,7 +75,7 @@ public final class RelayBody {
     public static boolean isValid(int kind, int flags, int length) {
         return switch (kind) {
             case MEDIA -> (flags & SKIPPED) != 0 ? length == MEDIA_SIZE : length > MEDIA_SIZE;
-            case SUBSCRIBE -> length == SUBSCRIBE_SIZE;
+            case SUBSCRIBE -> length == ((flags & GOES_ON) != 0 ? GOES_ON_SIZE : SUBSCRIBE_SIZE);
             case UNSUBSCRIBE, KEY_FRAME -> length == HANDLE_SIZE;
             case NACK -> length > HANDLE_SIZE;
             case STATE -> length == ((flags & REPORT) != 0 ? REPORT_SIZE : STATE_SIZE);
@@ -100,7 +104,11 @@ public final class RelayBody {
 
     /** MEDIA: the packet's number at its source; STATE: the highest, -1 if there is none. */
     public static long sequence(byte[] b, int off) {
-        long value = (long) BigEndian.u16(b, off + HANDLE_SIZE) << 32 | BigEndian.u32(b, off + HANDLE_SIZE + 2);
+        return sequenceAt(b, off + HANDLE_SIZE);
+    }
+
+    private static long sequenceAt(byte[] b, int at) {
+        long value = (long) BigEndian.u16(b, at) << 32 | BigEndian.u32(b, at + 2);
         return value == MAX_SEQUENCE ? -1 : value;
     }
 
@@ -110,6 +118,17 @@ public final class RelayBody {
         byte[] id = key.connection().value().getBytes(StandardCharsets.US_ASCII);
         System.arraycopy(id, 0, b, off + HANDLE_SIZE + 1, ID_SIZE);
         return SUBSCRIBE_SIZE;
+    }
+
+    /** With {@link #GOES_ON}. */
+    public static int writeSubscribe(byte[] b, int off, int handle, SourceKey key, long highest) {
+        putSequence(b, off + writeSubscribe(b, off, handle, key), highest);
+        return GOES_ON_SIZE;
+    }
+
+    /** SUBSCRIBE: the highest number that the node has; -1: none. */
+    public static long goesOnAfter(byte[] b, int off, int flags) {
+        return (flags & GOES_ON) == 0 ? -1 : sequenceAt(b, off + SUBSCRIBE_SIZE);
     }
 
     /** SUBSCRIBE: what is wanted, or null if that is no source. */

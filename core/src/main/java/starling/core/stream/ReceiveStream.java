@@ -1,6 +1,7 @@
 package starling.core.stream;
 
 import java.util.Optional;
+import java.util.Set;
 import starling.core.buffer.PacketBuffer;
 import starling.core.codec.KeyFrames;
 import starling.core.media.MediaKind;
@@ -66,7 +67,12 @@ public final class ReceiveStream {
     public ReceiveStream(ReceiveTrack track, ReceiveState state, long nowNanos) {
         this(track, state.ssrc());
         unwrapper.resume(state.highest());
-        window.add(state.highest());
+        Set<Long> missing = Set.copyOf(state.missing());
+        for (long seq = Math.max(0, state.highest() - SequenceWindow.SIZE + 1); seq <= state.highest(); seq++) {
+            if (!missing.contains(seq)) {
+                window.add(seq);
+            }
+        }
         state.missing().forEach(seq -> nacks.onGap(seq, seq + 1, nowNanos));
     }
 

@@ -45,6 +45,11 @@ public final class SendStream {
     private final RetransmitLimit limit = new RetransmitLimit();
     private final SenderReports reports = new SenderReports();
     private final SendCounters counters = new SendCounters();
+    /**
+     * Numbers below this one were another node's, whose copy of a packet may have had other bytes. They leave here only as RTX: two packets
+     * under one index break the cipher.
+     */
+    private long ownFrom;
     private int rtxSequence;
 
     private boolean waited;
@@ -67,6 +72,7 @@ public final class SendStream {
     public SendStream(SendTrack track, SendState state, long nowNanos) {
         this(track, new SequenceMap(state.firstSequence()), state.rtxSequence());
         frameEnded = state.frameEnded();
+        ownFrom = state.nextSequence();
         sequence.resume(state.nextSequence() + (video && state.packets() > 0 ? gapBehindFrame() : 0));
         timeline.resume(state.timestamp(), nowNanos - state.silentNanos());
         pictureIds = state.pictureIds();
@@ -171,7 +177,7 @@ public final class SendStream {
     public int rewrite(PacketBuffer in, byte[] out, int outOff) {
         boolean first = !sequence.started();
         long outgoing = sequence.map(in.sequence);
-        if (outgoing < 0) {
+        if (outgoing < ownFrom) {
             return 0;
         }
         if (first) {
@@ -226,7 +232,7 @@ public final class SendStream {
      */
     public int fill(long seq, byte[] out, int outOff) {
         long outgoing = sequence.started() ? sequence.map(seq) : -1;
-        if (outgoing < 0) {
+        if (outgoing < ownFrom) {
             return 0;
         }
         RtpHeader.writeFixed(out, outOff, payloadType, false, (int) outgoing, timeline.last(), ssrc);
@@ -261,6 +267,11 @@ public final class SendStream {
         sequence.restart(gapBehindFrame());
         timeline.onEncodingChanged();
         waited = false;
+    }
+
+    /** The low 16 bits of the newest outgoing number. */
+    public int newestSequence() {
+        return (int) (sequence.firstOutgoing() + sequence.used() - 1) & 0xFFFF;
     }
 
     /** The source's number of an outgoing one (its low 16 bits); -1 if it was not sent or is forgotten. */
@@ -315,7 +326,7 @@ public final class SendStream {
      */
     public int rewriteAgain(PacketBuffer stored, byte[] out, int outOff) {
         long outgoing = sequence.started() ? sequence.map(stored.sequence) : -1;
-        if (outgoing < 0) {
+        if (outgoing < ownFrom) {
             return 0;
         }
         int length = copy(stored, outgoing, out, outOff);

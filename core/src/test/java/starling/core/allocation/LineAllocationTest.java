@@ -236,4 +236,14 @@ class LineAllocationTest {
 
         assertEquals(List.of(0, 0), given(30, true, 10));
     }
+
+    @Test
+    void shouldLeaveATrackTheEncodingThatItHadOnAnotherNode() {
+        TrackShare moved = new TrackShare();
+        moved.want(2, new SentEncodings(3, 0b111));
+
+        moved.resume(1, 0);
+
+        assertEquals(1, moved.given());
+    }
 }

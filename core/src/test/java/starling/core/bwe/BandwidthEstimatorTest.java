@@ -7,6 +7,8 @@ import static starling.core.bwe.VirtualTime.MILLIS;
 import static starling.core.bwe.VirtualTime.SECONDS;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BandwidthEstimatorTest {
     private static final long START = -5 * SECONDS;
@@ -150,5 +152,24 @@ class BandwidthEstimatorTest {
             byte[] report = Feedback.of(first, arrivals.toString().trim());
             estimator.onFeedback(report, 0, report.length, now);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldGoOnWithWhatAnotherNodeHasFound(boolean reports) {
+        BandwidthEstimator next = new BandwidthEstimator(0);
+        next.resume(new BandwidthEstimator.State(70_000, 4_321_000));
+        next.onWishes(1_000_000, 1_000_000, 1_000_000, 0);
+
+        int number = next.onSent(1_000, 0, 0);
+        next.onSent(1_000, 0, 1_000_000);
+        if (reports) {
+            byte[] feedback = Feedback.of(number, "10 11");
+            next.onFeedback(feedback, 0, feedback.length, 50_000_000);
+        }
+
+        assertEquals(70_000 - 65_536, number);
+        assertEquals(70_002, next.state().nextNumber());
+        assertEquals(4_321_000, next.state().targetBps(), 100_000);
     }
 }

@@ -76,4 +76,13 @@ class SentPacketsTest {
             sent.add(100, 0, i);
         }
     }
+
+    @Test
+    void shouldGoOnWithTheNumbersOfAnotherNodeAndKnowNothingOfItsPackets() {
+        sent.resume(3 * 65_536 + 500);
+
+        assertEquals(500, sent.add(100, 0, 0));
+        assertEquals(SentPackets.SENT, sent.state(sent.unwrap(500)));
+        assertEquals(SentPackets.UNKNOWN, sent.state(sent.unwrap(500 - SentPackets.FIRST_CAPACITY)));
+    }
 }

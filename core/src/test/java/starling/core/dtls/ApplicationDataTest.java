@@ -237,4 +237,31 @@ class ApplicationDataTest {
         assertTrue(sealed >= 6, sealed + " records");
         assertEquals(sealed, nonces.size());
     }
+
+    @Test
+    void shouldGoOnAtAnotherNodeWithNumbersThatWereNotUsed() throws Exception {
+        CompletableFuture<DtlsAssociation> connecting = pair.client();
+        DtlsAssociation server = pair.server().get();
+        DtlsAssociation client = connecting.get();
+        byte[] packet = packet(100, 1);
+        server.send(packet, 0, 100);
+        handle(client, sent(pair.serverLink, 1));
+        client.send(packet, 0, 100);
+        byte[] taken = sent(pair.clientLink, 1);
+        handle(server, taken);
+
+        DtlsAssociation next = DtlsAssociation.resume(server.state(), pair.serverLink);
+        listen(client);
+        listen(next);
+        handle(next, taken);
+        assertReceived();
+        next.send(packet, 0, 100);
+        handle(client, sent(pair.serverLink, 1));
+        client.send(packet, 0, 50);
+        handle(next, sent(pair.clientLink, 1));
+
+        assertReceived(packet, packet(50, 1));
+        assertArrayEquals(server.srtpKeys().serverKey(), next.srtpKeys().serverKey());
+        assertFalse(next.send(packet(1_192, 0), 0, 1_192));
+    }
 }

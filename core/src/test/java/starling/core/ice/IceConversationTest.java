@@ -486,4 +486,19 @@ class IceConversationTest {
         assertEquals(List.of(taken.ufrag()), server.ufrags());
         assertSame(first, net.client.selected());
     }
+
+    @Test
+    void shouldFindAPathWithoutAnsweringAndAnswerAtOnceWhenItMay() {
+        server.withholdAnswers();
+        server.setRemote(clientCredentials, net.now);
+        client.addPath(first, first.serverAddress, net.now);
+        net.runFor(2 * SECOND);
+        assertSame(first, server.selected());
+        assertNull(client.selected());
+
+        server.answerChecks();
+        net.runFor(10 * MILLI);
+
+        assertSame(first, client.selected());
+    }
 }

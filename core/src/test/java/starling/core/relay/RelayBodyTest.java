@@ -126,4 +126,18 @@ class RelayBodyTest {
             }
         });
     }
+
+    @Test
+    void shouldTellHowFarANodeHasComeThatGoesOn() {
+        byte[] body = new byte[64];
+        SourceKey key = SourceKey.of(new TrackKey(ConnectionId.random(new Random(1), 1), MediaKind.VIDEO));
+
+        int size = RelayBody.writeSubscribe(body, 3, 7, key, 1L << 40);
+
+        assertTrue(RelayBody.isValid(RelayBody.SUBSCRIBE, RelayBody.GOES_ON, size));
+        assertFalse(RelayBody.isValid(RelayBody.SUBSCRIBE, RelayBody.GOES_ON, size - 6));
+        assertEquals(key, RelayBody.source(body, 3));
+        assertEquals(1L << 40, RelayBody.goesOnAfter(body, 3, RelayBody.GOES_ON));
+        assertEquals(-1, RelayBody.goesOnAfter(body, 3, 0));
+    }
 }

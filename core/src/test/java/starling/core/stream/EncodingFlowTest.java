@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
+import starling.core.media.SentEncodings;
 
 class EncodingFlowTest {
     private static final long MILLI = 1_000_000L;
@@ -61,5 +62,20 @@ class EncodingFlowTest {
         }
 
         assertTrue(changes < 16, changes + " changes in a minute");
+    }
+
+    @Test
+    void shouldGiveWhatAnotherNodeFoundToBeSentItsTimeToCome() {
+        EncodingFlow next = new EncodingFlow(3);
+        long now = 100 * EncodingFlow.SILENCE_NANOS;
+        next.resume(new SentEncodings(3, 0b011), now);
+
+        for (int i = 0; i < EncodingFlow.PICTURES; i++) {
+            next.onPacket(0, true, now + i);
+        }
+        assertEquals(new SentEncodings(3, 0b011), next.sent());
+
+        next.onPacket(0, true, now + EncodingFlow.SILENCE_NANOS);
+        assertEquals(new SentEncodings(3, 0b001), next.sent());
     }
 }

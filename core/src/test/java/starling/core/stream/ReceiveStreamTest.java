@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import starling.core.buffer.PacketBuffer;
 import starling.core.media.Codec;
@@ -204,5 +206,31 @@ class ReceiveStreamTest {
         p.length = Rtx.wrap(original.bytes, original.offset, original.length, p.bytes, p.offset, Tracks.VIDEO_RTX_PT,
                 Tracks.RTX_SSRC, rtxSequence++);
         return p;
+    }
+
+    @Test
+    void shouldGoOnAtAnotherNodeWithItsNumbersAndWhatItMisses() {
+        assertEquals(Optional.empty(), stream.state());
+        rtp(65_534, 0);
+        rtp(65_535, 0);
+        rtp(65_537, 0);
+
+        ReceiveStream next = new ReceiveStream(stream.track(), stream.state().orElseThrow(), 0);
+
+        assertEquals(2 * CYCLE + 3, next.onRtp(Tracks.packet(Tracks.VIDEO_PT, Tracks.SSRC, 3, 0, false), 0));
+        assertEquals(List.of(2L * CYCLE, 2L * CYCLE + 2), next.state().orElseThrow().missing());
+        assertEquals(2 * CYCLE, next.onRtx(rtx(Tracks.packet(Tracks.VIDEO_PT, Tracks.SSRC, 0, 0, false)), 0));
+    }
+
+    /** Browsers probe their line with repeats of old packets. */
+    @Test
+    void shouldTakeNothingAtAnotherNodeThatTheOneBeforeHasGot() {
+        rtp(1, 0);
+        rtp(2, 0);
+
+        ReceiveStream next = new ReceiveStream(stream.track(), stream.state().orElseThrow(), 0);
+
+        assertEquals(ReceiveStream.DUPLICATE,
+                next.onRtx(rtx(Tracks.packet(Tracks.VIDEO_PT, Tracks.SSRC, 1, 0, true)), 0));
     }
 }

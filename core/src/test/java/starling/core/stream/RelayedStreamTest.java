@@ -85,4 +85,12 @@ class RelayedStreamTest {
 
         assertEquals(Long.MAX_VALUE, stream.nextNackDeadlineNanos());
     }
+
+    @Test
+    void shouldAskForWhatLiesBetweenTheWayBeforeAndThisOne() {
+        stream.resume(FIRST);
+
+        assertTrue(stream.onPacket(FIRST + 3, false, false, 0));
+        assertEquals(List.of(1, 2), asked(6 * MILLI));
+    }
 }

@@ -57,4 +57,13 @@ class RembFeedbackTest {
         assertTrue(r.next());
         return r.rembBitrateBps();
     }
+
+    @Test
+    void shouldTakeBackWhatAnotherNodeMayHaveTold() {
+        RembFeedback remb = new RembFeedback(true, 0);
+
+        remb.resume();
+
+        assertEquals(RembFeedback.UNLIMITED_BPS, bitrate(remb, 2 * SECOND), 1_000);
+    }
 }

@@ -93,4 +93,15 @@ class SenderCapTest {
 
         assertEquals(0, blind.kbps(Codec.VP8, R0, new SentEncodings(3, 0b111), NOTHING, 9 * SECOND));
     }
+
+    @Test
+    void shouldHoldAtOnceOnAnotherNode() {
+        kbps(R1, 0b111, 0);
+        kbps(R1, 0b111, 5);
+        SenderCap next = new SenderCap(3);
+
+        next.resume(cap.state(), 70 * SECOND);
+
+        assertEquals(850, next.kbps(Codec.VP8, R1, new SentEncodings(3, 0b111), NOTHING, 71 * SECOND));
+    }
 }

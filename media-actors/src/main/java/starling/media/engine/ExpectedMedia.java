@@ -11,7 +11,11 @@ import starling.core.messaging.MessagingTerms;
  * What a node needs to be ready for the media of a connection that comes. Crosses nodes.
  *
  * @param channels and {@code messaging}: as for {@link MediaNode#connect}
- * @param pictures that the client gets: fetched beforehand, so that it goes on in the middle of them
+ * @param pictures that are fetched beforehand: those that the client gets, so that it goes on in the middle of them, and those of its own with
+ *        whose past new receivers begin
  */
 public record ExpectedMedia(RemoteTransport remote, List<ChannelOffer> channels, Optional<MessagingTerms> messaging,
-        List<SourceKey> pictures) {}
+        List<Picture> pictures) {
+    /** @param highest number of its packets so far */
+    public record Picture(SourceKey source, long highest) {}
+}

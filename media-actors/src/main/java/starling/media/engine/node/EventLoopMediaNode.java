@@ -430,6 +430,7 @@ public final class EventLoopMediaNode implements MediaNode {
         @Override
         public void closed(ConnectionId session) {
             homes.leave(session);
+            moves.ifPresent(all -> all.ended(session));
         }
 
         @Override

@@ -19,12 +19,16 @@ import starling.media.engine.MediaCloseReason;
 import starling.media.engine.MediaEvents;
 import starling.media.engine.MediaMoves;
 import starling.media.engine.MediaState;
+import starling.media.engine.loop.TimerWheel;
 import starling.media.engine.relay.RelayNode;
+import starling.media.engine.relay.Whereabouts;
 import starling.media.engine.session.MediaSession;
 
 /** Takes the steps of a move to the loop of its session, and has all loops fetch a connection's tracks where it is. Thread safe. */
 final class LoopMoves implements MediaMoves {
     private static final Logger LOG = LoggerFactory.getLogger(LoopMoves.class);
+    /** By then a channel has said where its member went, if it has members here. */
+    private static final long TOLD_NANOS = 30_000_000_000L;
 
     /** Opens a session as {@link MediaNode#open} does, with candidates for TCP, too. */
     interface Opener {
@@ -38,18 +42,20 @@ final class LoopMoves implements MediaMoves {
     private final List<MediaLoop> loops;
     private final SessionHomes homes;
     private final RelayNode relay;
+    private final Whereabouts whereabouts;
     private final Opener opener;
 
     LoopMoves(List<MediaLoop> loops, SessionHomes homes, RelayNode relay, Opener opener) {
         this.loops = loops;
         this.homes = homes;
         this.relay = relay;
+        this.whereabouts = relay.whereabouts();
         this.opener = opener;
     }
 
     @Override
     public CompletionStage<Optional<ExpectedMedia>> announce(ConnectionId connection) {
-        return ask(connection, (session, reply, nowNanos) -> reply.complete(session.announce(nowNanos)));
+        return ask(connection, (session, reply, nowNanos) -> reply.complete(session.move().announce(nowNanos)));
     }
 
     @Override
@@ -59,68 +65,73 @@ final class LoopMoves implements MediaMoves {
             throw new IllegalStateException("it has a media session here already");
         }
         return opener.open(connection, channel, events,
-                (loop, session) -> session.expect(expected, loop.tools().nowNanos()));
+                (loop, session) -> session.move().expect(expected, loop.tools().nowNanos()));
     }
 
     @Override
     public CompletionStage<TransportKind> reach(ConnectionId connection, IceCredentials client) {
-        return ask(connection, (session, reply, nowNanos) -> session.reach(client, reply, nowNanos));
+        return ask(connection, (session, reply, nowNanos) -> session.move().reach(client, reply, nowNanos));
     }
 
     @Override
     public CompletionStage<MediaState> freeze(ConnectionId connection) {
-        return ask(connection, (session, reply, nowNanos) -> reply.complete(session.freeze(nowNanos)));
+        return ask(connection, (session, reply, nowNanos) -> {
+            MediaState state = session.move().freeze(nowNanos);
+            review(connection, whereabouts.hold(connection));
+            reply.complete(state);
+        });
     }
 
     @Override
     public void thaw(ConnectionId connection) {
-        insist(connection, (loop, session) -> session.thaw(loop.tools().nowNanos()));
+        insist(connection, (loop, session) -> session.move().thaw(loop.tools().nowNanos()));
     }
 
     @Override
     public void resume(ConnectionId connection, MediaState state) {
         insist(connection, (loop, session) -> {
             try {
-                session.resume(state, loop.tools().nowNanos());
+                session.move().resume(state, loop.tools().nowNanos());
             } catch (RuntimeException e) {
                 LOG.warn("MOVED-IN-VAIN | connection_id={} cannot go on with what the other node has handed over",
                         connection, e);
                 loop.sessions().close(session, MediaCloseReason.DTLS_FAILED);
                 return;
             }
-            moved(connection,
-                    state.orders().tracks().receives().isEmpty()
-                            ? OptionalInt.empty()
-                            : OptionalInt.of(relay.settings().nodeKey()));
+            review(connection, whereabouts.hold(connection));
         });
     }
 
     @Override
     public void leave(ConnectionId connection, int nodeKey) {
         insist(connection, (loop, session) -> {
-            boolean sends = !session.orders().state().tracks().receives().isEmpty();
+            whereabouts.goes(connection, nodeKey);
+            loop.tools().timers().schedule(
+                    new TimerWheel.Timer(now -> review(connection, whereabouts.stale(connection))),
+                    loop.tools().nowNanos() + TOLD_NANOS);
             loop.sessions().close(session, MediaCloseReason.CLOSED);
-            moved(connection, sends ? OptionalInt.of(nodeKey) : OptionalInt.empty());
         });
     }
 
-    /** Its session has come or gone, whether the channel has said so already or not. */
-    private void moved(ConnectionId connection, OptionalInt nodeKey) {
-        if (nodeKey.isPresent()) {
-            relay.locate(connection, nodeKey);
-            fetchAnew(connection);
-        }
+    /** A session has left its loop, for whatever reason. */
+    void ended(ConnectionId connection) {
+        review(connection, whereabouts.ended(connection));
     }
 
     /** See {@link MediaNode#locate}. */
     void locate(ConnectionId connection, OptionalInt nodeKey) {
-        if (relay.locate(connection, nodeKey)) {
-            fetchAnew(connection);
-        }
+        review(connection, whereabouts.tell(connection, nodeKey));
     }
 
-    /** The loop that fetches for the others goes first: two that had it from each other for a moment would pass its packets round. */
-    private void fetchAnew(ConnectionId connection) {
+    /**
+     * The loop that fetches for the others goes first: two that had it from each other for a moment would pass its packets round.
+     *
+     * @param elsewhere whether the connection is on another node than before, so that its tracks are fetched anew
+     */
+    private void review(ConnectionId connection, boolean elsewhere) {
+        if (!elsewhere) {
+            return;
+        }
         MediaLoop first = loops.get(relay.homeOf(connection));
         Stream.concat(Stream.of(first), loops.stream().filter(loop -> loop != first))
                 .forEach(loop -> loop.commands().tell(() -> loop.sources().relocate(connection)));

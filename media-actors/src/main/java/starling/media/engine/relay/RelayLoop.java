@@ -137,7 +137,7 @@ public final class RelayLoop implements SourceTable.Origin {
             }
             case RelayBody.STATE -> onState(peer, b, body, flags, RelayHeader.generation(b, off), nowNanos);
             case RelayBody.RATES -> onRates(peer, b, body);
-            case RelayBody.SUBSCRIBE -> onSubscribe(peer.sinks(loop), b, body, nowNanos);
+            case RelayBody.SUBSCRIBE -> onSubscribe(peer.sinks(loop), b, body, flags, nowNanos);
             case RelayBody.UNSUBSCRIBE -> peer.sinks(loop).unsubscribe(RelayBody.handle(b, body));
             default -> onFeedback(peer.sinks(loop), kind, b, body, length, nowNanos);
         }
@@ -203,10 +203,11 @@ public final class RelayLoop implements SourceTable.Origin {
         }
     }
 
-    private void onSubscribe(RelaySinks sinks, byte[] b, int body, long nowNanos) {
+    private void onSubscribe(RelaySinks sinks, byte[] b, int body, int flags, long nowNanos) {
         SourceKey key = RelayBody.source(b, body);
         boolean ours = key != null && node.serves(key.connection());
-        if (!ours || !sinks.subscribe(RelayBody.handle(b, body), key, nowNanos)) {
+        if (!ours
+                || !sinks.subscribe(RelayBody.handle(b, body), key, RelayBody.goesOnAfter(b, body, flags), nowNanos)) {
             tools.counters().increment(LoopCounter.RELAY_REFUSED);
         }
     }

@@ -7,9 +7,7 @@ import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import starling.core.id.ConnectionId;
 import starling.core.relay.RelayKeys;
 import starling.core.relay.RelayTopology;
@@ -29,8 +27,7 @@ public final class RelayNode {
     private final byte[] secret = new byte[RelayKeys.SECRET_SIZE];
     private final List<RelayPeers> loops = new ArrayList<>();
     private final NodeMessages messages;
-    /** Keys of the nodes that connections have moved to: one entry for each such sender of a channel that has members here. */
-    private final Map<ConnectionId, Integer> moved = new ConcurrentHashMap<>();
+    private final Whereabouts whereabouts;
 
     /**
      * @param startNanos monotonic clock, not after any loop's first reading
@@ -40,6 +37,7 @@ public final class RelayNode {
             long maxWaitingBytes) {
         this.settings = settings;
         this.topology = topology;
+        this.whereabouts = new Whereabouts(settings.nodeKey());
         this.life = random.nextLong();
         this.startNanos = startNanos;
         this.messages = new NodeMessages(maxWaitingBytes);
@@ -72,18 +70,12 @@ public final class RelayNode {
         return messages;
     }
 
-    /**
-     * A connection is on this node from now on, whatever its id says; empty: nobody needs to know any more.
-     *
-     * @return whether that is another one than was known
-     */
-    public boolean locate(ConnectionId connection, OptionalInt nodeKey) {
-        Integer before = nodeKey.isPresent() ? moved.put(connection, nodeKey.getAsInt()) : moved.remove(connection);
-        return nodeKey.isPresent() && nodeKey.getAsInt() != (before == null ? connection.nodeKey() : before);
+    public Whereabouts whereabouts() {
+        return whereabouts;
     }
 
     private int nodeOf(ConnectionId connection) {
-        return moved.getOrDefault(connection, connection.nodeKey());
+        return whereabouts.nodeOf(connection);
     }
 
     /** Whether the connection lives on another node. */

@@ -43,15 +43,21 @@ final class RelaySink extends Sink {
         return refreshedNanos;
     }
 
-    /** Somebody there wants it still; a source that has no sender yet is looked for again. */
-    void refresh(long nowNanos) {
+    /**
+     * Somebody there wants it still; a source that has no sender yet is looked for again.
+     *
+     * @param after the newest packet that the other node has got by another way; -1: none
+     */
+    void refresh(long after, long nowNanos) {
         refreshedNanos = nowNanos;
         if (source == null || !source.isFed()) {
-            Source found = sources.subscribe(key);
+            Source found = sources.subscribeAfter(key, after);
             if (source == null) {
                 source = found;
-                source.add(this);
-                source.requestKeyFrame(nowNanos);
+                source.addAfter(this, after);
+                if (after < 0) {
+                    source.requestKeyFrame(nowNanos);
+                }
             }
         }
         tellState();

@@ -26,8 +26,12 @@ final class RelaySinks {
         return sink != null && sink.handle() == handle ? sink : null;
     }
 
-    /** The other node wants this source, or still wants it; false: it names a slot beyond the limit. */
-    boolean subscribe(int handle, SourceKey key, long nowNanos) {
+    /**
+     * The other node wants this source, or still wants it; false: it names a slot beyond the limit.
+     *
+     * @param after the newest packet that it has got by another way; -1: none
+     */
+    boolean subscribe(int handle, SourceKey key, long after, long nowNanos) {
         int slot = RelayHandle.slot(handle);
         if (slot >= RelayHandle.MAX_STREAMS) {
             return false;
@@ -46,7 +50,7 @@ final class RelaySinks {
             sinks[slot] = sink;
             link.traffic.streamsSent++;
         }
-        sink.refresh(nowNanos);
+        sink.refresh(after, nowNanos);
         return true;
     }
 

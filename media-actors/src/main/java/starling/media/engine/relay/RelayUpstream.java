@@ -106,6 +106,9 @@ final class RelayUpstream implements Upstream, TimerWheel.Expiry {
             return false;
         }
         if (highest >= 0) {
+            if (!begun && source.highestSequence() >= 0) {
+                begin(highest, nowNanos); // of a picture that stands still no packet may follow
+            }
             stream.onHighest(highest, nowNanos);
             hurry();
         }
@@ -157,8 +160,7 @@ final class RelayUpstream implements Upstream, TimerWheel.Expiry {
             subscribeNanos = nowNanos + repeatNanos;
             repeatNanos = Math.min(2 * repeatNanos, REPEAT_NANOS);
             if (link != null) {
-                link.send(RelayBody.SUBSCRIBE, 0, 0,
-                        RelayBody.writeSubscribe(out, RelayLink.BODY_AT, handle, source.key()));
+                subscribe(link, out);
             }
             tellLimit(link);
             count();
@@ -176,6 +178,17 @@ final class RelayUpstream implements Upstream, TimerWheel.Expiry {
             source.requestKeyFrame(nowNanos);
         }
         tools.timers().schedule(timer, Math.min(subscribeNanos, stream.nextNackDeadlineNanos()));
+    }
+
+    private void subscribe(RelayLink link, byte[] out) {
+        long highest = begun ? -1 : source.highestSequence();
+        if (highest < 0) {
+            link.send(RelayBody.SUBSCRIBE, 0, 0,
+                    RelayBody.writeSubscribe(out, RelayLink.BODY_AT, handle, source.key()));
+        } else {
+            link.send(RelayBody.SUBSCRIBE, RelayBody.GOES_ON, 0,
+                    RelayBody.writeSubscribe(out, RelayLink.BODY_AT, handle, source.key(), highest));
+        }
     }
 
     @Override

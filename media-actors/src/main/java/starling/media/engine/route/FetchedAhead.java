@@ -1,22 +1,33 @@
 package starling.media.engine.route;
 
 import java.util.List;
+import java.util.stream.IntStream;
 import starling.core.buffer.PacketBuffer;
 import starling.core.media.SentEncodings;
-import starling.core.media.SourceKey;
+import starling.media.engine.ExpectedMedia;
 
 /**
- * Pictures that a loop fetches for a client that is about to come from another node, so that it has what the client misses during its move. Used
+ * Pictures that a loop fetches for a client that is about to come from another node, so that it has what the client misses during its move,
+ * and what the client has sent and will not make again. Used
  * by the loop's thread alone.
  */
 public final class FetchedAhead extends Sink {
     private final SourceTable table;
+    private final List<ExpectedMedia.Picture> pictures;
+    /** In the order of those. */
     private final List<Source> sources;
 
-    public FetchedAhead(SourceTable table, List<SourceKey> keys) {
+    public FetchedAhead(SourceTable table, List<ExpectedMedia.Picture> pictures) {
         this.table = table;
-        this.sources = keys.stream().distinct().map(table::subscribe).toList();
+        this.pictures = pictures.stream().distinct().toList();
+        this.sources = this.pictures.stream().map(picture -> table.subscribe(picture.source())).toList();
         sources.forEach(source -> source.add(this));
+    }
+
+    /** Whether some have begun in their past, and have not come as far as they were on the other node. */
+    public boolean catchesUp() {
+        return IntStream.range(0, sources.size()).anyMatch(i -> sources.get(i).highestSequence() >= 0
+                && sources.get(i).highestSequence() < pictures.get(i).highest());
     }
 
     /** Whether something of each has come. */

@@ -30,10 +30,7 @@ final class LoopSink extends Sink {
     void open(long after) {
         source = from.sources().subscribeAfter(key, after);
         ring = from.rings().join(to.rings());
-        source.add(this);
-        if (after >= 0) {
-            source.handOver(this, after);
-        }
+        source.addAfter(this, after);
     }
 
     void close() {

@@ -46,6 +46,8 @@ public final class Source {
     private Receiver[] receivers = NOBODY;
     private Sink[] sinks = NOWHERE;
     private long highestSequence = -1;
+    /** Null unless pictures of this numbering have come from another upstream before. */
+    private @Nullable Seam seam;
     private int generation;
     private @Nullable Upstream upstream;
     private SenderClock clock;
@@ -75,6 +77,18 @@ public final class Source {
     void upstream(@Nullable Upstream from) {
         upstream = from;
         limitKbps = 0;
+    }
+
+    /** It has another upstream than before, which has brought nothing yet. */
+    public void onMoved(long nowNanos) {
+        flush(nowNanos);
+        if (keyFrames != null && highestSequence >= 0) {
+            seam = new Seam(store, highestSequence);
+        }
+        if (keyFrames != null) {
+            keyFrames.onTimer(nowNanos); // who waits is not asked for while there is no upstream
+        }
+        onLimit();
     }
 
     /** Null while it comes from nowhere. */
@@ -159,6 +173,11 @@ public final class Source {
     }
 
     public void add(Sink sink) {
+        addAfter(sink, -1);
+    }
+
+    /** @param after the newest packet that the sink has got by another way, so that it gets what is kept behind that; -1: none */
+    public void addAfter(Sink sink, long after) {
         boolean first = !hasReceivers();
         sinks = Arrays.copyOf(sinks, sinks.length + 1);
         sinks[sinks.length - 1] = sink;
@@ -167,7 +186,9 @@ public final class Source {
             store = store == null ? new SentPackets(tools, memory, sender) : store;
         }
         sink.comesAfter(passedOn == batched ? highestSequence : -1); // what is collected it gets
-        if (sink.goesBack() && keyFrame() >= 0) {
+        if (after >= 0 && Math.abs(highestSequence - after) <= NEAR_PACKETS) {
+            handOver(sink, after);
+        } else if (sink.goesBack() && keyFrame() >= 0) {
             sink.goBack(store, highestSequence, tools);
         }
         watched(first);
@@ -255,9 +276,9 @@ public final class Source {
         return highestSequence >= 0;
     }
 
-    /** Gives a sink that has just come what is kept behind this number. */
-    void handOver(Sink sink, long after) {
-        for (long missed = Math.max(after, highestSequence - NEAR_PACKETS) + 1; missed <= highestSequence; missed++) {
+    private void handOver(Sink sink, long after) {
+        sink.comesAfter(-1); // it lacks nothing of the past
+        for (long missed = after + 1; missed <= highestSequence; missed++) {
             PacketBuffer kept = stored(missed);
             if (kept != null) {
                 sink.take(kept);
@@ -286,6 +307,10 @@ public final class Source {
      * is to be left out.
      */
     public void accept(PacketBuffer packet, long nowNanos) {
+        if (seam != null && !seam.takes(packet.sequence)) {
+            tools.packets().give(packet);
+            return;
+        }
         packet.generation = generation;
         packet.encoding = encoding;
         if (packet.keyFrame && keyFrames != null) {
@@ -469,6 +494,7 @@ public final class Source {
             store.clear();
         }
         highestSequence = -1;
+        seam = null;
         generation = generation + 1 & 0xFFFF;
         for (Sink sink : sinks) {
             sink.comesAfter(-1);

@@ -68,10 +68,17 @@ public final class SourceTable {
         return source;
     }
 
-    /** The same for pictures that go on with the numbers that they had on another node. */
-    public Source resume(SourceKey key, Upstream upstream) {
+    /**
+     * The same for pictures that go on with the numbers that they had on another node.
+     *
+     * @param highest number that has come there
+     */
+    public Source resume(SourceKey key, Upstream upstream, Object sender, long highest) {
         Source source = source(key);
         feed(source, upstream);
+        if (!source.goesOnWith(highest, tools.nowNanos())) {
+            source.sender(sender); // only then, as it gives up what is kept
+        }
         return source;
     }
 
@@ -106,11 +113,11 @@ public final class SourceTable {
             source.renumber(tools.nowNanos()); // spotlight numbers it on each node anew
         }
         subscribe(source.key());
-        source.onLimit();
+        source.onMoved(tools.nowNanos());
     }
 
     /** As {@link #subscribe}, for somebody who has its packets up to this number; -1: none. */
-    Source subscribeAfter(SourceKey key, long sequence) {
+    public Source subscribeAfter(SourceKey key, long sequence) {
         if (!sources.containsKey(key)) {
             source(key).comesAfter(sequence);
         }

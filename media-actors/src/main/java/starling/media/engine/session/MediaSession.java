@@ -1,11 +1,7 @@
 package starling.media.engine.session;
 
-import static java.util.Objects.requireNonNull;
-
 import java.util.List;
-import java.util.NoSuchElementException;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import starling.core.buffer.PacketBuffer;
@@ -21,7 +17,6 @@ import starling.core.id.ConnectionId;
 import starling.core.media.RemoteTransport;
 import starling.core.media.RtpLoss;
 import starling.core.media.TrackKey;
-import starling.core.media.TransportKind;
 import starling.core.messaging.MessagingTerms;
 import starling.core.srtp.SrtpMasterKeys;
 import starling.core.srtp.SrtpReceiver;
@@ -33,7 +28,6 @@ import starling.media.engine.ExpectedMedia;
 import starling.media.engine.LoopCounter;
 import starling.media.engine.MediaCloseReason;
 import starling.media.engine.MediaEvents;
-import starling.media.engine.MediaState;
 import starling.media.engine.MediaStats;
 import starling.media.engine.ReceivedVideo;
 import starling.media.engine.loop.LoopTools;
@@ -55,9 +49,6 @@ import starling.media.engine.way.SessionTools;
  * by the loop's thread alone.
  */
 public final class MediaSession implements MediaPath.Owner, SessionTools.Session, SessionDtls.Listener {
-    /** After ICE has begun anew, the client needs so long at most to have done with it, too. */
-    private static final long SETTLE_NANOS = 1_000_000_000L;
-
     private final SessionTable table;
     private final LoopTools tools;
     private final SessionTools lent;
@@ -80,14 +71,8 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
     private @Nullable ClientTap tap;
     /** Null if the client has none. */
     private SessionDataChannels dataChannels;
-    /** Null unless the client is expected from another node. */
-    private @Nullable SessionArrival arrival;
-    /** What other nodes have counted. */
-    private MediaStats before = MediaStats.EMPTY;
-    /** Before that it is not moved. */
-    private long settledNanos = Long.MIN_VALUE;
-    /** Its state is with another node, which may use it: nothing that is protected may leave. */
-    private boolean frozen;
+    /** Null unless it has come from another node, or was to go to one. */
+    private @Nullable SessionMove move;
     private boolean heard;
     private boolean closed;
 
@@ -173,75 +158,23 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
                 terms -> dataChannels.exchange(terms, table.messages(), table.host().messageRoutes().labels()));
     }
 
-    /** See {@link MediaMoves#announce}. */
-    public Optional<ExpectedMedia> announce(long nowNanos) {
-        boolean settled = ice.state() == IceState.CONNECTED && ice.ufrags().size() == 1 && nowNanos >= settledNanos;
-        if (!settled || media == null || dataChannels == null || !dataChannels.canMove()) {
-            return Optional.empty();
+    /** How it goes to another node, or comes from one. */
+    public SessionMove move() {
+        if (move == null) {
+            move = new SessionMove(new Moved(), out, ice, watch, dtls, orders, table.sources());
         }
-        dataChannels.prepareToLeave(nowNanos);
-        return Optional
-                .of(new ExpectedMedia(remote, dataChannels.offers(), dataChannels.messaging(), media.pictures()));
+        return move;
     }
 
-    /** In place of {@link #connect}: see {@link MediaMoves#expect}. */
-    public void expect(ExpectedMedia expected, long nowNanos) {
-        remote = expected.remote();
-        ice.withholdAnswers();
-        openDataChannels(expected.channels(), expected.messaging());
-        dataChannels.expect(nowNanos);
-        arrival = new SessionArrival(table.sources(), expected.pictures(), dataChannels, nowNanos);
-    }
-
-    /** See {@link MediaMoves#reach}. */
-    public void reach(IceCredentials client, CompletableFuture<TransportKind> reply, long nowNanos) {
-        requireNonNull(arrival).await(reply, nowNanos);
-        ice.setRemote(client, nowNanos);
-        afterIce(nowNanos);
-    }
-
-    /** See {@link MediaMoves#freeze}. */
-    public MediaState freeze(long nowNanos) {
-        if (media == null || !dataChannels.canMove()) {
-            throw new NoSuchElementException("its data channels are being closed");
-        }
-        frozen = true;
-        out.path(null);
-        return new MediaState(dtls.state(), media.srtp(), dataChannels.freeze(nowNanos), orders.state(),
-                media.state(nowNanos), stats().counted());
-    }
-
-    /** See {@link MediaMoves#thaw}. */
-    public void thaw(long nowNanos) {
-        frozen = false;
-        out.path((MediaPath) ice.selected());
-        dataChannels.thaw(nowNanos);
-        reschedule();
-    }
-
-    /** See {@link MediaMoves#resume}. */
-    public void resume(MediaState state, long nowNanos) {
-        SessionArrival over = requireNonNull(arrival);
-        ice.answerChecks(); // first: with them the client takes this path
-        watch.end();
-        settledNanos = nowNanos + SETTLE_NANOS;
-        before = MediaStats.of(state.counted());
-        dtls.resume(state.dtls());
-        SrtpReceiver receiver = secure(state.dtls().srtpKeys());
-        state.srtp().resume(out.srtp(), receiver);
-        orders.resume(media, state, nowNanos);
-        dataChannels.resume(state.dataChannels(), nowNanos);
-        arrival = null;
-        over.close();
-        reschedule();
+    private boolean isFrozen() {
+        return move != null && move.isFrozen();
     }
 
     /** The client will begin ICE anew; DTLS and what it has brought stay. */
     public void restart(IceCredentials server, IceCredentials client) {
         ice.restart(server, client);
-        settledNanos = tools.nowNanos() + SETTLE_NANOS;
         paths.name(ice.ufrags());
-        watch.restart();
+        watch.restart(tools.nowNanos());
     }
 
     /** Whether the client has offered, in place of the server. */
@@ -308,7 +241,7 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
         Protocol protocol = Protocol.of(packet);
         if (protocol == Protocol.DTLS) {
             lent.counters().increment(ConnectionCounter.RECEIVED_DTLS);
-            if (!frozen) {
+            if (!isFrozen()) {
                 dtls.onDatagram(packet.bytes, packet.offset, packet.length);
             }
             reschedule();
@@ -343,13 +276,12 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
         reschedule();
     }
 
-    private SrtpReceiver secure(SrtpMasterKeys keys) {
+    private void secure(SrtpMasterKeys keys) {
         SessionHost host = table.host();
         SrtpReceiver receiver = host.srtpReceiver(keys, tools.srtpScratch());
         out.secure(host.srtpSender(keys, tools.srtpScratch()));
         media = new SessionMedia(lent, orders, table.sources(), table.speech(), receiver,
                 new FlowMemory<>(host.flows()), hasOffered());
-        return receiver;
     }
 
     @Override
@@ -359,7 +291,7 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
 
     private void afterIce(long nowNanos) {
         MediaPath selected = (MediaPath) ice.selected();
-        if (selected != null && selected != out.path() && !frozen) {
+        if (selected != null && selected != out.path() && !isFrozen()) {
             watch.begin(nowNanos);
             out.path(selected);
             table.flows().follow(selected);
@@ -409,8 +341,8 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
         if (media != null) {
             media.onTimer(nowNanos);
         }
-        if (arrival != null) {
-            arrival.onTimer(out.path(), nowNanos);
+        if (move != null) {
+            move.onTimer(nowNanos);
         }
         if (dataChannels != null) {
             dataChannels.onTimer(nowNanos);
@@ -423,7 +355,7 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
         long deadline = Math.min(ice.nextDeadlineNanos(), watch.dueNanos());
         deadline = Math.min(deadline, media == null ? end.atNanos() : media.nextDeadlineNanos());
         deadline = dataChannels == null ? deadline : Math.min(deadline, dataChannels.nextDeadlineNanos());
-        deadline = arrival == null ? deadline : Math.min(deadline, arrival.nextDeadlineNanos());
+        deadline = move == null ? deadline : Math.min(deadline, move.nextDeadlineNanos());
         tools.timers().schedule(timer, deadline);
     }
 
@@ -450,7 +382,8 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
 
     /** Ends media, and begins to close data channels; false if there are none, or it has begun. */
     boolean leave(long nowNanos) {
-        if (dataChannels == null || frozen || arrival != null || end.isLeaving() || !dataChannels.leave(nowNanos)) {
+        if (dataChannels == null || move != null && move.isUnderWay() || end.isLeaving()
+                || !dataChannels.leave(nowNanos)) {
             return false;
         }
         endMedia();
@@ -478,7 +411,7 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
             dataChannels.tally().forEach(counters::set);
         }
         MediaStats here = counters.stats(ice, paths.turnCounters(), tools.nowNanos());
-        return before == MediaStats.EMPTY ? here : here.after(before);
+        return move == null ? here : move.total(here);
     }
 
     /** What the client gets of whom, and why no more. */
@@ -500,8 +433,8 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
         Supplier<FlowHistory<TrackKey>> flowed = history();
         closed = true;
         tools.timers().end(timer);
-        if (arrival != null) {
-            arrival.close();
+        if (move != null) {
+            move.close();
         }
         if (dataChannels != null) {
             dataChannels.close();
@@ -515,6 +448,46 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
                 events.flowed(flowed);
             }
             events.closed(reason, last);
+        }
+    }
+
+    private final class Moved implements SessionMove.Session {
+        @Override
+        public RemoteTransport remote() {
+            return remote;
+        }
+
+        @Override
+        public @Nullable SessionMedia media() {
+            return media;
+        }
+
+        @Override
+        public @Nullable SessionDataChannels dataChannels() {
+            return dataChannels;
+        }
+
+        @Override
+        public SessionDataChannels open(ExpectedMedia expected) {
+            remote = expected.remote();
+            openDataChannels(expected.channels(), expected.messaging());
+            return dataChannels;
+        }
+
+        @Override
+        public SessionMedia secure(SrtpMasterKeys keys) {
+            MediaSession.this.secure(keys);
+            return media;
+        }
+
+        @Override
+        public MediaStats stats() {
+            return MediaSession.this.stats();
+        }
+
+        @Override
+        public void afterIce(long nowNanos) {
+            MediaSession.this.afterIce(nowNanos);
         }
     }
 }

@@ -9,11 +9,14 @@ import starling.media.engine.way.ConnectionCounters;
 final class PathWatch {
     /** Who has found another path answers and sends at least reports within this time. */
     private static final long NANOS = 1_000_000_000L;
+    /** After ICE has begun anew, the client needs so long at most to have done with it, too. */
+    private static final long SETTLE_NANOS = 1_000_000_000L;
 
     private final ConnectionCounters counters;
     private long dueNanos = Long.MAX_VALUE;
     private long heardBefore;
     private long heardUntilRestart = -1;
+    private long settledNanos = Long.MIN_VALUE;
 
     PathWatch(ConnectionCounters counters) {
         this.counters = counters;
@@ -26,13 +29,20 @@ final class PathWatch {
     }
 
     /** The client begins ICE anew, and sends by the path that it takes then: who stays silent has nothing to send. */
-    void restart() {
+    void restart(long nowNanos) {
+        settledNanos = nowNanos + SETTLE_NANOS;
         heardUntilRestart = counters.heard();
     }
 
-    /** The client is known to have a path that works. */
-    void end() {
+    /** The client has come from another node, by a path that is known to work. */
+    void arrive(long nowNanos) {
         dueNanos = Long.MAX_VALUE;
+        settledNanos = nowNanos + SETTLE_NANOS;
+    }
+
+    /** Whether ICE has not begun anew just now. */
+    boolean isSettled(long nowNanos) {
+        return nowNanos >= settledNanos;
     }
 
     /** When {@link #isLost} wants to be asked; {@link Long#MAX_VALUE}: not at all. */

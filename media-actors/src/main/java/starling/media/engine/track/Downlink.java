@@ -91,6 +91,12 @@ final class Downlink {
         estimator.resume(state.estimate());
         limited = state.thin();
         usedNanos = nowNanos;
+        pacer.rate(limited ? estimator.targetBps() : 0);
+    }
+
+    /** Whether pictures wait while it is busy. */
+    boolean isPaced() {
+        return limited || out.isStream();
     }
 
     /** Of all pictures, once the line was too thin. */
@@ -189,7 +195,7 @@ final class Downlink {
         limit(nowNanos);
         pacer.rate(limited ? reviewedBps : 0);
         repeats.rate(limited ? reviewedBps : 0);
-        boolean paced = limited || out.isStream();
+        boolean paced = isPaced();
         out.rate(reviewedBps, nowNanos);
         for (OutgoingTrack track : tracks.all()) {
             if (track.share() != null) {

@@ -79,7 +79,9 @@ final class IncomingEncoding implements Upstream {
             latestNanos = nowNanos;
             stream = new ReceiveStream(track.track(), known, nowNanos);
         });
-        source = stream != null && track.isVideo() ? sources.resume(key, this) : sources.publish(key, this, sender);
+        source = state.stream().isPresent() && track.isVideo()
+                ? sources.resume(key, this, sender, state.stream().get().highest())
+                : sources.publish(key, this, sender);
     }
 
     MediaState.Encoding state() {

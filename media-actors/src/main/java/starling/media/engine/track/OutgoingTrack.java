@@ -136,11 +136,13 @@ final class OutgoingTrack extends Receiver {
         if (share != null) {
             share.want(asked, sent);
             share.resume(sent.within(wanted), nowNanos);
+            sender.pace(line.isPaced());
         }
         receive();
         goOnWith(current);
         sender.sendMissed(place, nowNanos);
-        review(nowNanos);
+        wanted = possible();
+        choose(false, nowNanos, nowNanos); // it may have been on its way to another encoding, or this one has stopped meanwhile
     }
 
     MediaState.Outgoing state(long nowNanos) {
@@ -148,8 +150,8 @@ final class OutgoingTrack extends Receiver {
     }
 
     /** The picture that it forwards at present. */
-    Optional<SourceKey> picture() {
-        return isVideo() && current != NONE ? Optional.of(sources[current].key()) : Optional.empty();
+    Optional<Source> picture() {
+        return isVideo() && current != NONE ? Optional.of(sources[current]) : Optional.empty();
     }
 
     /** Its share of the receiver's line may be another one than before. */

@@ -4,13 +4,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import starling.core.buffer.PacketBuffer;
 import starling.core.health.FlowHistory;
 import starling.core.health.FlowMemory;
 import starling.core.media.NegotiatedMedia;
-import starling.core.media.SourceKey;
 import starling.core.media.TrackKey;
 import starling.core.rtp.RtpExtensions;
 import starling.core.rtp.RtpHeader;
@@ -19,11 +19,13 @@ import starling.core.srtp.SrtpReceiver;
 import starling.core.srtp.SrtpState;
 import starling.core.stream.ReceiveLimit;
 import starling.media.engine.ConnectionCounter;
+import starling.media.engine.ExpectedMedia;
 import starling.media.engine.LoopCounter;
 import starling.media.engine.MediaState;
 import starling.media.engine.ReceivedVideo;
 import starling.media.engine.loop.LoopTools;
 import starling.media.engine.route.KeyFrameRequest;
+import starling.media.engine.route.Source;
 import starling.media.engine.route.SourceTable;
 import starling.media.engine.speech.SpeechTable;
 import starling.media.engine.way.ClientTap;
@@ -85,6 +87,9 @@ public final class SessionMedia implements IncomingTrack.Feedback {
     void resume(NegotiatedMedia media, MediaState.Tracks before, long nowNanos) {
         negotiate(media, before, nowNanos);
         rtcp.resume();
+        for (IncomingEncoding in : incoming.encodings()) {
+            in.source().onMoved(nowNanos);
+        }
     }
 
     public MediaState.Tracks state(long nowNanos) {
@@ -97,9 +102,27 @@ public final class SessionMedia implements IncomingTrack.Feedback {
         return SrtpState.of(session.out().srtp(), srtp);
     }
 
-    /** The pictures that the client gets at present. */
-    public List<SourceKey> pictures() {
-        return Arrays.stream(outgoing.all()).flatMap(out -> out.picture().stream()).toList();
+    /** Before anything is sent: the indices go on from those of another node. */
+    public void resume(SrtpState indices) {
+        indices.resume(session.out().srtp(), srtp);
+    }
+
+    /** See {@link ExpectedMedia#pictures}. */
+    public List<ExpectedMedia.Picture> pictures() {
+        Stream<Source> got = Arrays.stream(outgoing.all()).flatMap(out -> out.picture().stream());
+        Stream<Source> kept = Arrays.stream(incoming.encodings()).map(IncomingEncoding::source)
+                .filter(own -> own.keyFrame() >= 0);
+        return Stream.concat(got, kept).map(source -> new ExpectedMedia.Picture(source.key(), source.highestSequence()))
+                .toList();
+    }
+
+    /** Nothing has reached the client for a while. It sees what it misses by the newest packet of each picture, also if no other follows. */
+    public void repeatLatest(long nowNanos) {
+        for (OutgoingTrack out : outgoing.all()) {
+            if (out.isVideo()) {
+                out.sender().onNack(out.stream().newestSequence(), nowNanos);
+            }
+        }
     }
 
     private void negotiate(NegotiatedMedia media, MediaState.Tracks before, long nowNanos) {

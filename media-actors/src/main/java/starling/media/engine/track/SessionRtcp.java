@@ -38,7 +38,6 @@ final class SessionRtcp {
     private final NetworkWatch watch;
     private final RtcpReader reader = new RtcpReader();
     private final TransportCcRecorder transportCc = new TransportCcRecorder();
-    /** Null before the first negotiation. */
     private RembFeedback remb;
     private final long ownSsrc;
     /** Of its feedback and reports, see {@link #takesEntry}. */
@@ -60,6 +59,7 @@ final class SessionRtcp {
         this.tools = session.loop();
         this.watch = new NetworkWatch(session, incoming, outgoing, memory);
         long nowNanos = tools.nowNanos();
+        this.remb = new RembFeedback(usesTransportCc, nowNanos);
         this.ownSsrc = 1 + tools.random().nextLong(0xFFFFFFFEL);
         this.entries = ReceiveLimit.ofPackets(ENTRIES_PER_SECOND, nowNanos);
         // Spread over the second, so that a thousand sessions do not report at once.
@@ -76,7 +76,7 @@ final class SessionRtcp {
             usesRemb |= in.track().feedback().remb() && in.isVideo();
             negotiatedBps += in.track().maxBitrateBps();
         }
-        if (remb == null || usesTransportCc != estimated) {
+        if (usesTransportCc != estimated) {
             remb = new RembFeedback(usesTransportCc, nowNanos);
         }
     }

@@ -140,8 +140,11 @@ final class TrackSender {
     void sendMissed(SendState.Place place, long nowNanos) {
         for (long sequence = place.highest() + 1; sequence <= source.highestSequence(); sequence++) {
             PacketBuffer missed = source.stored(sequence);
-            if (missed != null) {
-                sendStored(missed, nowNanos, nowNanos);
+            if (missed != null && missed.isEmpty()) {
+                skip(missed);
+            } else if (missed != null) {
+                missed.arrivalNanos = nowNanos;
+                forward(missed, nowNanos);
             }
         }
     }

@@ -20,7 +20,7 @@ public final class Outbound {
     private final LoopTools tools;
     private final ConnectionCounters counters;
     private SrtpSender srtp;
-    private MediaPath path;
+    private @Nullable MediaPath path;
     /** Of media on its way to the client; null: none but the line's own. */
     private PacketLoss loss;
     /** The client's ids of header extensions by ours; null: they are the same. */
@@ -39,7 +39,7 @@ public final class Outbound {
     }
 
     /** Null while there is none. */
-    public MediaPath path() {
+    public @Nullable MediaPath path() {
         return path;
     }
 
@@ -60,7 +60,7 @@ public final class Outbound {
         }
     }
 
-    public void path(MediaPath present) {
+    public void path(@Nullable MediaPath present) {
         path = present;
     }
 

@@ -84,6 +84,14 @@ final class SimulatedClient implements IcePath {
     /** What the node said of its network. */
     final List<Integer> unstableLevels = new ArrayList<>();
 
+    /** Sees what the nodes send it but STUN, as it is on the wire. */
+    Consumer<byte[]> wire = datagram -> {};
+    /** Whose way to another node this is; null: it is a client of its own. */
+    private SimulatedClient owner;
+    /** By which it sends, and the one that it takes as soon as that works; null: there is no other. */
+    private SimulatedClient way = this;
+    private SimulatedClient nextWay;
+
     /** @param fingerprint of the certificate that it will show */
     SimulatedClient(SimulatedNode node, Random random, InetSocketAddress address, boolean relayed, String fingerprint) {
         this.node = node;
@@ -106,9 +114,47 @@ final class SimulatedClient implements IcePath {
         }
     }
 
+    private SimulatedClient(SimulatedClient owner, SimulatedNode node, IceCredentials server,
+            InetSocketAddress address) {
+        this.owner = owner;
+        this.node = node;
+        this.random = owner.random;
+        this.address = address;
+        this.id = owner.id;
+        this.server = server;
+        this.own = IceCredentials.random(random);
+        this.session = node.loop().sessions().session(id);
+        this.ice = newIce();
+        node.meet(this);
+        ice.addPath(this, node.local(), node.nowNanos());
+    }
+
+    /**
+     * Begins ICE anew with another node, which expects it. Like a browser it goes on sending to the one before until a check is answered.
+     *
+     * @return what it is called there
+     */
+    IceCredentials follow(SimulatedNode to, IceCredentials there, InetSocketAddress from) {
+        nextWay = new SimulatedClient(this, to, there, from);
+        return nextWay.own;
+    }
+
+    private SimulatedClient way() {
+        if (nextWay != null && nextWay.isReached()) {
+            way = nextWay;
+            nextWay = null;
+        }
+        return way;
+    }
+
+    /** The node that it sends to. */
+    SimulatedNode node() {
+        return way().node;
+    }
+
     private ClientIceAgent newIce() {
         return new ClientIceAgent(own, server, IceTimers.DEFAULT, random,
-                (path, b, off, len) -> send(Arrays.copyOfRange(b, off, off + len)), node.nowNanos());
+                (path, b, off, len) -> toNode(framed(Arrays.copyOfRange(b, off, off + len))), node.nowNanos());
     }
 
     /** Begins ICE anew, as asked by the node, from another address. */
@@ -136,7 +182,12 @@ final class SimulatedClient implements IcePath {
     }
 
     MediaSession session() {
-        return session;
+        return way().session;
+    }
+
+    /** For its session on another node. */
+    MediaEvents events() {
+        return new Events();
     }
 
     /** Why the node closed it; null while it is open. */
@@ -242,7 +293,7 @@ final class SimulatedClient implements IcePath {
 
     /** Sends a datagram to the node over its transport. */
     void send(byte[] payload) {
-        toNode(framed(payload));
+        way().toNode(way.framed(payload));
     }
 
     /** Sends a datagram as a Send indication (RFC 8656 11.1), as clients do that bind no channel. */
@@ -275,7 +326,9 @@ final class SimulatedClient implements IcePath {
     }
 
     void onDatagram(byte[] datagram) {
-        if (line == null) {
+        if (owner != null && (datagram[0] & 0xFF) >= 4) {
+            owner.onDatagram(datagram);
+        } else if (line == null) {
             deliver(datagram);
         } else {
             line.onDatagram(datagram);
@@ -292,6 +345,9 @@ final class SimulatedClient implements IcePath {
         int first = payload[0] & 0xFF;
         if (first < 4 && ignoresChecks) {
             return;
+        }
+        if (first >= 4) {
+            wire.accept(payload);
         }
         if (first < 4) {
             ice.handle(this, node.local(), payload, 0, payload.length, node.nowNanos());

@@ -84,7 +84,7 @@ final class SimulatedHandshake implements DatagramLink {
     /** Carries what it has sent until now. */
     void deliver() {
         for (byte[] datagram = outgoing.poll(); datagram != null; datagram = outgoing.poll()) {
-            client.toNode(datagram);
+            client.send(datagram);
         }
     }
 

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Consumer;
 import starling.core.cert.DtlsCertificate;
 import starling.core.datachannel.ChannelOffer;
 import starling.core.datachannel.DataChannels;
@@ -81,6 +82,8 @@ final class SimulatedNode implements LoopHost, AutoCloseable {
     TransportRoles roles = TransportRoles.ANSWERED;
     /** What such clients say that they take. */
     int maxMessageBytes = DataChannels.MAX_MESSAGE_BYTES;
+    /** Hears of sessions that have left the loop. */
+    Consumer<ConnectionId> ended = session -> {};
     private LoopExchange elsewhere;
     /** What protects for the client that joined last. */
     SrtpSender latestSender;
@@ -125,8 +128,9 @@ final class SimulatedNode implements LoopHost, AutoCloseable {
      *
      * @param onItsOwn whether a loop of its own does that, and the clients' loop has no relay port
      */
-    SimulatedNode(RelaySettings settings, DatagramPort relayPort, boolean onItsOwn) throws IOException {
-        dtlsPool = idlePool();
+    SimulatedNode(RelaySettings settings, DatagramPort relayPort, boolean onItsOwn, DtlsPool dtlsPool)
+            throws IOException {
+        this.dtlsPool = dtlsPool;
         messageRoutes = new MessageRoutes(1 << 24);
         sentPackets = new SharedBudget(1 << 30);
         nodeKey = settings.nodeKey();
@@ -157,7 +161,7 @@ final class SimulatedNode implements LoopHost, AutoCloseable {
     }
 
     /** Without a permit no handshake gets anywhere. */
-    private static DtlsPool idlePool() {
+    static DtlsPool idlePool() {
         return new DtlsPool(0);
     }
 
@@ -259,6 +263,11 @@ final class SimulatedNode implements LoopHost, AutoCloseable {
         return ConnectionId.random(random, nodeKey);
     }
 
+    /** A client of another node can be heard here, too. */
+    void meet(SimulatedClient client) {
+        clients.put(client.address, client);
+    }
+
     void forget(SimulatedClient client) {
         clients.remove(client.address);
     }
@@ -351,7 +360,7 @@ final class SimulatedNode implements LoopHost, AutoCloseable {
 
     @Override
     public void closed(ConnectionId session) {
-        // nobody keeps a list here
+        ended.accept(session);
     }
 
     @Override

@@ -16,6 +16,7 @@ import starling.core.relay.RelaySender;
 import starling.media.engine.RelayEndpoint;
 import starling.media.engine.RelayPeerStats;
 import starling.media.engine.RelaySettings;
+import starling.media.engine.session.DtlsPool;
 
 /** Nodes whose relay ports are joined by a network in memory that may lose, keep and repeat datagrams; virtual time. */
 final class SimulatedRelayNetwork implements AutoCloseable {
@@ -32,6 +33,10 @@ final class SimulatedRelayNetwork implements AutoCloseable {
     }
 
     SimulatedNode node(int nodeKey, boolean onItsOwn, boolean encrypted) throws IOException {
+        return node(nodeKey, onItsOwn, encrypted, SimulatedNode.idlePool());
+    }
+
+    SimulatedNode node(int nodeKey, boolean onItsOwn, boolean encrypted, DtlsPool dtlsPool) throws IOException {
         InetSocketAddress address = new InetSocketAddress(InetAddress.getByName("127.0.0." + (10 + nodes.size())),
                 PORT);
         SimulatedPort port = new SimulatedPort(address, this::carry);
@@ -39,7 +44,7 @@ final class SimulatedRelayNetwork implements AutoCloseable {
         String host = address.getHostString();
         RelaySettings settings = new RelaySettings("node-" + nodeKey + "@" + host, nodeKey, host, PORT, PORT,
                 encrypted);
-        SimulatedNode node = new SimulatedNode(settings, port, onItsOwn);
+        SimulatedNode node = new SimulatedNode(settings, port, onItsOwn, dtlsPool);
         nodes.add(node);
         return node;
     }

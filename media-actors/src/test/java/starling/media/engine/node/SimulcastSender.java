@@ -51,8 +51,12 @@ final class SimulcastSender {
     }
 
     SimulcastSender(SimulatedNode node, Codec codec) {
+        this(node.join(false), codec);
+    }
+
+    SimulcastSender(SimulatedClient client, Codec codec) {
         this.codec = codec;
-        client = node.join(false);
+        this.client = client;
         client.negotiate(List.of(Tracks.simulcast(codec)), List.of());
     }
 

@@ -1,0 +1,190 @@
+package starling.media.engine.session;
+
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import starling.core.ice.IceCredentials;
+import starling.core.ice.IceState;
+import starling.core.ice.ServerIceAgent;
+import starling.core.media.RemoteTransport;
+import starling.core.media.TransportKind;
+import starling.core.srtp.SrtpMasterKeys;
+import starling.media.engine.ExpectedMedia;
+import starling.media.engine.MediaState;
+import starling.media.engine.MediaStats;
+import starling.media.engine.route.SourceTable;
+import starling.media.engine.track.MediaOrders;
+import starling.media.engine.track.SessionMedia;
+import starling.media.engine.way.MediaPath;
+import starling.media.engine.way.Outbound;
+
+/**
+ * The steps of {@link MediaMoves} for one session, on the node that it leaves and on the one that it comes to. Only a session that takes one has
+ * this. Used by the loop's thread alone.
+ */
+public final class SessionMove {
+    /** What of the session comes and goes. */
+    interface Session {
+        RemoteTransport remote();
+
+        /** Null while it is not up. */
+        @Nullable
+        SessionMedia media();
+
+        /** Null if the client has none. */
+        @Nullable
+        SessionDataChannels dataChannels();
+
+        /** It is for this client, without a handshake; returns its data channels. */
+        SessionDataChannels open(ExpectedMedia expected);
+
+        /** Its media is up from now on, without tracks; returns it. */
+        SessionMedia secure(SrtpMasterKeys keys);
+
+        MediaStats stats();
+
+        /** ICE may have something new. */
+        void afterIce(long nowNanos);
+    }
+
+    private final Session session;
+    private final Outbound out;
+    private final ServerIceAgent ice;
+    private final PathWatch watch;
+    private final SessionDtls dtls;
+    private final MediaOrders orders;
+    private final SourceTable sources;
+    /** Null unless the client is expected from another node. */
+    private @Nullable SessionArrival arrival;
+    /** What other nodes have counted. */
+    private MediaStats before = MediaStats.EMPTY;
+    private boolean frozen;
+    /** The path that the session had when it froze. */
+    private @Nullable MediaPath former;
+
+    SessionMove(Session session, Outbound out, ServerIceAgent ice, PathWatch watch, SessionDtls dtls,
+            MediaOrders orders,
+            SourceTable sources) {
+        this.session = session;
+        this.out = out;
+        this.ice = ice;
+        this.watch = watch;
+        this.dtls = dtls;
+        this.orders = orders;
+        this.sources = sources;
+    }
+
+    /** See {@link MediaMoves#announce}. */
+    public Optional<ExpectedMedia> announce(long nowNanos) {
+        boolean settled = ice.state() == IceState.CONNECTED && ice.ufrags().size() == 1 && watch.isSettled(nowNanos);
+        SessionMedia media = session.media();
+        SessionDataChannels channels = session.dataChannels();
+        if (!settled || media == null || channels == null || !channels.canMove()) {
+            return Optional.empty();
+        }
+        channels.prepareToLeave(nowNanos);
+        return Optional
+                .of(new ExpectedMedia(session.remote(), channels.offers(), channels.messaging(), media.pictures()));
+    }
+
+    /** For a session that has just been opened: see {@link MediaMoves#expect}. */
+    public void expect(ExpectedMedia expected, long nowNanos) {
+        ice.withholdAnswers();
+        SessionDataChannels channels = session.open(expected);
+        channels.expect(nowNanos);
+        arrival = new SessionArrival(sources, expected.pictures(), channels, nowNanos);
+    }
+
+    /** See {@link MediaMoves#reach}. */
+    public void reach(IceCredentials client, CompletableFuture<TransportKind> reply, long nowNanos) {
+        arrival().await(reply, nowNanos);
+        ice.setRemote(client, nowNanos);
+        session.afterIce(nowNanos);
+    }
+
+    private SessionArrival arrival() {
+        if (arrival == null) {
+            throw new NoSuchElementException("it is not expected");
+        }
+        return arrival;
+    }
+
+    /** See {@link MediaMoves#freeze}. */
+    public MediaState freeze(long nowNanos) {
+        SessionMedia media = session.media();
+        SessionDataChannels channels = session.dataChannels();
+        if (media == null || channels == null || !channels.canMove()) {
+            throw new NoSuchElementException("its data channels are being closed");
+        }
+        frozen = true;
+        former = out.path();
+        out.path(null);
+        return new MediaState(dtls.state(), media.srtp(), channels.freeze(nowNanos), orders.state(),
+                media.state(nowNanos),
+                session.stats().counted());
+    }
+
+    /** See {@link MediaMoves#thaw}. */
+    public void thaw(long nowNanos) {
+        SessionMedia media = session.media();
+        SessionDataChannels channels = session.dataChannels();
+        if (frozen && media != null) {
+            frozen = false;
+            out.path(former == ice.selected() ? former : null);
+            former = null;
+            session.afterIce(nowNanos); // takes a path that has come to work meanwhile
+            media.repeatLatest(nowNanos);
+        }
+        if (channels != null) {
+            channels.thaw(nowNanos);
+        }
+    }
+
+    /** See {@link MediaMoves#resume}. */
+    public void resume(MediaState state, long nowNanos) {
+        SessionArrival over = arrival();
+        ice.answerChecks(); // first: with them the client takes this path
+        watch.arrive(nowNanos);
+        before = MediaStats.of(state.counted());
+        dtls.resume(state.dtls());
+        SessionMedia media = session.secure(state.dtls().srtpKeys());
+        media.resume(state.srtp());
+        orders.resume(media, state, nowNanos);
+        over.dataChannels().resume(state.dataChannels(), nowNanos);
+        arrival = null;
+        over.close();
+        session.afterIce(nowNanos);
+    }
+
+    /** Whether its state is with another node, which may use it: nothing that is protected may leave. */
+    boolean isFrozen() {
+        return frozen;
+    }
+
+    /** Whether the client is not this node's alone, so that it is told nothing. */
+    boolean isUnderWay() {
+        return frozen || arrival != null;
+    }
+
+    /** With what other nodes have counted. */
+    MediaStats total(MediaStats here) {
+        return here.after(before);
+    }
+
+    void onTimer(long nowNanos) {
+        if (arrival != null) {
+            arrival.onTimer(out.path(), nowNanos);
+        }
+    }
+
+    long nextDeadlineNanos() {
+        return arrival == null ? Long.MAX_VALUE : arrival.nextDeadlineNanos();
+    }
+
+    void close() {
+        if (arrival != null) {
+            arrival.close();
+        }
+    }
+}
