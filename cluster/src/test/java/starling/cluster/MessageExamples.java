@@ -97,7 +97,7 @@ final class MessageExamples {
             new NodeUrls("ws://127.0.0.1:5000/signaling", "http://127.0.0.1:3000/"), "2026.1.0",
             new NodeFacts.Sharing(
                     Optional.of(new RelayFacts(Long.MIN_VALUE, "::1", List.of(49010, 49011), "c2VjcmV0")),
-                    PlacementRule.ANY_NODE, true),
+                    PlacementRule.ANY_NODE, true, true),
             Map.of("cluster_relay", "true", "api_token", "salt:hash"));
     private static final ChannelCounts COUNTS = new ChannelCounts(1, 2, 3);
     private static final NodeLife LIFE = new NodeLife("node-02@127.0.0.2", Long.MAX_VALUE);

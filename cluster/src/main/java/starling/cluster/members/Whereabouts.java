@@ -44,8 +44,8 @@ final class Whereabouts {
         if (origin.filter(Whereabouts::isFirstChoice).isPresent()) {
             return CompletableFuture.completedStage(origin);
         }
-        // An older node cannot be asked whether it has it.
-        Optional<MemberNode> unasked = origin.filter(node -> !takesMoved(node));
+        // An older node cannot be asked whether it has it, nor can one that is out of reach.
+        Optional<MemberNode> unasked = origin.filter(node -> !takesMoved(node) || !node.reachable());
         return search(connection).handle((found, silence) -> {
             if (silence != null && unasked.isEmpty()) {
                 throw silence instanceof CompletionException known ? known : new CompletionException(silence);
@@ -111,7 +111,7 @@ final class Whereabouts {
     /**
      * The first answer that is no miss, of the other nodes that may have a connection that has moved, or may have had it.
      *
-     * @return empty: all have missed; fails if some are silent then
+     * @return empty: all have missed; fails if one is silent then that connections have moved to
      */
     private <A> CompletionStage<Optional<MemberCalls.Answer<A>>> first(Class<A> type,
             Function<ActorRef<A>, ? extends MembersActor.Question<A>> question, Predicate<A> missed) {
@@ -120,7 +120,7 @@ final class Whereabouts {
         CompletableFuture<?>[] answers = hosts().stream()
                 .map(node -> calls.ask(node, type, question).handle((answer, failure) -> {
                     if (failure != null) {
-                        return silent.add(node.name().value());
+                        return mayHaveMoved(node) && silent.add(node.name().value());
                     }
                     return !missed.test(answer)
                             && first.complete(Optional.of(new MemberCalls.Answer<>(node, Optional.of(answer))));
@@ -157,6 +157,11 @@ final class Whereabouts {
     private static boolean takesMoved(MemberNode node) {
         return node.facts().map(NodeFacts::sharing).filter(sharing -> sharing.moves() && sharing.rule().spreads())
                 .isPresent();
+    }
+
+    /** The others are asked, too, as this is known some moments late; but their silence says nothing. */
+    private static boolean mayHaveMoved(MemberNode node) {
+        return node.facts().filter(facts -> facts.sharing().hosts()).isPresent();
     }
 
     /** Whether it would look further by itself, and has not been emptied in order to be stopped. */

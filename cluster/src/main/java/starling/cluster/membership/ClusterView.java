@@ -84,7 +84,8 @@ public final class ClusterView {
     public NodeFacts ownFacts() {
         return new NodeFacts(self.name(), new NodeMembership(self.incarnation(), epoch, memberSince, local.temporary()),
                 local.mode(), local.places(), local.urls(), local.version(),
-                new NodeFacts.Sharing(local.relay(), local.settings().rule(), true), local.settings().told());
+                new NodeFacts.Sharing(local.relay(), local.settings().rule(), true, local.hosts()),
+                local.settings().told());
     }
 
     /** The last report of a member; this node's is of this moment. */

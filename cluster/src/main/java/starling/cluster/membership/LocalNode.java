@@ -26,6 +26,7 @@ public final class LocalNode {
     private volatile NodeMode mode = NodeMode.NORMAL;
     private volatile boolean journalFailing;
     private volatile boolean logsFailing;
+    private volatile boolean hosts;
 
     public LocalNode(NodeName name, NodeUrls urls, String version, ConnectionLimit connections,
             Optional<RelayFacts> relay, boolean temporary, SharedSettings settings) {
@@ -77,6 +78,16 @@ public final class LocalNode {
 
     SettingsWatch watch() {
         return watch;
+    }
+
+    /** A connection of another node is on its way here. */
+    public void beginHosting() {
+        hosts = true;
+    }
+
+    /** Whether it may have a connection that began elsewhere. */
+    boolean hosts() {
+        return hosts;
     }
 
     /** The mode in force. */

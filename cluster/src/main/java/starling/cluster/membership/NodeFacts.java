@@ -43,9 +43,16 @@ public record NodeFacts(String nodeName, @JsonUnwrapped NodeMembership membershi
      * @param relay how to exchange media with the node; empty if it does not, or is of a release that cannot
      * @param rule how far its channels may spread; an older release does not say so, only how to exchange media
      * @param moves whether it can move connections, and follow those that have moved; an older release does not say so
+     * @param hosts whether a connection has been on its way to it since it started
      */
     public record Sharing(Optional<RelayFacts> relay, PlacementRule rule,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean moves) {
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean moves,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean hosts) {
+        /** Of a node that none has moved to. */
+        public Sharing(Optional<RelayFacts> relay, PlacementRule rule, boolean moves) {
+            this(relay, rule, moves, false);
+        }
+
         public Sharing {
             relay = relay == null ? Optional.empty() : relay;
             rule = rule != null ? rule : relay.isPresent() ? PlacementRule.GATHER : PlacementRule.ONE_NODE;

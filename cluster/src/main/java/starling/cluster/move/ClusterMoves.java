@@ -47,7 +47,7 @@ public final class ClusterMoves {
     public static ClusterMoves start(ActorSystem<?> system, ClusterView view, MemberCalls calls, MemberPort here,
             LongSupplier nanoClock) {
         ClusterMoves moves = new ClusterMoves(view, calls, here, nanoClock);
-        system.systemActorOf(MovesActor.create(here, moves::hand), MovesActor.NAME, Props.empty());
+        system.systemActorOf(MovesActor.create(view.local(), here, moves::hand), MovesActor.NAME, Props.empty());
         return moves;
     }
 

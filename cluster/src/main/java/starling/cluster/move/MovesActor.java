@@ -6,6 +6,7 @@ import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.Behaviors;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import starling.cluster.membership.LocalNode;
 import starling.cluster.node.ClusterMessage;
 import starling.media.members.MemberPort;
 import starling.media.members.MemberSelection;
@@ -35,9 +36,10 @@ public final class MovesActor {
     private MovesActor() {}
 
     /** @param hand does what {@link Hand} asks for */
-    static Behavior<Command> create(MemberPort here,
+    static Behavior<Command> create(LocalNode local, MemberPort here,
             BiFunction<MemberSelection, String, CompletionStage<MoveTally>> hand) {
         Behavior<Command> answers = Behaviors.receive(Command.class).onMessage(Take.class, take -> {
+            local.beginHosting();
             here.moves().answer(take.request()).thenAccept(answer -> take.replyTo().tell(new Taken(answer)));
             return Behaviors.same();
         }).onMessage(Hand.class, order -> {
