@@ -2,6 +2,7 @@ package starling.core.sdp;
 
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import starling.core.media.MediaKind;
 import starling.core.media.TrackKey;
 
@@ -22,7 +23,7 @@ final class Section {
     }
 
     /** Null: the section is for data channels. */
-    final MediaKind kind;
+    final @Nullable MediaKind kind;
     String mid;
     Use use;
     /** Own and remote: exactly one. Inactive: what it might carry. */
@@ -38,7 +39,7 @@ final class Section {
     long ssrc;
     long rtxSsrc;
 
-    Section(MediaKind kind, String mid, Use use, List<CodecFormat> formats, boolean permanent) {
+    Section(@Nullable MediaKind kind, String mid, Use use, List<CodecFormat> formats, boolean permanent) {
         this.kind = kind;
         this.mid = mid;
         this.use = use;
@@ -49,8 +50,10 @@ final class Section {
     Section(NegotiationState.Use state) {
         this(state.kind().orElse(null), state.mid(), Use.valueOf(state.use()), state.formats(), state.permanent());
         settled = state.settled();
-        source = state.track().map(NegotiationState.Track::source).orElse(null);
-        sourceFormat = state.track().map(NegotiationState.Track::format).orElse(null);
+        if (state.track().isPresent()) {
+            source = state.track().get().source();
+            sourceFormat = state.track().get().format();
+        }
         ssrc = state.ssrc();
         rtxSsrc = state.rtxSsrc();
     }

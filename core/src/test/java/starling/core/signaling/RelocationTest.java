@@ -233,6 +233,17 @@ class RelocationTest {
     }
 
     @Test
+    void shouldNotTakeTracksForRefusedByAnOlderAnswerThatComesAfterTheMove() {
+        Conversation client = switched("");
+        String older = Sdps.answer(sdp(client));
+
+        follows(says(stays(led(client.sees(ALICE)).waits(5_000)), older));
+
+        assertEquals(List.of(), client.all(Effect.TellRefused.class));
+        assertEquals(new Effect.Restart(THERE.ice(), ANEW), client.only(Effect.Restart.class));
+    }
+
+    @Test
     void shouldGoOnWithAClientThatCannotBeginIceAnew() {
         Conversation client = stays(led(switched("")).answers().waits(5_000));
 

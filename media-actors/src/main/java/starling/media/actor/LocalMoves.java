@@ -1,8 +1,8 @@
 package starling.media.actor;
 
 import akka.actor.typed.ActorRef;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,10 +23,12 @@ final class LocalMoves implements MovePort {
     private static final int MOVE_SECONDS = 60;
     private static final MoveOutcome GONE = new MoveOutcome(MoveOutcome.Kind.GONE, "it is not on this node");
 
+    private record Wish(CompletableFuture<MoveOutcome> reply, ActorRef<?> asked) {}
+
     private final Function<ConnectionId, Optional<ActorRef<ConnectionCommand>>> connections;
     private final Predicate<ConnectionCommand.MoveStep> newcomers;
     /** Outcomes that are not known yet, and who was asked: a connection that comes back has two actors for a while. */
-    private final Map<CompletableFuture<MoveOutcome>, ActorRef<?>> awaited = new ConcurrentHashMap<>();
+    private final Set<Wish> awaited = ConcurrentHashMap.newKeySet();
 
     /**
      * @param connections finds the actor of one; empty if it is not here
@@ -40,25 +42,24 @@ final class LocalMoves implements MovePort {
 
     @Override
     public CompletionStage<MoveOutcome> move(ConnectionId connection, MoveTarget to) {
-        CompletableFuture<MoveOutcome> reply = new CompletableFuture<>();
-        Optional<ActorRef<ConnectionCommand>> actor = connections.apply(connection);
-        actor.ifPresent(asked -> awaited.put(reply, asked));
-        if (actor.isPresent() && actor.equals(connections.apply(connection))) { // else its end may have been told just now
-            actor.get().tell(new ConnectionCommand.Move(to, reply));
-        } else {
-            reply.complete(GONE);
+        ActorRef<ConnectionCommand> actor = connections.apply(connection).orElse(null);
+        if (actor == null) {
+            return CompletableFuture.completedStage(GONE);
         }
-        return reply.completeOnTimeout(GONE, MOVE_SECONDS, TimeUnit.SECONDS)
-                .whenComplete((outcome, failure) -> awaited.remove(reply));
+        Wish wish = new Wish(new CompletableFuture<>(), actor);
+        awaited.add(wish);
+        if (connections.apply(connection).equals(Optional.of(actor))) {
+            actor.tell(new ConnectionCommand.Move(to, wish.reply()));
+        } else {
+            wish.reply().complete(GONE); // its end may have been told just now
+        }
+        return wish.reply().completeOnTimeout(GONE, MOVE_SECONDS, TimeUnit.SECONDS)
+                .whenComplete((outcome, failure) -> awaited.remove(wish));
     }
 
     /** It has ended and is found no more, perhaps with a wish in its mailbox. */
     void gone(ActorRef<?> actor) {
-        awaited.forEach((reply, asked) -> {
-            if (asked.equals(actor)) {
-                reply.complete(GONE);
-            }
-        });
+        awaited.stream().filter(wish -> wish.asked().equals(actor)).forEach(wish -> wish.reply().complete(GONE));
     }
 
     @Override
