@@ -104,7 +104,7 @@ abstract class TwoNodesAndACall {
         List<String> offers = node.sent(Label.SIGNALING, "re-offer");
         if (!offers.isEmpty()) {
             say(node, Label.SIGNALING, ClientText.answer(offers.get(offers.size() - 1))
-                    .replaceAll("a=ice-ufrag:\\w+", "a=ice-ufrag:anew" + ++restarts));
+                    .replaceAll("a=ice-ufrag:[\\w+/]+", "a=ice-ufrag:anew" + ++restarts));
         }
     }
 
