@@ -18,7 +18,11 @@ final class LoadProcess {
                 "starling.load.LoadMain"));
         command.addAll(arguments);
         return new ProcessBuilder(command).redirectOutput(output(name).toFile())
-                .redirectError(Directories.module().resolve("target/" + name + ".log").toFile()).start();
+                .redirectError(progress(name).toFile()).start();
+    }
+
+    static Path progress(String name) {
+        return Directories.module().resolve("target/" + name + ".log");
     }
 
     static Path output(String name) {
