@@ -12,7 +12,7 @@ final class LoadProcess {
     /** @param name of its files below target: {@code name.out} with the result, {@code name.log} with the progress */
     static Process start(String name, List<String> arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx128m",
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx512m", "-XX:+UseSerialGC",
                 "--add-opens=java.base/com.sun.crypto.provider=ALL-UNNAMED", "-cp",
                 System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
                 "starling.load.LoadMain"));
