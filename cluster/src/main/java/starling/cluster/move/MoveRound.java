@@ -38,6 +38,8 @@ public final class MoveRound {
     /** A move that takes longer waits for its client, which costs nothing: it keeps no other one back. */
     static final long OVERDUE_NANOS = Duration.ofSeconds(2).toNanos();
     static final long AGAIN_NANOS = Duration.ofMillis(500).toNanos();
+    /** For a client that does not follow, where it is cut otherwise: it, or either node, may only have been slow. */
+    static final int ATTEMPTS = 3;
     /** For a connection that is busy. */
     static final long PATIENCE_NANOS = Duration.ofSeconds(10).toNanos();
 
@@ -60,6 +62,7 @@ public final class MoveRound {
         private final ChannelId channel;
         private final Deque<ConnectionId> waiting;
         private final Map<ConnectionId, Long> busySinceNanos = new HashMap<>();
+        private final Map<ConnectionId, Integer> notFollowed = new HashMap<>();
         private final Map<String, String> refusals = new TreeMap<>();
         private @Nullable CompletableFuture<Map<String, Integer>> company;
         /** Where the first have gone; empty before. */
@@ -201,7 +204,15 @@ public final class MoveRound {
         switch (outcome.kind()) {
             case MOVED -> results.moved(connection);
             case GONE -> results.gone(connection);
-            case IMMOVABLE, NOT_FOLLOWED -> results.stays(connection, outcome.why());
+            case IMMOVABLE -> results.stays(connection, outcome.why());
+            case NOT_FOLLOWED -> {
+                if (wanted.isPresent() || group.notFollowed.merge(connection, 1, Integer::sum) >= ATTEMPTS) {
+                    results.stays(connection, outcome.why());
+                } else {
+                    group.busySinceNanos.remove(connection);
+                    again(group, connection);
+                }
+            }
             case REFUSED -> {
                 choice.refused(attempt.node(), nowNanos);
                 group.refusals.put(attempt.node(), outcome.why());

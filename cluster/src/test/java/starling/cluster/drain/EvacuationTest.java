@@ -36,10 +36,10 @@ class EvacuationTest implements Occupants {
     @Test
     void shouldMoveWhoCanAndTellTheOthersToComeBackOnceNobodySendsThemHere() {
         enter(3);
-        Iterator<Optional<MoveOutcome>> outcomes = List.of(Optional.of(MoveOutcome.MOVED),
-                ends(MoveOutcome.Kind.IMMOVABLE, "WebSocket"), ends(MoveOutcome.Kind.NOT_FOLLOWED, "no answer"))
-                .iterator();
-        moves.outcome = (connection, node) -> outcomes.next();
+        List<Optional<MoveOutcome>> outcomes = List.of(Optional.of(MoveOutcome.MOVED),
+                ends(MoveOutcome.Kind.IMMOVABLE, "WebSocket"), ends(MoveOutcome.Kind.NOT_FOLLOWED, "no answer"));
+        List<ConnectionId> connections = all();
+        moves.outcome = (connection, node) -> outcomes.get(connections.indexOf(connection));
 
         until(HEARD - 1);
         assertEquals(List.of(), dismissed);
@@ -47,6 +47,20 @@ class EvacuationTest implements Occupants {
 
         assertEquals(all().subList(1, 3), dismissed);
         assertEquals(new MoveTally(1, Map.of("WebSocket", 1, "no answer", 1)), evacuation.tally());
+    }
+
+    /** Nodes or clients that are busy for some seconds miss the time limits of a move. */
+    @Test
+    void shouldCutNobodyWhoFollowsAtTheThirdAttempt() {
+        enter(1);
+        Optional<MoveOutcome> late = ends(MoveOutcome.Kind.NOT_FOLLOWED, "no answer");
+        Iterator<Optional<MoveOutcome>> outcomes = List.of(late, late, Optional.of(MoveOutcome.MOVED)).iterator();
+        moves.outcome = (connection, node) -> outcomes.next();
+
+        until(5 * SECOND);
+
+        assertEquals(List.of(), dismissed);
+        assertEquals(new MoveTally(1, Map.of()), evacuation.tally());
     }
 
     @Test
