@@ -16,6 +16,10 @@ final class LoadProcess {
                 "--add-opens=java.base/com.sun.crypto.provider=ALL-UNNAMED", "-cp",
                 System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
                 "starling.load.LoadMain"));
+        if ("root".equals(System.getProperty("user.name"))) {
+            // As scripts/load: a tool that waits for a processor measures its own pauses.
+            command.add(1, "-XX:ThreadPriorityPolicy=1");
+        }
         command.addAll(arguments);
         return new ProcessBuilder(command).redirectOutput(output(name).toFile())
                 .redirectError(progress(name).toFile()).start();
