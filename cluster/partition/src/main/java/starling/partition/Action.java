@@ -27,4 +27,7 @@ public sealed interface Action {
 
     /** MoveChannel of a call to a node, called on the same or another. */
     record Move(String channel, int to, int via) implements Action {}
+
+    /** The next step waits until a client of the channel's latest move has been told of it, and so much longer; not if that is over. */
+    record Meet(String channel, int millis) implements Action {}
 }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
@@ -18,6 +19,7 @@ final class CallWatch {
     /** A move takes a minute at most, and somebody may have to notice an end and connect again after it. */
     private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(90);
     private static final long MOVE_NANOS = TimeUnit.SECONDS.toNanos(60);
+    private static final int MEET_SECONDS = 3;
 
     private final CallsUnderTest calls;
     private final int nodes;
@@ -30,6 +32,8 @@ final class CallWatch {
     private final Map<Integer, Set<String>> latest = new ConcurrentHashMap<>();
     private final Set<Integer> answering = ConcurrentHashMap.newKeySet();
     private final Set<Long> moving = ConcurrentHashMap.newKeySet();
+    /** Of each channel's latest move: true when a client is told of it, false when it is over without that. */
+    private final Map<String, CompletableFuture<Boolean>> begun = new ConcurrentHashMap<>();
 
     /** @param clock the experiment's */
     CallWatch(CallsUnderTest calls, int nodes, LongSupplier clock, Consumer<String> progress) {
@@ -67,11 +71,22 @@ final class CallWatch {
         long from = clock.getAsLong();
         moves.put(from, new CallLog.Asked(from, from + MOVE_NANOS, move));
         moving.add(from);
+        CompletableFuture<Boolean> told = new CompletableFuture<>();
+        begun.put(move.channel(), told);
+        calls.restarted(move.channel()).thenRun(() -> told.complete(true));
         calls.move(move).thenAccept(answer -> {
+            told.complete(false);
             moves.put(from, new CallLog.Asked(from, clock.getAsLong() + (answer.settled() ? 0 : MOVE_NANOS), move));
             moving.remove(from);
             tell("  " + move + ": " + answer.text());
         });
+    }
+
+    void meet(Action.Meet meet) throws InterruptedException {
+        if (begun.getOrDefault(meet.channel(), CompletableFuture.completedFuture(false))
+                .completeOnTimeout(false, MEET_SECONDS, TimeUnit.SECONDS).join()) {
+            TimeUnit.MILLISECONDS.sleep(meet.millis());
+        }
     }
 
     /** Waits, while somebody else has it {@link #look}, until everybody sees and hears the other, and is on one node. */

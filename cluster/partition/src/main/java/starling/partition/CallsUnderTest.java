@@ -33,6 +33,9 @@ public interface CallsUnderTest {
     /** The ids of the connections that this node says it has, established. */
     CompletionStage<Set<String>> established(int node);
 
+    /** Completes when ICE begins anew for the next time at a client of the channel. */
+    CompletionStage<Void> restarted(String channel);
+
     /** Completes normally. */
     CompletionStage<Moved> move(Action.Move move);
 }

@@ -17,7 +17,7 @@ public interface ClusterUnderTest {
 
     int nodes();
 
-    /** Kills, starts, pauses, cuts or mends; complete when it returns. Not called with a purge, a registration or a move. */
+    /** Kills, starts, pauses, cuts or mends; complete when it returns. Not called with a purge, a registration or what is about moves. */
     void perform(Action action) throws Exception;
 
     /** Purges or registers. */

@@ -122,6 +122,10 @@ public final class Experiment {
             watch.orElseThrow().move(move);
             return;
         }
+        if (action instanceof Action.Meet meet) {
+            watch.orElseThrow().meet(meet);
+            return;
+        }
         if (action instanceof Action.Purge purge) {
             membership(purge, purge.node(), false);
             return;

@@ -13,8 +13,8 @@ public final class MoveSchedule {
     /** Failures come so much later, so that a call can be brought to where the first one will meet it. */
     static final int PRELUDE_MILLIS = 8_000;
     private static final int PLACED_MILLIS = 7_000;
-    /** A move takes less than this. */
-    private static final int MOVE_MILLIS = 300;
+    /** From the offer that tells a client of a move until it has arrived, on an idle machine. */
+    private static final int MOVE_MILLIS = 60;
     /** Who has handed a call over so long ago is not needed for it. */
     private static final int OVER_MILLIS = 3_500;
 
@@ -37,11 +37,11 @@ public final class MoveSchedule {
         long before = -1;
         for (TimedAction step : failures.steps()) {
             long at = step.atMillis() + PRELUDE_MILLIS;
-            steps.add(new TimedAction(at, step.action()));
             // The cuts of one split are one failure.
             if (at != before && aimAt(step.action(), at)) {
                 before = at;
             }
+            steps.add(new TimedAction(at, step.action()));
         }
         for (int i = 2 + random.nextInt(3); i > 0; i--) {
             long at = random.nextInt((int) failures.lengthMillis() + PRELUDE_MILLIS);
@@ -49,7 +49,7 @@ public final class MoveSchedule {
             int to = anyNode();
             move(at, channel, to, anyNode());
             if (i % 2 == 0) {
-                move(at + random.nextInt(MOVE_MILLIS / 10), channel, other(to), anyNode());
+                move(at + random.nextInt(MOVE_MILLIS), channel, other(to), anyNode());
             }
         }
         steps.sort(Comparator.comparingLong(TimedAction::atMillis));
@@ -76,8 +76,12 @@ public final class MoveSchedule {
         boolean forth = random.nextBoolean();
         int source = forth ? one : other;
         move(at - PLACED_MILLIS, channel, source, source);
-        move(at - (random.nextInt(5) == 0 ? OVER_MILLIS : 1 + random.nextInt(MOVE_MILLIS)), channel,
-                forth ? other : one, source);
+        boolean over = random.nextInt(5) == 0;
+        move(over ? at - OVER_MILLIS : at, channel, forth ? other : one, source);
+        if (!over) {
+            // By the clock it would hardly be met: when it begins varies far more than it lasts.
+            steps.add(new TimedAction(at, new Action.Meet(channel, random.nextInt(MOVE_MILLIS))));
+        }
     }
 
     private void move(long at, String channel, int to, int via) {

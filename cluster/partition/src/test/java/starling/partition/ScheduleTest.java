@@ -23,15 +23,17 @@ class ScheduleTest {
             List<TimedAction> steps = MoveSchedule.random(seed, 3).steps();
             assertEquals(steps, MoveSchedule.random(seed, 3).steps());
             assertEquals(Schedule.random(seed, 3).steps(),
-                    steps.stream().filter(step -> !(step.action() instanceof Action.Move))
+                    steps.stream().filter(
+                            step -> !(step.action() instanceof Action.Move || step.action() instanceof Action.Meet))
                             .map(step -> new TimedAction(step.atMillis() - MoveSchedule.PRELUDE_MILLIS, step.action()))
                             .toList());
-            for (TimedAction step : steps) {
-                if (step.action() instanceof Action.Kill kill) {
+            for (int i = 2; i < steps.size(); i++) {
+                if (steps.get(i).action() instanceof Action.Kill kill) {
                     failures++;
-                    met += steps.stream().anyMatch(before -> before.action() instanceof Action.Move move
-                            && before.atMillis() < step.atMillis() && before.atMillis() >= step.atMillis() - 300
-                            && (move.to() == kill.node() || move.via() == kill.node())) ? 1 : 0;
+                    met += steps.get(i - 1).action() instanceof Action.Meet meet
+                            && steps.get(i - 2).action() instanceof Action.Move move
+                            && move.channel().equals(meet.channel())
+                            && (move.to() == kill.node() || move.via() == kill.node()) ? 1 : 0;
                 }
             }
         }

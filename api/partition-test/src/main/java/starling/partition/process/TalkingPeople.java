@@ -11,7 +11,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -34,6 +36,7 @@ final class TalkingPeople implements CallsUnderTest, AutoCloseable {
     private final ClientLoop loop = host.loops().get(0);
     /** With their channels. */
     private final Map<Person, String> people = new LinkedHashMap<>();
+    private final Map<String, CompletableFuture<Void>> restarts = new ConcurrentHashMap<>();
     /** Since the last look; of the loop's thread. */
     private final List<Ended> ended = new ArrayList<>();
     private int moves;
@@ -87,6 +90,11 @@ final class TalkingPeople implements CallsUnderTest, AutoCloseable {
     }
 
     @Override
+    public CompletionStage<Void> restarted(String channel) {
+        return restarts.computeIfAbsent(channel, none -> new CompletableFuture<>());
+    }
+
+    @Override
     public CompletionStage<Moved> move(Action.Move move) {
         String body = JSON.createObjectNode().put("channel_id", move.channel())
                 .put("node_name", cluster.file(move.to()).name()).toString();
@@ -119,6 +127,14 @@ final class TalkingPeople implements CallsUnderTest, AutoCloseable {
 
         Notes(String channel) {
             this.channel = channel;
+        }
+
+        @Override
+        public void restarted(long nowNanos) {
+            CompletableFuture<Void> awaited = restarts.remove(channel);
+            if (awaited != null) {
+                awaited.complete(null);
+            }
         }
 
         @Override
