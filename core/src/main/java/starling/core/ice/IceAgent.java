@@ -165,6 +165,10 @@ public abstract sealed class IceAgent permits ServerIceAgent, ClientIceAgent {
         }
         this.remote = remote;
         codec.setRemote(remote);
+        if (withholds && pairs.size() > 0) { // nothing could be tried before, so the head start of UDP begins only now
+            selection.onClientCheck(nowNanos);
+            heldUntilNanos = selection.heldUntilNanos();
+        }
         checkAll(nowNanos);
         updateDeadline();
     }
@@ -230,7 +234,7 @@ public abstract sealed class IceAgent permits ServerIceAgent, ClientIceAgent {
         }
         pair.source = source;
         pair.lastRequestNanos = nowNanos;
-        if (server) {
+        if (server && (!withholds || remote != null)) {
             selection.onClientCheck(nowNanos);
         }
         pair.waits = true;

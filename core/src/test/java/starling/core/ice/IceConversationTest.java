@@ -501,4 +501,19 @@ class IceConversationTest {
 
         assertSame(first, client.selected());
     }
+
+    @Test
+    void shouldTakeUdpFirstHoweverLateItLearnsTheClientsCredentials() {
+        first.stream = true;
+        server.withholdAnswers();
+        client.addPath(first, first.serverAddress, net.now);
+        client.addPath(second, second.serverAddress, net.now);
+        net.runFor(SECOND);
+
+        server.setRemote(clientCredentials, net.now);
+        net.runFor(100 * MILLI);
+
+        assertSame(second, server.selected());
+        assertEquals(0, server.counters().pathChanges);
+    }
 }
