@@ -31,8 +31,7 @@ public final class MoveRound {
     public static final Duration TICK = Duration.ofMillis(50);
     /** Why nobody moves, if the other nodes could take them in principle. */
     public static final String NO_ROOM = "no other node takes connections: they are full, block new ones, or cannot be reached";
-    /** While so many connections are under way no more set out: each move that waits for a processor has a longer pause. */
-    static final int SIDE_BY_SIDE = 48;
+
     /** A larger channel goes in portions. */
     static final int PORTION = 128;
     /** A move that takes longer waits for its client, which costs nothing: it keeps no other one back. */
@@ -93,6 +92,7 @@ public final class MoveRound {
     private final Optional<String> wanted;
     private final Results results;
     private final TargetChoice choice = new TargetChoice();
+    private final MovePace pace = new MovePace();
     private final Set<Group> groups = new LinkedHashSet<>();
     private final List<Attempt> underWay = new ArrayList<>();
 
@@ -122,7 +122,7 @@ public final class MoveRound {
     public boolean step(long nowNanos) {
         collect(nowNanos);
         long active = underWay.stream().filter(attempt -> nowNanos - attempt.sinceNanos() < OVERDUE_NANOS).count();
-        for (Iterator<Group> each = groups.iterator(); each.hasNext() && active < SIDE_BY_SIDE;) {
+        for (Iterator<Group> each = groups.iterator(); each.hasNext() && active < pace.sideBySide();) {
             Group group = each.next();
             if (nowNanos - group.notBeforeNanos >= 0) {
                 active += advance(group, nowNanos);
@@ -202,7 +202,10 @@ public final class MoveRound {
             choice.sent(attempt.node(), -1);
         }
         switch (outcome.kind()) {
-            case MOVED -> results.moved(connection);
+            case MOVED -> {
+                pace.moved(nowNanos - attempt.sinceNanos());
+                results.moved(connection);
+            }
             case GONE -> results.gone(connection);
             case IMMOVABLE -> results.stays(connection, outcome.why());
             case NOT_FOLLOWED -> {

@@ -103,10 +103,25 @@ class MoveRoundTest implements MoveRound.Results {
 
         round.step(0);
         round.step(MoveRound.OVERDUE_NANOS - 1);
-        assertEquals(MoveRound.SIDE_BY_SIDE, moves.begun.size());
+        assertEquals(MovePace.FEWEST, moves.begun.size());
 
         round.step(MoveRound.OVERDUE_NANOS);
-        assertEquals(2 * MoveRound.SIDE_BY_SIDE, moves.begun.size());
+        assertEquals(2 * MovePace.FEWEST, moves.begun.size());
+    }
+
+    @Test
+    void shouldSendMoreAtATimeWhileMovesAreQuickAndFewerWhenTheyAreNot() {
+        moves.node("b", 0, 1000);
+        IntStream.range(0, 400).forEach(channel -> enter("call " + channel, 1));
+        MoveRound round = begin();
+        List<Integer> sent = new ArrayList<>();
+
+        for (long nowNanos : List.of(0L, 1L, 2L, 3L, 4L, 4 + MovePace.QUICK_NANOS)) {
+            round.step(nowNanos);
+            sent.add(round.underWay());
+        }
+
+        assertEquals(List.of(8, 16, 32, 48, 48, 8), sent);
     }
 
     @Test
