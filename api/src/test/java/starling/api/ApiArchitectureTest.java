@@ -37,7 +37,7 @@ class ApiArchitectureTest {
             entry("api", Set.of("cluster", "partition", "load")),
             entry("api/load", Set.of("core")),
             entry("api/browser-test", Set.of("core", "load", "partition", "api")),
-            entry("api/partition-test", Set.of("partition", "api")),
+            entry("api/partition-test", Set.of("partition", "api", "load")),
             entry("api/fuzz", Set.of("api")),
             entry("core/lint", Set.of()));
 

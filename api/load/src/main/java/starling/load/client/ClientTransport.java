@@ -5,6 +5,7 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 import starling.core.dtls.DtlsAssociation;
 import starling.core.dtls.DtlsHandshake;
 import starling.load.media.ClientMedia;
@@ -41,7 +42,7 @@ final class ClientTransport implements ClientLoop.ClientSocket {
     private final SecureRandom random;
     private final Events events;
     /** Null: the line carries whatever comes. */
-    private final Downlink downlink;
+    private final @Nullable Downlink downlink;
     private final HandshakeLink link = new HandshakeLink(this::sendFromDtls);
     private ClientPaths paths;
     private DtlsAssociation association;

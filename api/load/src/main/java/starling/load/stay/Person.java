@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import starling.core.media.MediaKind;
 import starling.load.client.ClientListener;
 import starling.load.client.ClientLoop;
@@ -52,11 +53,11 @@ public final class Person {
     private final Supplier<LoadClient> connections;
     private final ClientLoop loop;
     private final Witness witness;
-    private LoadClient current;
+    private @Nullable LoadClient current;
     private boolean leaving;
     /** The last media packet, and which connection it came by; of the loop's thread. */
     private long heardNanos;
-    private LoadClient heardBy;
+    private @Nullable LoadClient heardBy;
     /** How long this tool itself had been away by then: who was not listening has not missed anybody. */
     private long stalledNanos;
 

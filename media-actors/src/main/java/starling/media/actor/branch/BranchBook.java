@@ -1,5 +1,7 @@
 package starling.media.actor.branch;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -156,7 +158,7 @@ final class BranchBook {
         List<BranchNews> changes = new ArrayList<>();
         for (ConnectionId id : metadataChanged) {
             changes.add(new BranchNews.Metadata(channel, life, ++revision, id,
-                    told.get(id).member.metadata().ext().toString()));
+                    requireNonNull(told.get(id)).member.metadata().ext().toString()));
         }
         metadataChanged.clear();
         if (joined.isEmpty() && left.isEmpty() && !moved) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import starling.core.buffer.PacketBuffer;
@@ -56,7 +57,7 @@ public final class SessionMedia implements IncomingTrack.Feedback {
     private long capNanos = Long.MAX_VALUE;
     private final KeyFrameRequest keyFrameRequest = new KeyFrameRequest();
     /** Our ids of header extensions by the client's; null: they are the same. */
-    private byte[] extensionIds;
+    private byte @Nullable [] extensionIds;
     /** Whether RTP may be more than decrypted here: it gets those ids, or is shown before. */
     private boolean attended;
 

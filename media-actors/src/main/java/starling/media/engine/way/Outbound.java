@@ -24,7 +24,7 @@ public final class Outbound {
     /** Of media on its way to the client; null: none but the line's own. */
     private PacketLoss loss;
     /** The client's ids of header extensions by ours; null: they are the same. */
-    private byte[] extensionIds;
+    private byte @Nullable [] extensionIds;
     /** Null: nobody looks. */
     private @Nullable ClientTap tap;
     /** Whether RTP may be more than encrypted here: it gets those ids, or is shown before. */
@@ -70,7 +70,7 @@ public final class Outbound {
     }
 
     /** @param theirs as {@link RtpExtensions#renumber} takes them; null: ours */
-    public void extensionIds(byte[] theirs) {
+    public void extensionIds(byte @Nullable [] theirs) {
         extensionIds = theirs;
         attended = theirs != null || tap != null;
     }
