@@ -1,13 +1,15 @@
 package starling.load.client;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import starling.load.media.Downlink;
 
 /**
  * The path that a client sends on, and those before and after it while ICE begins anew (RFC 8445 section 9), as it does when the
- * connection moves to another node. As in browsers each beginning has a socket of its own, the client sends where it did until a check on
- * the new path is answered, and takes what comes on any of them. Belongs to one media loop.
+ * connection moves to another node. As in browsers each beginning has sockets of its own, the client sends where it did until a check on
+ * a new path is answered, and takes what comes on any of them. Belongs to one media loop.
  */
 final class ClientPaths {
     /** For what is still under way there, and a server that changes over later than its client. */
@@ -36,8 +38,9 @@ final class ClientPaths {
     private final @Nullable Downlink downlink;
     private final Events events;
     private final PathEvents pathEvents = new PathEvents();
+    /** Those that are checked. */
+    private final List<ClientPath> next = new ArrayList<>();
     private ClientPath current;
-    private @Nullable ClientPath next;
     private @Nullable ClientPath former;
     private long formerEndsNanos;
     private boolean closed;
@@ -51,14 +54,12 @@ final class ClientPaths {
         current = new ClientPath(first, means, pathEvents, nowNanos);
     }
 
-    /** Begins to check another path, in place of one that has not been answered yet. */
-    void restart(ClientPath.Plan plan, long nowNanos) throws IOException {
-        if (next != null) {
-            next.release(nowNanos);
-            next.close();
-            next = null;
+    /** Begins to check other paths, in place of those that have not been answered yet; the first that is will be taken. */
+    void restart(List<ClientPath.Plan> plans, long nowNanos) throws IOException {
+        endNext(nowNanos);
+        for (ClientPath.Plan plan : plans) {
+            next.add(new ClientPath(plan, means, pathEvents, nowNanos));
         }
-        next = new ClientPath(plan, means, pathEvents, nowNanos);
     }
 
     void send(byte[] b, int off, int len) {
@@ -72,8 +73,8 @@ final class ClientPaths {
 
     void onTick(long nowNanos) {
         current.onTick(nowNanos);
-        if (next != null) {
-            next.onTick(nowNanos);
+        for (int i = 0; i < next.size(); i++) {
+            next.get(i).onTick(nowNanos);
         }
         if (nowNanos - formerEndsNanos >= 0) {
             endFormer(nowNanos);
@@ -96,9 +97,7 @@ final class ClientPaths {
     void close() {
         closed = true;
         current.close();
-        if (next != null) {
-            next.close();
-        }
+        next.forEach(ClientPath::close);
         if (former != null) {
             former.close();
         }
@@ -108,6 +107,14 @@ final class ClientPaths {
         if (!closed) {
             current.onDatagram(b, len, nowNanos);
         }
+    }
+
+    private void endNext(long nowNanos) {
+        for (ClientPath path : next) {
+            path.release(nowNanos);
+            path.close();
+        }
+        next.clear();
     }
 
     private void endFormer(long nowNanos) {
@@ -130,7 +137,7 @@ final class ClientPaths {
 
         @Override
         public void works(ClientPath path, long nowNanos) {
-            if (path != next) {
+            if (!next.remove(path)) {
                 events.connected();
                 return;
             }
@@ -139,7 +146,7 @@ final class ClientPaths {
             former = current;
             formerEndsNanos = nowNanos + FORMER_NANOS;
             current = path;
-            next = null;
+            endNext(nowNanos);
             events.followed(elsewhere, nowNanos);
         }
 

@@ -80,12 +80,12 @@ final class ClientTransport implements ClientLoop.ClientSocket {
     }
 
     /** ICE begins anew; DTLS, SRTP and SCTP stay as they are. */
-    void restart(ClientPath.Plan path) {
+    void restart(List<ClientPath.Plan> next) {
         if (closed) {
             return;
         }
         try {
-            paths.restart(path, System.nanoTime());
+            paths.restart(next, System.nanoTime());
         } catch (IOException e) {
             fail("socket: " + e.getMessage());
         }

@@ -197,15 +197,16 @@ public final class LoadClient {
         }
     }
 
-    /** Straight to the candidate if it may: a client's TURN server is that of its first node for ever, and leads to no other. */
+    /** Straight to the candidates if it may: a client's TURN server is that of its first node for ever, and leads to no other. */
     private void restart(OfferSdp offer) {
-        ClientPath.Plan path = new ClientPath.Plan(offer.firstCandidate(), onlyTurn,
-                IceCredentials.random(around.random()), offer.ice());
+        IceCredentials own = IceCredentials.random(around.random());
+        List<ClientPath.Plan> paths = offer.candidatesLikeFirst().stream()
+                .map(candidate -> new ClientPath.Plan(candidate, onlyTurn, own, offer.ice())).toList();
         serverIce = offer.ice();
-        answers.rename(path.local());
+        answers.rename(own);
         loop.post(() -> {
             listener.restarted(System.nanoTime());
-            transport.restart(path);
+            transport.restart(paths);
         });
     }
 

@@ -1,5 +1,6 @@
 package starling.load.client;
 
+import java.net.Inet6Address;
 import java.net.InetSocketAddress;
 import java.util.EnumMap;
 import java.util.List;
@@ -24,6 +25,7 @@ import starling.core.sdp.SdpSection;
  */
 record OfferSdp(IceCredentials ice, Fingerprint fingerprint, List<InetSocketAddress> candidates, int sctpPort,
         List<Section> sections) {
+    private static final int MAX_CHECKED = 4;
     private static final Pattern CANDIDATE = Pattern.compile("\\S+ 1 (?i:udp) \\d+ (\\S+) (\\d+) typ host.*");
     private static final Pattern EXTENSION = Pattern.compile("(\\d+)(?:/\\S+)? (\\S+).*");
 
@@ -113,6 +115,18 @@ record OfferSdp(IceCredentials ice, Fingerprint fingerprint, List<InetSocketAddr
     InetSocketAddress firstCandidate() {
         return candidates.stream().findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("offer without a=candidate"));
+    }
+
+    /**
+     * Those of the first one's address family, a few at most. An offer that moves a connection has one of each node: the present one
+     * answers if the move fails.
+     *
+     * @throws IllegalArgumentException if there is none
+     */
+    List<InetSocketAddress> candidatesLikeFirst() {
+        boolean ipv6 = firstCandidate().getAddress() instanceof Inet6Address;
+        return candidates.stream().filter(candidate -> (candidate.getAddress() instanceof Inet6Address) == ipv6)
+                .distinct().limit(MAX_CHECKED).toList();
     }
 
     private static String value(SdpAttributes attributes, String name) {

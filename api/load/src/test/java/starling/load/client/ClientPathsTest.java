@@ -81,9 +81,26 @@ class ClientPathsTest {
     }
 
     @Test
-    void shouldGoBackWhenTheMoveIsTakenBack() throws IOException {
+    void shouldGoBackWhenIceBeginsAnewOnceMore() throws IOException {
         Server second = restart(B, false);
         Server again = restart(A, true);
+        paths.send(MEDIA, 0, 1);
+
+        assertEquals(List.of("back"), told);
+        assertEquals(List.of(0, 0, 1), List.of(first.media, second.media, again.media));
+        assertFalse(second.open);
+    }
+
+    @Test
+    void shouldTakeTheNodeThatAnswersOfThoseInOneOffer() throws IOException {
+        Server second = new Server(B);
+        Server again = new Server(A);
+        second.answers = false;
+        again.answers = false;
+        paths.restart(List.of(second.plan, again.plan), now);
+        pass(8 * SECOND);
+        again.answers = true;
+        pass(2 * SECOND);
         paths.send(MEDIA, 0, 1);
 
         assertEquals(List.of("back"), told);
@@ -105,14 +122,14 @@ class ClientPathsTest {
     private Server restart(InetSocketAddress candidate, boolean answers) throws IOException {
         Server server = new Server(candidate);
         server.answers = answers;
-        paths.restart(server.plan, now);
+        paths.restart(List.of(server.plan), now);
         pass(SECOND);
         return server;
     }
 
     private ClientSockets.Socket open(InetSocketAddress to, ClientSockets.Receiver receiver) {
-        Server server = servers.get(servers.size() - 1);
-        assertEquals(server.plan.candidate(), to);
+        Server server = servers.stream().filter(one -> one.client == null && one.plan.candidate().equals(to))
+                .findFirst().orElseThrow();
         server.client = receiver;
         return server;
     }

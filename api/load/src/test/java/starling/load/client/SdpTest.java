@@ -73,6 +73,18 @@ class SdpTest {
     }
 
     @Test
+    void shouldCheckTheCandidatesOfBothNodesInOneAddressFamily() {
+        OfferSdp offer = OfferSdp.parse(OFFER.replaceAll("a=candidate.*\\R", "").replaceFirst("a=mid:audio-a", """
+                a=candidate:1 1 udp 3 127.0.0.2 2 typ host
+                a=candidate:2 1 udp 2 ::1 2 typ host
+                a=candidate:3 1 udp 1 127.0.0.1 1 typ host
+                a=mid:audio-a"""));
+
+        assertEquals(List.of(new InetSocketAddress("127.0.0.2", 2), new InetSocketAddress("127.0.0.1", 1)),
+                offer.candidatesLikeFirst());
+    }
+
+    @Test
     void shouldSendOnTheFirstSectionsOfferedForThat() {
         AnswerSdp answers = new AnswerSdp(OWN, new Fingerprint("sha-256", "CC"),
                 Map.of(MediaKind.AUDIO, 10L, MediaKind.VIDEO, 11L), false);
