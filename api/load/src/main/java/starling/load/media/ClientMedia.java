@@ -3,6 +3,7 @@ package starling.load.media;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import starling.core.media.MediaKind;
 import starling.core.rtcp.NtpTime;
 import starling.core.rtcp.ReportBlock;
@@ -39,7 +40,7 @@ public final class ClientMedia {
     private final SrtpReceiver receiver;
     private final LoopStats stats;
     private final UrlStats urlStats;
-    private final Downlink downlink;
+    private final @Nullable Downlink downlink;
     private final Output out;
     private final List<SendingTrack> sending;
     private final List<ReceivedTrack> received = new ArrayList<>();
@@ -56,8 +57,8 @@ public final class ClientMedia {
      * @param url number of this client's signaling URL
      * @param downlink null if the server is told nothing of the client's line
      */
-    public ClientMedia(SrtpMasterKeys keys, List<SendingTrack> sending, LoopStats stats, int url, Downlink downlink,
-            Output out, long nowNanos) {
+    public ClientMedia(SrtpMasterKeys keys, List<SendingTrack> sending, LoopStats stats, int url,
+            @Nullable Downlink downlink, Output out, long nowNanos) {
         sender = new SrtpSender(keys.profile(), keys.clientKey(), keys.clientSalt());
         receiver = new SrtpReceiver(keys.profile(), keys.serverKey(), keys.serverSalt());
         this.sending = sending;
