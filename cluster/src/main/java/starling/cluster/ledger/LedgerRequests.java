@@ -9,6 +9,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.LongSupplier;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -34,6 +36,8 @@ final class LedgerRequests implements LinkHandler, AutoCloseable {
 
     private static final int THREADS = 4;
     private static final int WAITING = 256;
+    /** Longer than that an answer takes only with a disk that hangs, and the server has to end then, too. */
+    private static final long LAST_ANSWERS_MILLIS = 2_000;
 
     /** Who a node is: both empty if it has no ledger. */
     record Description(String clusterId, String member) {
@@ -47,6 +51,8 @@ final class LedgerRequests implements LinkHandler, AutoCloseable {
     private final ThreadPoolExecutor threads;
     private final Allegiance allegiance;
     private final LongSupplier nanoClock;
+    /** Shared by the requests that are in the server. */
+    private final ReadWriteLock inUse = new ReentrantReadWriteLock();
     private volatile Optional<RaftServer> server = Optional.empty();
     private volatile Description description = Description.NONE;
 
@@ -64,9 +70,17 @@ final class LedgerRequests implements LinkHandler, AutoCloseable {
         server = Optional.of(running);
     }
 
+    /** Waits for the requests that are in the server: Ratis reports an error if its log is closed under one. */
     void refuse() {
         server = Optional.empty();
         description = Description.NONE;
+        try {
+            if (inUse.writeLock().tryLock(LAST_ANSWERS_MILLIS, TimeUnit.MILLISECONDS)) {
+                inUse.writeLock().unlock();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     @Override
@@ -93,7 +107,15 @@ final class LedgerRequests implements LinkHandler, AutoCloseable {
         if (request[0] == DESCRIBE) {
             return LedgerFiles.JSON.writeValueAsBytes(description);
         }
-        RaftServer running = server.orElseThrow(() -> new IOException("no ledger is running here"));
+        inUse.readLock().lock();
+        try {
+            return answer(server.orElseThrow(() -> new IOException("no ledger is running here")), from, request);
+        } finally {
+            inUse.readLock().unlock();
+        }
+    }
+
+    private byte[] answer(RaftServer running, NodeName from, byte[] request) throws IOException {
         byte[] message = Arrays.copyOfRange(request, 1, request.length);
         switch (request[0]) {
             case REQUEST_VOTE -> {
