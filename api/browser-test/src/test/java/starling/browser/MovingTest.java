@@ -74,9 +74,11 @@ class MovingTest {
         call.assertNothingNoticed();
         assertTrue(call.longestPause() <= LONGEST_PAUSE_MILLIS, call::toString);
         for (Participant person : call.people) {
-            JsonNode stats = operate(call, "Sora_20170529.GetStatsConnection",
-                    ", \"connection_id\": \"" + person.connectionId() + "\"");
-            assertEquals(network.equals("tcp") ? 1 : 0, stats.findValue("over_tcp").intValue());
+            // Who is slow to answer over UDP goes by TCP for a moment.
+            cluster.node(at).await("serve over " + network,
+                    () -> operate(call, "Sora_20170529.GetStatsConnection",
+                            ", \"connection_id\": \"" + person.connectionId() + "\"").findValue("over_tcp")
+                            .intValue() == (network.equals("tcp") ? 1 : 0));
         }
         operate(call, "Sora_20231220.StopRecording", "");
         assertRecorded(stage, recording);

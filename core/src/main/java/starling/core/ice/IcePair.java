@@ -52,6 +52,11 @@ final class IcePair {
         fellSilentNanos = nowNanos;
     }
 
+    /** An answer to a check from before media left it shows that it was late, as after a pause of either machine, and not dead. */
+    void onAnswered(long sentNanos) {
+        fellSilent &= sentNanos > fellSilentNanos;
+    }
+
     /** Whether media should go here although the other path works, too. */
     boolean isPreferableTo(IcePair other, long nowNanos) {
         boolean trusted = !fellSilent || nowNanos - fellSilentNanos >= DISTRUST_NANOS;

@@ -128,6 +128,7 @@ final class IceSelection {
      */
     void onSuccess(IcePair pair, boolean first, long sentNanos, long nowNanos) {
         if (pair != selected) {
+            pair.onAnswered(sentNanos);
             pair.stopRetries();
             onOtherPathWorks(pair, first, nowNanos);
             return;

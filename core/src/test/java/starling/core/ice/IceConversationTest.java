@@ -339,6 +339,20 @@ class IceConversationTest {
     }
 
     @Test
+    void shouldReturnAtOnceToUdpThatWasOnlyLate() {
+        connect();
+        second.stream = true;
+        client.addPath(second, second.serverAddress, net.now);
+        net.runFor(5 * SECOND);
+
+        first.lateNanos = 400 * MILLI;
+        net.runFor(5 * SECOND);
+
+        assertEquals(2, server.counters().pathChanges, "TCP has answered first");
+        assertSame(first, server.selected());
+    }
+
+    @Test
     void shouldReturnToAnEarlierPathWhenTheOtherDies() {
         connect();
         client.addPath(second, second.serverAddress, net.now);

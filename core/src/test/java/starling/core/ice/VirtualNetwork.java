@@ -31,6 +31,8 @@ final class VirtualNetwork {
         final InetSocketAddress serverAddress = new InetSocketAddress("192.0.2.1", 40_000);
         boolean up = true;
         boolean stream;
+        /** Beside the delay of all paths. */
+        long lateNanos;
         int toServer;
         int toClient;
 
@@ -84,7 +86,7 @@ final class VirtualNetwork {
             path.toClient++;
         }
         if (path.up && random.nextDouble() >= loss) {
-            flying.add(new Datagram(now + delayNanos, order++, toServer, path, bytes));
+            flying.add(new Datagram(now + delayNanos + path.lateNanos, order++, toServer, path, bytes));
         }
     }
 
