@@ -12,6 +12,9 @@ final class PathWatch {
     /** After ICE has begun anew, the client needs so long at most to have done with it, too. */
     private static final long SETTLE_NANOS = 1_000_000_000L;
 
+    /** A client that has not called by the new names by then stays with the former ones. */
+    private static final long AWAITED_NANOS = 4_000_000_000L;
+
     private final ConnectionCounters counters;
     private long dueNanos = Long.MAX_VALUE;
     private long heardBefore;
@@ -40,9 +43,13 @@ final class PathWatch {
         settledNanos = nowNanos + SETTLE_NANOS;
     }
 
-    /** Whether ICE has not begun anew just now. */
-    boolean isSettled(long nowNanos) {
-        return nowNanos >= settledNanos;
+    /**
+     * Whether ICE has not begun anew just now.
+     *
+     * @param awaited whether the client has still to call by the new names
+     */
+    boolean isSettled(boolean awaited, long nowNanos) {
+        return nowNanos >= settledNanos + (awaited ? AWAITED_NANOS : 0);
     }
 
     /** When {@link #isLost} wants to be asked; {@link Long#MAX_VALUE}: not at all. */

@@ -77,7 +77,7 @@ public final class SessionMove {
 
     /** See {@link MediaMoves#announce}. */
     public Optional<ExpectedMedia> announce(long nowNanos) {
-        boolean settled = ice.state() == IceState.CONNECTED && ice.ufrags().size() == 1 && watch.isSettled(nowNanos);
+        boolean settled = ice.state() == IceState.CONNECTED && watch.isSettled(ice.ufrags().size() > 1, nowNanos);
         SessionMedia media = session.media();
         SessionDataChannels channels = session.dataChannels();
         if (!settled || media == null || channels == null || !channels.canMove()) {

@@ -8,8 +8,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import starling.core.ice.IceCredentials;
 import starling.core.media.Codec;
 import starling.core.media.MediaKind;
 import starling.core.media.SentEncodings;
@@ -149,6 +151,16 @@ class MovedSessionTest extends MovingRoom {
         assertEquals(Optional.empty(), await(b.moves.announce(client.id)));
         run(1_000);
         assertTrue(await(b.moves.announce(client.id)).isPresent());
+    }
+
+    @Test
+    void shouldMoveInTheEndIfItNeverTakesUpNewCredentials() {
+        Random random = new Random(1);
+        a.session(client).restart(IceCredentials.random(random), IceCredentials.random(random));
+        run(4_000);
+        assertEquals(Optional.empty(), await(a.moves.announce(client.id)));
+        run(1_000);
+        assertTrue(await(a.moves.announce(client.id)).isPresent());
     }
 
     @Test
