@@ -80,7 +80,7 @@ final class MoveOrders {
 
         @Override
         public void gone(ConnectionId connection) {
-            // It has neither moved nor stayed.
+            stays(connection, "it has ended meanwhile, or another order has moved it; move the channel again");
         }
 
         @Override
