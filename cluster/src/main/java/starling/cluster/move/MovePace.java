@@ -9,8 +9,8 @@ import java.time.Duration;
 final class MovePace {
     static final int FEWEST = 8;
     static final int MOST = 48;
-    /** Some round trips to a client on another continent. */
-    static final long QUICK_NANOS = Duration.ofSeconds(1).toNanos();
+    /** Some round trips to a client on another continent and the wait for its pictures; half of the time that it has to get through. */
+    static final long QUICK_NANOS = Duration.ofMillis(1_500).toNanos();
 
     private int sideBySide = FEWEST;
 
