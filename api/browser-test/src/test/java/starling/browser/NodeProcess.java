@@ -103,6 +103,13 @@ final class NodeProcess {
                 .findValues("connected").stream().filter(JsonNode::booleanValue).count() == nodes);
     }
 
+    /** Waits until somebody's media is up in a channel of this node: the SDK has connected a moment before the API knows it. */
+    void awaitListed(String channel) throws IOException, InterruptedException {
+        await("list somebody in " + channel,
+                () -> !operation("Sora_20201013.ListChannelConnections", "{\"channel_id\":\"" + channel + "\"}")
+                        .isEmpty());
+    }
+
     /** Waits until no event waits in the node's outbox. */
     void awaitToldAll() throws IOException, InterruptedException {
         await("tell all events", () -> operation("Sora_20171010.GetStatsReport", "").path("event_webhook_outbox")
@@ -209,9 +216,15 @@ final class NodeProcess {
 
     /** @param how {@code --close} or {@code --move} */
     int drain(String how, int seconds) throws IOException, InterruptedException {
-        return new ProcessBuilder(program.resolve("scripts/starling").toString(), "drain", how, "--deadline",
-                Integer.toString(seconds), "--config", directory.resolve("sora.conf").toString())
-                .redirectErrorStream(true).redirectOutput(directory.resolve("drain.log").toFile()).start().waitFor();
+        return command("drain", how, "--deadline", Integer.toString(seconds)).waitFor();
+    }
+
+    /** One of {@code scripts/starling}, for this node. What it prints is in {@code NAME.log} of the node's directory. */
+    Process command(String name, String... arguments) throws IOException {
+        ProcessBuilder starter = new ProcessBuilder(program.resolve("scripts/starling").toString(), name, "--config",
+                directory.resolve("sora.conf").toString());
+        starter.command().addAll(List.of(arguments));
+        return starter.redirectErrorStream(true).redirectOutput(directory.resolve(name + ".log").toFile()).start();
     }
 
     /** Asks the node to end. */

@@ -37,7 +37,7 @@ class RtpForwardingTest {
             "VP9", List.of("-c", "copy", "-copyinkf", "out.webm"));
 
     @ParameterizedTest
-    @Timeout(120)
+    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD) // reading what FFmpeg prints cannot be interrupted
     @CsvSource({"H264, the call", "VP8, the sender", "VP9, the call"})
     void shouldBeWrittenByFfmpegWithSoundAndPictureTogether(String codec, String endedBy, Stage stage)
             throws Exception {
@@ -49,6 +49,7 @@ class RtpForwardingTest {
         String channel = stage.channel();
         sender.join(Participant.options("sendonly", channel, stage.cluster().signalingUrl(1)).codec(codec));
         NodeProcess node = stage.cluster().nodeOf(sender.served());
+        node.awaitListed(channel);
         String ids = "{\"channel_id\":\"" + channel + "\",\"connection_id\":\"" + sender.connectionId() + "\"";
         int port = FreePorts.freePorts(4, "127.0.0.1");
 
@@ -99,7 +100,8 @@ class RtpForwardingTest {
     }
 
     private static JsonNode probe(Path directory, String file) throws IOException {
-        Process probe = new ProcessBuilder("ffprobe", "-v", "error", "-count_packets", "-show_streams", "-of", "json",
+        Process probe = new ProcessBuilder("ffprobe", "-v", "error", "-count_packets", "-count_frames", "-show_streams",
+                "-of", "json",
                 file).directory(directory.toFile()).redirectError(directory.resolve("ffprobe.log").toFile()).start();
         return new JsonMapper().readTree(probe.getInputStream()).get("streams");
     }
@@ -111,7 +113,7 @@ class RtpForwardingTest {
         assertEquals(codec.toLowerCase(Locale.ROOT), video.get("codec_name").textValue());
         assertEquals(320, video.get("width").intValue());
         assertEquals(audio.get("start_time").asDouble(), video.get("start_time").asDouble(), 0.1, streams.toString());
-        assertTrue(video.get("nb_read_packets").asInt() >= FRAMES, streams.toString());
+        assertTrue(video.get("nb_read_frames").asInt() >= FRAMES, "decoded: " + streams);
         assertTrue(audio.get("nb_read_packets").asInt() > 100, streams.toString());
     }
 }

@@ -27,6 +27,11 @@ public final class PayloadDescriptors {
         return Vp9.endsFrame(b, off);
     }
 
+    /** Leaves of a VP9 descriptor what one layer needs, in place; returns by how many bytes the payload is shorter. */
+    public static int dropVp9Layers(byte[] b, int off, int len) {
+        return Vp9.dropLayers(b, off, len);
+    }
+
     /** Which spatial layer the payload belongs to; 0 is the smallest picture, and all there is with VP8. */
     public static int spatialLayer(Codec codec, byte[] b, int off, int len) {
         return codec == Codec.VP8 ? 0 : Vp9.spatialLayer(b, off, len);

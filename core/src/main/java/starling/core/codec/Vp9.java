@@ -54,6 +54,27 @@ final class Vp9 {
 
     /** Size of the payload descriptor, or -1 if it does not fit. */
     static int descriptorSize(byte[] b, int off, int len) {
+        int at = referencesEnd(b, off, len);
+        if (at >= 0 && (b[off] & STRUCTURE) != 0) {
+            at = structureEnd(b, off, len, at);
+        }
+        return at <= len ? at : -1;
+    }
+
+    /** Takes layer indices and references out of the descriptor; returns by how many bytes the payload is shorter. */
+    static int dropLayers(byte[] b, int off, int len) {
+        int from = layers(b, off, len);
+        int to = referencesEnd(b, off, len);
+        if (to < 0 || to > len) {
+            return 0;
+        }
+        b[off] = (byte) (b[off] & ~(LAYERS | FLEXIBLE));
+        System.arraycopy(b, off + to, b, off + from, len - to);
+        return to - from;
+    }
+
+    /** Where the scalability structure would begin; -1 if references are missing, or too many. */
+    private static int referencesEnd(byte[] b, int off, int len) {
         int flags = b[off];
         boolean flexible = (flags & FLEXIBLE) != 0;
         int at = layers(b, off, len);
@@ -67,10 +88,7 @@ final class Vp9 {
             }
             more = (b[off + at++] & 0x01) != 0;
         }
-        if ((flags & STRUCTURE) != 0) {
-            at = structureEnd(b, off, len, at);
-        }
-        return at <= len ? at : -1;
+        return at;
     }
 
     /** Where its picture id and TL0PICIDX are; nowhere if they do not fit. */

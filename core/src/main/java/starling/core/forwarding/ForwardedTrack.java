@@ -163,8 +163,10 @@ final class ForwardedTrack {
     private int rewrite(PacketBuffer p) {
         int length = stream.rewrite(p, packet, 0);
         if (codec == Codec.VP9 && length > 0) {
-            boolean ends = PayloadDescriptors.endsVp9Frame(packet, RtpHeader.payloadOffset(packet, 0));
-            RtpHeader.setMarker(packet, 0, ends);
+            int payload = RtpHeader.payloadOffset(packet, 0);
+            RtpHeader.setMarker(packet, 0, PayloadDescriptors.endsVp9Frame(packet, payload));
+            // FFmpeg 5 reads these as an early draft had them, and can then decode nothing but key frames.
+            length -= PayloadDescriptors.dropVp9Layers(packet, payload, length - payload);
         }
         return length;
     }
