@@ -6,6 +6,9 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -14,11 +17,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import starling.cluster.ClusterOperations;
+import starling.cluster.node.NodeName;
 
 /** Calls the HTTP API of one node. */
 final class ApiClient {
     private static final JsonMapper MAPPER = new JsonMapper();
     private static final int MAX_REDIRECTS = 5;
+    /** For asking the kernel which way it would take: nothing is sent. */
+    private static final int ANY_PORT = 9;
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(5);
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(ClusterOperations.TIMEOUT_SECONDS + 20);
 
@@ -57,11 +63,28 @@ final class ApiClient {
         return JsonNodeFactory.instance.objectNode();
     }
 
+    /** Of this machine, on the way to the node. If that is here, the way to its name, by which other nodes come, too. */
+    InetAddress ownAddress() throws CommandException {
+        try (DatagramSocket way = new DatagramSocket()) {
+            InetAddress node = InetAddress.getByName(api.getHost());
+            Optional<NodeName> name = node.isLoopbackAddress() ? NodeName.parse(nodeName("")) : Optional.empty();
+            way.connect(new InetSocketAddress(name.isPresent() ? InetAddress.getByName(name.get().address()) : node,
+                    ANY_PORT));
+            return way.getLocalAddress();
+        } catch (IOException e) {
+            throw new CommandException(CommandException.FAILED,
+                    "no way to the node: " + e.getMessage() + " (expected: this machine's address, by --address)");
+        }
+    }
+
+    private String nodeName(String untold) throws CommandException {
+        return read(send(request(api.resolve("/health")).GET().build())).path("node_name").asText(untold);
+    }
+
     /** Another node may have the port of one that does not run. It tells its name to who may call it. */
     private void expectNode() throws CommandException {
         if (expected.isPresent()) {
-            HttpResponse<String> health = send(request(api.resolve("/health")).GET().build());
-            String name = read(health).path("node_name").asText(expected.get());
+            String name = nodeName(expected.get());
             if (!name.equals(expected.get())) {
                 throw new CommandException(CommandException.FAILED, api + " is the API of " + name + " (expected: "
                         + expected.get() + ", as the configuration says; does it run? --api asks whichever answers)");

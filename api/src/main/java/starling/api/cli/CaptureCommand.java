@@ -72,7 +72,7 @@ final class CaptureCommand {
 
     void run(List<String> arguments) throws CommandException {
         parse(new ArrayDeque<>(arguments));
-        Path path = Path.of(output.isEmpty() ? connection + "-" + TIME.format(Instant.now()) + ".pcapng" : output)
+        Path path = Path.of(output.isEmpty() ? nameOf(connection) + ".pcapng" : output)
                 .toAbsolutePath().normalize();
         try (CaptureFile file = CaptureFile.create(path)) {
             JsonNode first = start(file);
@@ -80,6 +80,11 @@ final class CaptureCommand {
             out.println("Capturing " + connection + " for " + seconds + " s (Ctrl-C ends it)");
             conclude(fill(file, first), file);
         }
+    }
+
+    /** For what is written of it now. */
+    static String nameOf(String connection) {
+        return connection + "-" + TIME.format(Instant.now());
     }
 
     private JsonNode start(CaptureFile file) throws CommandException {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The commands of {@code scripts/starling} that talk to a running node: {@code status}, {@code cluster}, {@code drain}, {@code move}, {@code record}, {@code why} and
+ * The commands of {@code scripts/starling} that talk to a running node: {@code status}, {@code cluster}, {@code drain}, {@code move}, {@code record}, {@code hls}, {@code why} and
  * {@code capture}.
  */
 public final class OperatorMain {
@@ -65,6 +65,7 @@ public final class OperatorMain {
                 case "cluster" -> ClusterCommand.USAGE;
                 case "move" -> MoveCommand.USAGE;
                 case "record" -> RecordCommand.USAGE;
+                case "hls" -> HlsOptions.USAGE;
                 case "why" -> WhyCommand.USAGE;
                 case "capture" -> CaptureCommand.USAGE;
                 default -> DrainCommand.USAGE;
@@ -74,6 +75,7 @@ public final class OperatorMain {
         switch (command) {
             case "cluster" -> new ClusterCommand(api, out).run(words);
             case "record" -> new RecordCommand(api, out).run(words);
+            case "hls" -> new HlsCommand(api, out, early, HlsOptions.parse(words)).run();
             case "move" -> {
                 return new MoveCommand(api, out).run(words);
             }

@@ -95,6 +95,41 @@ class OperatorMainTest {
         assertEquals(expectedOutput, printed());
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"hls | hls: nothing named", "hls room anna | hls: room anna",
+            "hls room --listen 8080 | --listen 8080: not an address with a port",
+            "hls room --listen [::1]:65536 | --listen [::1]:65536: not an address with a port",
+            "hls room --address here | --address here: not an address", "hls room --output | --output: no value",
+            "hls room --fast | --fast: unknown argument"})
+    void shouldSayWhatIsWrongWithAWishForHls(String arguments, String expected) {
+        CommandException refusal = assertThrows(CommandException.class, () -> run(arguments));
+
+        assertEquals(expected, refusal.getMessage().replaceAll(" \\(expected: .*", ""));
+        assertEquals(CommandException.USAGE, refusal.exitCode());
+    }
+
+    @Test
+    void shouldNameTheSendersIfHlsCouldBeMadeOfSeveral() {
+        answers.add("200 [{'connection_id':'A','name':'Anna','audio_codec_type':'OPUS'},{'connection_id':'V'},"
+                + "{'connection_id':'B','client_id':'ben','video_codec_type':'VP9'}]");
+
+        assertEquals("2 send in room (expected: one, or a connection_id behind the channel)\n  A  Anna\n  B  ben",
+                assertThrows(CommandException.class, () -> run("hls room")).getMessage());
+    }
+
+    @Test
+    void shouldEndTheForwardingIfHlsCannotBeWritten(@TempDir Path directory) throws IOException {
+        Files.writeString(directory.resolve("live.m3u8"), "of yesterday");
+        answers.addAll(List.of("200 {'sdp':'v=0'}", "200 {}"));
+
+        CommandException refusal = assertThrows(CommandException.class,
+                () -> run("hls room " + CONNECTION + " --address 127.0.0.1 --output " + directory));
+
+        assertTrue(refusal.getMessage().startsWith(directory + " has files"), refusal.getMessage());
+        assertTrue(asked.get(1).startsWith("Sora_20170814.StopForwardingRtp"), asked::toString);
+        assertEquals("of yesterday", Files.readString(directory.resolve("live.m3u8")));
+    }
+
     @Test
     void shouldShowTheNodesInColumns() throws CommandException {
         answers.add("200 [{'node_name':'node-01@10.0.0.1','connected':true,'epoch':2,'mode':'normal',"

@@ -1,0 +1,117 @@
+package starling.api.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+/** {@code hls}: has a connection forwarded to FFmpeg on this machine, and serves what that makes of it. */
+final class HlsCommand {
+    private static final long POLL_MILLIS = 200;
+    private static final int NAMED_SENDERS = 10;
+
+    private final ApiClient api;
+    private final PrintStream out;
+    private final EarlyEnd early;
+    private final HlsOptions options;
+
+    HlsCommand(ApiClient api, PrintStream out, EarlyEnd early, HlsOptions options) {
+        this.api = api;
+        this.out = out;
+        this.early = early;
+        this.options = options;
+    }
+
+    void run() throws CommandException {
+        String sender = options.connection().isPresent() ? options.connection().get() : onlySender();
+        Path directory = options.output().orElseGet(() -> Path.of("hls-" + CaptureCommand.nameOf(sender)))
+                .toAbsolutePath().normalize();
+        InetAddress here = options.address().isPresent() ? options.address().get() : api.ownAddress();
+        int port = HlsEncoder.freePorts(here, sender.hashCode());
+        ObjectNode ids = ApiClient.body().put("channel_id", options.channel()).put("connection_id", sender);
+        Path playlist = directory.resolve(HlsEncoder.PLAYLIST);
+        try (HlsServer server = new HlsServer(options.listen(), directory)) {
+            early.await();
+            String sdp = api.call("Sora_20170814.StartForwardingRtp", ids.deepCopy()
+                    .put("ip_address", here.getHostAddress()).put("audio_port", port).put("video_port", port + 2))
+                    .path("sdp").asText();
+            HlsEncoder encoder;
+            try {
+                create(directory);
+                encoder = new HlsEncoder(sdp, here, options.liveOnly(), directory);
+            } catch (CommandException e) {
+                stop(ids);
+                throw e;
+            }
+            try (encoder) {
+                out.println("Waiting for the first seconds of " + sender);
+                watch(encoder, playlist, server);
+                stop(ids);
+            }
+            conclude(encoder, playlist, here.getHostAddress() + ", UDP " + port + " to " + (port + 3));
+        }
+    }
+
+    private void watch(HlsEncoder encoder, Path playlist, HlsServer server) {
+        boolean told = false;
+        while (!early.isAsked() && !encoder.hasEnded(POLL_MILLIS)) {
+            if (!told && Files.exists(playlist)) {
+                told = true;
+                out.println("Watch at " + server.url() + " (Ctrl-C ends it)");
+            }
+        }
+    }
+
+    private void conclude(HlsEncoder encoder, Path playlist, String ports) throws CommandException {
+        if (Files.exists(playlist)) {
+            out.println("Ended: " + playlist);
+        }
+        // Ctrl-C reaches FFmpeg, too, which calls that a failure.
+        if (!early.isAsked() && (encoder.hasFailed() || !Files.exists(playlist))) {
+            throw new CommandException(CommandException.FAILED, "FFmpeg has given up (expected: packets at " + ports
+                    + ", see --address; a codec that it knows, for AV1 FFmpeg 8; room on the disk)");
+        }
+    }
+
+    private void stop(ObjectNode ids) {
+        try {
+            api.call("Sora_20170814.StopForwardingRtp", ids);
+        } catch (CommandException e) {
+            if (e.error().isEmpty()) { // else it has ended with its connection
+                out.println("The forwarding may go on until StopForwardingRtp: " + e.getMessage());
+            }
+        }
+    }
+
+    private String onlySender() throws CommandException {
+        JsonNode all = api.call("Sora_20201013.ListChannelConnections",
+                ApiClient.body().put("channel_id", options.channel()));
+        List<JsonNode> senders = StreamSupport.stream(all.spliterator(), false)
+                .filter(one -> one.has("audio_codec_type") || one.has("video_codec_type")).toList();
+        if (senders.size() == 1) {
+            return senders.get(0).path("connection_id").asText();
+        }
+        throw new CommandException(CommandException.FAILED, senders.size() + " send in " + options.channel()
+                + " (expected: one, or a connection_id behind the channel)"
+                + senders.stream().limit(NAMED_SENDERS).map(one -> "\n  " + one.path("connection_id").asText() + "  "
+                        + one.path("name").asText(one.path("client_id").asText())).collect(Collectors.joining()));
+    }
+
+    private static void create(Path directory) throws CommandException {
+        String expected = " (expected: a new or empty directory, by --output)";
+        try (Stream<Path> files = Files.list(Files.createDirectories(directory))) {
+            if (files.findAny().isPresent()) {
+                throw new CommandException(CommandException.FAILED, directory + " has files" + expected);
+            }
+        } catch (IOException e) {
+            throw new CommandException(CommandException.FAILED, directory + " cannot be made: " + e + expected);
+        }
+    }
+}

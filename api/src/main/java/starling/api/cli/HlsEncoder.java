@@ -1,0 +1,104 @@
+package starling.api.cli;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.SocketException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** FFmpeg, which makes HLS of forwarded RTP. What it complains of goes to this process's standard error. */
+final class HlsEncoder implements AutoCloseable {
+    static final String PLAYLIST = "live.m3u8";
+
+    /** Below the ports that the kernel hands out by itself. */
+    private static final int FIRST_PORT = 5_004;
+    private static final int LAST_PORT = 10_000;
+    /** RTP and RTCP, of sound and picture. */
+    private static final int PORTS = 4;
+    private static final int FINISH_SECONDS = 5;
+
+    private final Process process;
+
+    /** @param here where the packets arrive */
+    HlsEncoder(String sdp, InetAddress here, boolean liveOnly, Path directory) throws CommandException {
+        try {
+            process = new ProcessBuilder(command(sdp, here, liveOnly)).directory(directory.toFile())
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD).redirectError(ProcessBuilder.Redirect.INHERIT)
+                    .start();
+            try (OutputStream input = process.getOutputStream()) {
+                input.write(sdp.getBytes(StandardCharsets.UTF_8));
+            }
+        } catch (IOException e) {
+            throw new CommandException(CommandException.FAILED,
+                    "ffmpeg does not start: " + e.getMessage() + " (expected: FFmpeg; on Debian: apt install ffmpeg)");
+        }
+    }
+
+    static List<String> command(String sdp, InetAddress here, boolean liveOnly) {
+        // Players take H.264; it is cut where the sender makes key frames, anything else where the encoder is told to.
+        String picture = sdp.contains(" H264/")
+                ? "-c:v copy"
+                : "-c:v libx264 -preset veryfast -tune zerolatency -pix_fmt yuv420p -vsync vfr"
+                        + " -vf scale=trunc(iw/2)*2:trunc(ih/2)*2 -force_key_frames expr:gte(t,n_forced*2)";
+        return List.of(String.join(" ", "ffmpeg -hide_banner -nostdin -loglevel error",
+                "-protocol_whitelist pipe,udp,rtp -buffer_size 4M -localaddr", here.getHostAddress(),
+                "-f sdp -i pipe:0", picture,
+                // Players stall where sound is missing, as while somebody is silent.
+                "-c:a aac -af aresample=async=1000 -f hls -hls_time 2",
+                liveOnly ? "-hls_list_size 10 -hls_flags delete_segments" : "-hls_playlist_type event", PLAYLIST)
+                .split(" "));
+    }
+
+    /** The first of as many free ports as it takes. */
+    static int freePorts(InetAddress here, int chance) throws CommandException {
+        int places = (LAST_PORT - FIRST_PORT) / PORTS;
+        for (int i = 0; i < places; i++) {
+            int first = FIRST_PORT + Math.floorMod(chance + i, places) * PORTS;
+            if (areFree(here, first)) {
+                return first;
+            }
+        }
+        throw new CommandException(CommandException.FAILED, here.getHostAddress() + " has no free UDP ports from "
+                + FIRST_PORT + " to " + LAST_PORT + " (expected: an address of this machine, by --address)");
+    }
+
+    private static boolean areFree(InetAddress here, int first) {
+        try {
+            for (int port = first; port < first + PORTS; port++) {
+                new DatagramSocket(port, here).close();
+            }
+            return true;
+        } catch (SocketException e) {
+            return false;
+        }
+    }
+
+    /** Waits so long at most. */
+    boolean hasEnded(long millis) {
+        try {
+            return process.waitFor(millis, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return true;
+        }
+    }
+
+    boolean hasFailed() {
+        return !process.isAlive() && process.exitValue() != 0;
+    }
+
+    /** It finishes its files when the forwarding ends; else when it is asked to. */
+    @Override
+    public void close() {
+        if (!hasEnded(TimeUnit.SECONDS.toMillis(FINISH_SECONDS))) {
+            process.destroy();
+        }
+        if (!hasEnded(TimeUnit.SECONDS.toMillis(FINISH_SECONDS))) {
+            process.destroyForcibly();
+        }
+    }
+}

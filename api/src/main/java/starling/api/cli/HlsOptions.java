@@ -1,0 +1,88 @@
+package starling.api.cli;
+
+import static starling.api.cli.CommandException.expect;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import starling.core.id.ConnectionId;
+import starling.core.settings.IpLiteral;
+import starling.core.text.Written;
+
+/**
+ * What {@code hls} was told.
+ *
+ * @param connection empty: the one who sends
+ * @param output empty: a name is made
+ * @param address of this machine, for the node; empty: it is found out
+ */
+record HlsOptions(String channel, Optional<String> connection, Optional<Path> output, InetSocketAddress listen,
+        Optional<InetAddress> address, boolean liveOnly) {
+    static final String USAGE = """
+            usage: starling hls CHANNEL [CONNECTION] [--output DIR] [--listen ADDRESS:PORT] [--live-only] [--address ADDRESS]
+                                [--config FILE] [--api URL]
+
+            Makes HLS of what somebody sends, and tells the URL for players. They can go back to the beginning. It ends when the
+            sender leaves, or by Ctrl-C; the files stay. CONNECTION is needed if several send. Needs FFmpeg 5 or newer.
+
+              --output DIR           a new or empty directory (without it: hls-CONNECTION-TIME in this directory)
+              --listen ADDRESS:PORT  where players get it, without a password (without it: a free port of 127.0.0.1)
+              --live-only            keep only the last pieces, for what goes on for days
+              --address ADDRESS      of this machine, as the nodes reach it (without it: the one on the way to the node)
+
+            Exit code 0 done, 1 refused or broken off, 2 wrong arguments, 130 after Ctrl-C. docs/forwarding.md tells more.
+            """;
+
+    static HlsOptions parse(List<String> arguments) throws CommandException {
+        Deque<String> words = new ArrayDeque<>(arguments);
+        List<String> names = new ArrayList<>();
+        Optional<Path> output = Optional.empty();
+        InetSocketAddress listen = listen("127.0.0.1:0");
+        Optional<InetAddress> address = Optional.empty();
+        boolean liveOnly = false;
+        while (!words.isEmpty()) {
+            String word = words.remove();
+            switch (word) {
+                case "--live-only" -> liveOnly = true;
+                case "--output" -> output = Optional.of(Path.of(value(word, words)));
+                case "--listen" -> listen = listen(value(word, words));
+                case "--address" -> address = Optional.of(address(value(word, words)));
+                default -> {
+                    expect(!word.startsWith("-"), word + ": unknown argument (expected: --output DIR, --listen"
+                            + " ADDRESS:PORT, --live-only, --address ADDRESS)");
+                    names.add(word);
+                }
+            }
+        }
+        expect(names.size() == 1 || names.size() == 2 && ConnectionId.isValid(names.get(1)),
+                "hls: " + (names.isEmpty() ? "nothing named" : String.join(" ", names))
+                        + " (expected: CHANNEL, and perhaps a connection_id)");
+        return new HlsOptions(names.get(0), names.stream().skip(1).findFirst(), output, listen, address, liveOnly);
+    }
+
+    private static String value(String option, Deque<String> words) throws CommandException {
+        expect(!words.isEmpty() && !words.element().isEmpty(), option + ": no value (expected: one behind it)");
+        return words.remove();
+    }
+
+    private static InetAddress address(String text) throws CommandException {
+        Optional<InetAddress> address = IpLiteral.parse(text);
+        expect(address.isPresent(), "--address " + text + ": not an address (expected: as 192.0.2.7)");
+        return address.orElseThrow();
+    }
+
+    private static InetSocketAddress listen(String text) throws CommandException {
+        int colon = text.lastIndexOf(':');
+        Optional<InetAddress> address = IpLiteral
+                .parse(text.substring(0, Math.max(0, colon)).replaceAll("[\\[\\]]", ""));
+        long port = Written.whole(text.substring(colon + 1)).orElse(-1);
+        expect(address.isPresent() && port >= 0 && port <= 65_535,
+                "--listen " + text + ": not an address with a port (expected: as 0.0.0.0:8080 or [::1]:8080)");
+        return new InetSocketAddress(address.orElseThrow(), (int) port);
+    }
+}
