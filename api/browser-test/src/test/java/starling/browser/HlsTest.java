@@ -43,7 +43,7 @@ class HlsTest {
         stage.cluster().nodeOf(sender.served()).awaitListed(channel);
 
         NodeProcess node = stage.cluster().node(asked);
-        Process command = node.command("hls", channel, "--output", directory.toString());
+        Process command = node.command("hls", channel, "--output", directory.toString(), "--size", "400x300");
         stage.closeAfterTest(command::destroy);
         Path printed = node.directory().resolve("hls.log");
         Path playlist = directory.resolve("live.m3u8");

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetAddress;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,7 +16,10 @@ import java.util.stream.StreamSupport;
 /** {@code hls}: has a connection forwarded to FFmpeg on this machine, and serves what that makes of it. */
 final class HlsCommand {
     private static final long POLL_MILLIS = 200;
+    private static final long PATIENCE_MILLIS = 100 * POLL_MILLIS;
     private static final int NAMED_SENDERS = 10;
+    /** What the node says of a forwarding that has ended with its connection. */
+    private static final List<String> ENDED = List.of("RtpForwardingNotFound", "ConnectionNotFound");
 
     private final ApiClient api;
     private final PrintStream out;
@@ -45,26 +49,28 @@ final class HlsCommand {
             HlsEncoder encoder;
             try {
                 create(directory);
-                encoder = new HlsEncoder(sdp, here, options.liveOnly(), directory);
+                encoder = new HlsEncoder(sdp, here, options, directory);
             } catch (CommandException e) {
                 stop(ids);
                 throw e;
             }
             try (encoder) {
                 out.println("Waiting for the first seconds of " + sender);
-                watch(encoder, playlist, server);
+                watch(encoder, playlist, server.url(here));
                 stop(ids);
             }
             conclude(encoder, playlist, here.getHostAddress() + ", UDP " + port + " to " + (port + 3));
         }
     }
 
-    private void watch(HlsEncoder encoder, Path playlist, HlsServer server) {
+    private void watch(HlsEncoder encoder, Path playlist, URI url) {
         boolean told = false;
-        while (!early.isAsked() && !encoder.hasEnded(POLL_MILLIS)) {
+        for (long waited = 0; !early.isAsked() && !encoder.hasEnded(POLL_MILLIS); waited += POLL_MILLIS) {
             if (!told && Files.exists(playlist)) {
                 told = true;
-                out.println("Watch at " + server.url() + " (Ctrl-C ends it)");
+                out.println("Watch at " + url + " (Ctrl-C ends it)");
+            } else if (!told && waited == PATIENCE_MILLIS) {
+                out.println("Nothing yet: FFmpeg waits for sound and picture, also where one of them is switched off");
             }
         }
     }
@@ -80,12 +86,14 @@ final class HlsCommand {
         }
     }
 
-    private void stop(ObjectNode ids) {
+    /** Fails if the node is gone, which FFmpeg takes for a good end. */
+    private void stop(ObjectNode ids) throws CommandException {
         try {
             api.call("Sora_20170814.StopForwardingRtp", ids);
         } catch (CommandException e) {
-            if (e.error().isEmpty()) { // else it has ended with its connection
-                out.println("The forwarding may go on until StopForwardingRtp: " + e.getMessage());
+            if (!ENDED.contains(e.error())) {
+                throw new CommandException(CommandException.FAILED,
+                        "broken off, the files have what came until then: " + e.getMessage());
             }
         }
     }

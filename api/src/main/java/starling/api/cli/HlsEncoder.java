@@ -24,9 +24,9 @@ final class HlsEncoder implements AutoCloseable {
     private final Process process;
 
     /** @param here where the packets arrive */
-    HlsEncoder(String sdp, InetAddress here, boolean liveOnly, Path directory) throws CommandException {
+    HlsEncoder(String sdp, InetAddress here, HlsOptions options, Path directory) throws CommandException {
         try {
-            process = new ProcessBuilder(command(sdp, here, liveOnly)).directory(directory.toFile())
+            process = new ProcessBuilder(command(sdp, here, options)).directory(directory.toFile())
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD).redirectError(ProcessBuilder.Redirect.INHERIT)
                     .start();
             try (OutputStream input = process.getOutputStream()) {
@@ -38,18 +38,21 @@ final class HlsEncoder implements AutoCloseable {
         }
     }
 
-    static List<String> command(String sdp, InetAddress here, boolean liveOnly) {
+    private static List<String> command(String sdp, InetAddress here, HlsOptions options) {
+        // FFmpeg would keep the first size, which is small while a sender finds out what its line takes.
+        String scaled = "scale=%1$s:force_original_aspect_ratio=decrease:force_divisible_by=2,pad=%1$s:-1:-1,setsar=1"
+                .formatted(options.size().replace('x', ':'));
         // Players take H.264; it is cut where the sender makes key frames, anything else where the encoder is told to.
         String picture = sdp.contains(" H264/")
                 ? "-c:v copy"
                 : "-c:v libx264 -preset veryfast -tune zerolatency -pix_fmt yuv420p -vsync vfr"
-                        + " -vf scale=trunc(iw/2)*2:trunc(ih/2)*2 -force_key_frames expr:gte(t,n_forced*2)";
+                        + " -vf " + scaled + " -force_key_frames expr:gte(t,n_forced*2)";
         return List.of(String.join(" ", "ffmpeg -hide_banner -nostdin -loglevel error",
                 "-protocol_whitelist pipe,udp,rtp -buffer_size 4M -localaddr", here.getHostAddress(),
                 "-f sdp -i pipe:0", picture,
                 // Players stall where sound is missing, as while somebody is silent.
                 "-c:a aac -af aresample=async=1000 -f hls -hls_time 2",
-                liveOnly ? "-hls_list_size 10 -hls_flags delete_segments" : "-hls_playlist_type event", PLAYLIST)
+                options.liveOnly() ? "-hls_list_size 10 -hls_flags delete_segments" : "-hls_playlist_type event", PLAYLIST)
                 .split(" "));
     }
 

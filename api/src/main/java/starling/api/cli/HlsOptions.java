@@ -20,12 +20,13 @@ import starling.core.text.Written;
  * @param connection empty: the one who sends
  * @param output empty: a name is made
  * @param address of this machine, for the node; empty: it is found out
+ * @param size of pictures that are encoded anew, as {@code 1280x720}
  */
 record HlsOptions(String channel, Optional<String> connection, Optional<Path> output, InetSocketAddress listen,
-        Optional<InetAddress> address, boolean liveOnly) {
+        Optional<InetAddress> address, boolean liveOnly, String size) {
     static final String USAGE = """
-            usage: starling hls CHANNEL [CONNECTION] [--output DIR] [--listen ADDRESS:PORT] [--live-only] [--address ADDRESS]
-                                [--config FILE] [--api URL]
+            usage: starling hls CHANNEL [CONNECTION] [--output DIR] [--listen ADDRESS:PORT] [--live-only] [--size WIDTHxHEIGHT]
+                                [--address ADDRESS] [--config FILE] [--api URL]
 
             Makes HLS of what somebody sends, and tells the URL for players. They can go back to the beginning. It ends when the
             sender leaves, or by Ctrl-C; the files stay. CONNECTION is needed if several send. Needs FFmpeg 5 or newer.
@@ -33,6 +34,7 @@ record HlsOptions(String channel, Optional<String> connection, Optional<Path> ou
               --output DIR           a new or empty directory (without it: hls-CONNECTION-TIME in this directory)
               --listen ADDRESS:PORT  where players get it, without a password (without it: a free port of 127.0.0.1)
               --live-only            keep only the last pieces, for what goes on for days
+              --size WIDTHxHEIGHT    of pictures that are encoded anew, all but H.264 (without it: 1280x720)
               --address ADDRESS      of this machine, as the nodes reach it (without it: the one on the way to the node)
 
             Exit code 0 done, 1 refused or broken off, 2 wrong arguments, 130 after Ctrl-C. docs/forwarding.md tells more.
@@ -45,16 +47,18 @@ record HlsOptions(String channel, Optional<String> connection, Optional<Path> ou
         InetSocketAddress listen = listen("127.0.0.1:0");
         Optional<InetAddress> address = Optional.empty();
         boolean liveOnly = false;
+        String size = "1280x720";
         while (!words.isEmpty()) {
             String word = words.remove();
             switch (word) {
                 case "--live-only" -> liveOnly = true;
+                case "--size" -> size = value(word, words);
                 case "--output" -> output = Optional.of(Path.of(value(word, words)));
                 case "--listen" -> listen = listen(value(word, words));
                 case "--address" -> address = Optional.of(address(value(word, words)));
                 default -> {
                     expect(!word.startsWith("-"), word + ": unknown argument (expected: --output DIR, --listen"
-                            + " ADDRESS:PORT, --live-only, --address ADDRESS)");
+                            + " ADDRESS:PORT, --live-only, --size WIDTHxHEIGHT, --address ADDRESS)");
                     names.add(word);
                 }
             }
@@ -62,7 +66,10 @@ record HlsOptions(String channel, Optional<String> connection, Optional<Path> ou
         expect(names.size() == 1 || names.size() == 2 && ConnectionId.isValid(names.get(1)),
                 "hls: " + (names.isEmpty() ? "nothing named" : String.join(" ", names))
                         + " (expected: CHANNEL, and perhaps a connection_id)");
-        return new HlsOptions(names.get(0), names.stream().skip(1).findFirst(), output, listen, address, liveOnly);
+        expect(size.matches("[1-9][0-9]{0,2}[02468]x[1-9][0-9]{0,2}[02468]"),
+                "--size " + size + ": not a size (expected: two even numbers, as 1280x720)");
+        return new HlsOptions(names.get(0), names.stream().skip(1).findFirst(), output, listen, address, liveOnly,
+                size);
     }
 
     private static String value(String option, Deque<String> words) throws CommandException {

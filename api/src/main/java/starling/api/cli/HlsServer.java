@@ -3,6 +3,7 @@ package starling.api.cli;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.channels.Channels;
@@ -29,7 +30,7 @@ final class HlsServer implements AutoCloseable {
 
     private final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
     private final HttpServer server;
-    private final URI url;
+    private final InetAddress address;
 
     HlsServer(InetSocketAddress address, Path directory) throws CommandException {
         String host = IpLiteral.host(address.getAddress());
@@ -39,16 +40,16 @@ final class HlsServer implements AutoCloseable {
             throw new CommandException(CommandException.FAILED, "--listen " + host + ":" + address.getPort() + ": "
                     + e.getMessage() + " (expected: a free port of an address of this machine)");
         }
-        url = URI.create("http://" + host + ":"
-                + server.getAddress().getPort() + "/" + HlsEncoder.PLAYLIST);
+        this.address = address.getAddress();
         server.createContext("/", exchange -> answer(exchange, directory));
         server.setExecutor(threads);
         server.start();
     }
 
-    /** Of the playlist. */
-    URI url() {
-        return url;
+    /** @param here named if it listens at all addresses */
+    URI url(InetAddress here) {
+        return URI.create("http://" + IpLiteral.host(address.isAnyLocalAddress() ? here : address) + ":"
+                + server.getAddress().getPort() + "/" + HlsEncoder.PLAYLIST);
     }
 
     private static void answer(HttpExchange exchange, Path directory) throws IOException {

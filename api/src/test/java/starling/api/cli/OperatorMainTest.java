@@ -100,7 +100,7 @@ class OperatorMainTest {
             "hls room --listen 8080 | --listen 8080: not an address with a port",
             "hls room --listen [::1]:65536 | --listen [::1]:65536: not an address with a port",
             "hls room --address here | --address here: not an address", "hls room --output | --output: no value",
-            "hls room --fast | --fast: unknown argument"})
+            "hls room --size 641x480 | --size 641x480: not a size", "hls room --fast | --fast: unknown argument"})
     void shouldSayWhatIsWrongWithAWishForHls(String arguments, String expected) {
         CommandException refusal = assertThrows(CommandException.class, () -> run(arguments));
 
