@@ -50,6 +50,7 @@
     <jctools.version>4.0.5</jctools.version>
     <tls.channel.version>0.9.1</tls.channel.version>
     <ratis.version>3.3.0</ratis.version>
+    <aws.sdk.version>2.59.7</aws.sdk.version>
     <picocli.version>4.7.7</picocli.version>
     <junit.version>6.1.3</junit.version>
     <archunit.version>1.4.1</archunit.version>
@@ -84,6 +85,15 @@
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId><version>${ratis.version}</version></dependency>
       <!-- Loaded by name: without it no server starts. -->
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><version>${ratis.version}</version></dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId><version>${aws.sdk.version}</version>
+        <exclusions>
+          <!-- Its requests go through the JDK's HTTP client. -->
+          <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>netty-nio-client</artifactId></exclusion>
+          <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>apache-client</artifactId></exclusion>
+          <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>apache5-client</artifactId></exclusion>
+        </exclusions>
+      </dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcutil-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
