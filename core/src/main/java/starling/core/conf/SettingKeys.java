@@ -275,6 +275,37 @@ final class SettingKeys {
             SettingTypes.integer(1, 2_592_000), "86400", "Longest split_duration of a recording, in seconds.");
     static final SettingKey<Boolean> RECORDING_DUAL_OUTPUT = key("recording_dual_output", SettingTypes.bool(), "false",
             "Whether a recording may have split files and a file of the whole at once, which takes twice the disk.");
+    static final SettingKey<String> ARCHIVE_UPLOAD_BUCKET = key("archive_upload_bucket",
+            SettingTypes.matching("[A-Za-z0-9][A-Za-z0-9._-]{2,254}",
+                    "name of a bucket, 3 to 255 of A-Z a-z 0-9 . _ - without s3:// and path"),
+            "", "Bucket of an S3-compatible storage that finished recordings go to. Without it nothing is uploaded.");
+    static final SettingKey<URI> ARCHIVE_UPLOAD_ENDPOINT = key("archive_upload_endpoint", SettingTypes.webhookUrl(), "",
+            "Where that storage is, for example https://s3.eu-central-1.amazonaws.com.");
+    static final SettingKey<String> ARCHIVE_UPLOAD_REGION = key("archive_upload_region",
+            SettingTypes.matching("[A-Za-z0-9][A-Za-z0-9-]{0,62}", "name of a region, for example eu-central-1"),
+            "us-east-1", "Region of the bucket. Storages without regions take the default.");
+    static final SettingKey<String> ARCHIVE_UPLOAD_PREFIX = key("archive_upload_prefix",
+            SettingTypes.matching("(?=.{1,512}$)(?!(.*/)?\\.+(/|$))[\\w.=-]+(/[\\w.=-]+)*/?",
+                    "names of A-Z a-z 0-9 . _ = - with / between them, for example calls/tokyo"),
+            "", "Folder in the bucket. Without it objects are called RECORDING_ID/FILE.");
+    static final SettingKey<String> ARCHIVE_UPLOAD_ACCESS_KEY_ID = key("archive_upload_access_key_id",
+            SettingTypes.storageKey(), "", "Who uploads. Never shown or logged.");
+    static final SettingKey<String> ARCHIVE_UPLOAD_ACCESS_KEY_ID_FILE = key("archive_upload_access_key_id_file",
+            SettingTypes.path("file"), "", "File with the value of archive_upload_access_key_id, and nothing else.");
+    static final SettingKey<String> ARCHIVE_UPLOAD_SECRET_ACCESS_KEY = key("archive_upload_secret_access_key",
+            SettingTypes.storageKey(), "", "Secret of that access key. Never shown or logged.");
+    static final SettingKey<String> ARCHIVE_UPLOAD_SECRET_ACCESS_KEY_FILE = key("archive_upload_secret_access_key_file",
+            SettingTypes.path("file"), "",
+            "File with the value of archive_upload_secret_access_key, and nothing else.");
+    static final SettingKey<Boolean> ARCHIVE_UPLOAD_PATH_STYLE = key("archive_upload_path_style", SettingTypes.bool(),
+            "true", "Whether the bucket is reached as HOST/BUCKET; false = as BUCKET.HOST.");
+    static final SettingKey<String> ARCHIVE_UPLOAD_CACERT_FILE = key("archive_upload_cacert_file",
+            SettingTypes.path("file"), "",
+            "PEM file with the CA certificates that an https storage is verified by. Without it those the machine trusts.");
+    static final SettingKey<Integer> ARCHIVE_UPLOAD_MAX_MBPS = key("archive_upload_max_mbps",
+            SettingTypes.integer(1, 100_000), "200", "What uploads may take of the line that calls need, in Mbit/s.");
+    static final SettingKey<Boolean> ARCHIVE_UPLOAD_DELETE = key("archive_upload_delete", SettingTypes.bool(), "false",
+            "Whether files are deleted in archive_dir once the bucket is known to have them.");
     static final SettingKey<List<AddressRange>> RTP_FORWARDING_ADDRESSES = key("rtp_forwarding_addresses",
             SettingTypes.addressRanges(), "",
             "Where StartForwardingRtp may send to. Without it to every address of one receiver.");
@@ -349,7 +380,8 @@ final class SettingKeys {
     /** By the {@code type} that each keeps back. */
     static final Map<String, SettingKey<Boolean>> IGNORE_WEBHOOKS = ignoreWebhooks("connection.created",
             "connection.destroyed", "connection.failed", "recording.started", "recording.report", "archive.started",
-            "archive.available", "archive.failed", "split-archive.available", "split-archive.end", "spotlight.focused",
+            "archive.available", "archive.failed", "split-archive.available", "split-archive.end", "archive.uploaded",
+            "split-archive.uploaded", "split-archive-end.uploaded", "recording-report.uploaded", "spotlight.focused",
             "spotlight.unfocused", "session.destroyed", "session.vanished");
     static final SettingKey<String> RECORDING_WEBHOOK = key("recording_webhook", SettingTypes.word("event", "session"),
             "event",

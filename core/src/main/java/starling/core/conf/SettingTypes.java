@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import starling.core.settings.AddressRange;
 import starling.core.settings.ClusterSecretSettings;
 import starling.core.settings.IpLiteral;
+import starling.core.settings.UploadSettings;
 import starling.core.text.Written;
 
 /** The types of values in {@code sora.conf} ({@code docs/configuration.md}). */
@@ -222,6 +223,14 @@ final class SettingTypes {
     static SettingType<String> bearerToken() {
         return secret(type("16 to 256 of the characters A-Z a-z 0-9 - . _ ~ + / and at the end =",
                 text -> BEARER.matcher(text).matches() ? Optional.of(text) : Optional.empty()));
+    }
+
+    static SettingType<String> storageKey() {
+        return secret(matching(UploadSettings.Key.FORM, UploadSettings.Key.EXPECTATION));
+    }
+
+    static SettingType<String> matching(String form, String expectation) {
+        return type(expectation, text -> Optional.of(text).filter(given -> given.matches(form)));
     }
 
     static SettingType<List<String>> clusterSecrets() {

@@ -100,7 +100,8 @@ public final class SettingsReader {
                 new RecordingSettings(conf.get(SettingKeys.ARCHIVE_DIR),
                         new RecordingTerms.Limits(conf.get(SettingKeys.RECORDING_MAX_EXPIRE_TIME),
                                 conf.get(SettingKeys.RECORDING_MAX_SPLIT_DURATION),
-                                conf.get(SettingKeys.RECORDING_DUAL_OUTPUT))),
+                                conf.get(SettingKeys.RECORDING_DUAL_OUTPUT)),
+                        new UploadReader(conf).read()),
                 new ForwardingSettings(conf.find(SettingKeys.RTP_FORWARDING_ADDRESSES).orElse(List.of()),
                         conf.get(SettingKeys.RTP_FORWARDING_KEY_FRAME_INTERVAL)),
                 new LogSettings(conf.get(SettingKeys.RTC_STATS_LOG), conf.get(SettingKeys.LOG_ROTATE_MAX_SIZE),
@@ -177,7 +178,7 @@ public final class SettingsReader {
     /** Reads every part, whatever is wrong with another, so that all mistakes are found; {@link #conf} remembers them. */
     private void parts() {
         for (Part part : List.<Part>of(this::network, this::media, this::signaling, this::cluster, this::journal,
-                this::webhooks, this::eventWebhook, this::tls, this::ports)) {
+                this::webhooks, this::eventWebhook, this::tls, new UploadReader(conf)::read, this::ports)) {
             try {
                 part.read();
             } catch (InvalidSettingException e) {

@@ -114,7 +114,8 @@ class SettingsCheckTest {
     @Test
     void shouldNeverShowTheValueOfASecretKey() {
         for (SettingKey<?> key : SettingKeys.all()) {
-            boolean named = key.name().matches(".*(password|token|secret)") && !key.name().endsWith("_file");
+            boolean named = key.name().matches(".*(password|token|secret|access_key(_id)?)")
+                    && !key.name().endsWith("_file");
             assertEquals(named, key.type().secret(), key.name() + " is secret");
             if (named) {
                 String text = key.name() + " = hunter2 hunter2\n" + key.name() + " hunter2\n" + key.name()
