@@ -21,6 +21,7 @@ import starling.cluster.journal.OutboxStore;
 import starling.cluster.journal.SessionVanished;
 import starling.cluster.node.NodeName;
 import starling.cluster.node.NodeStartException;
+import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.settings.EventWebhookSettings;
 import starling.core.settings.NodeSettings;
@@ -60,6 +61,8 @@ public final class ChannelWebhooks implements AutoCloseable {
      * @param nanos when it came
      */
     private record Taken(Object report, Optional<CompletionStage<MediaStats>> stats, long nanos) {}
+
+    private record Uploaded(ChannelId channel, ObjectNode members) {}
 
     /** @param statsLimit how long an event waits for its connection's counters */
     ChannelWebhooks(EventWebhookSettings settings, WebhookSource source, WebhookDelivery eventDelivery,
@@ -155,6 +158,16 @@ public final class ChannelWebhooks implements AutoCloseable {
         }
     }
 
+    /** Behind what was reported before: a file is told as available first. */
+    void uploaded(ChannelId channel, ObjectNode members) {
+        Uploaded uploaded = new Uploaded(channel, members);
+        if (settings.ignored().contains(members.path("type").asText())) {
+            eventDelivery.ignore();
+        } else if (!reports.offer(new Taken(uploaded, Optional.empty(), System.nanoTime()))) {
+            notTaken(uploaded, eventDelivery, () -> members);
+        }
+    }
+
     /** After {@link #close} files of recordings may still be finished, and nobody else tells of them. */
     private void notTaken(Object report, WebhookDelivery delivery, Supplier<ObjectNode> known) {
         if (reports.isClosed()) {
@@ -192,6 +205,8 @@ public final class ChannelWebhooks implements AutoCloseable {
                 tellVanished(vanished);
             } else if (report instanceof ChannelReport.Recorded recorded) {
                 tellRecorded(recorded);
+            } else if (report instanceof Uploaded uploaded) {
+                eventDelivery.send(uploaded.channel(), events.uploaded(uploaded.members(), clock.instant()), false);
             } else if (report instanceof ChannelReport.FocusChanged changed) {
                 eventDelivery.send(changed.channel(), events.focusChanged(changed), false);
             } else {

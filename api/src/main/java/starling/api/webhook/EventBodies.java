@@ -89,6 +89,11 @@ final class EventBodies {
         return body;
     }
 
+    /** @param members with {@code type} and {@code id}; there is no {@code data}, as in what the original's uploader tells */
+    ObjectNode uploaded(ObjectNode members, Instant at) {
+        return start(members.path("type").asText(), members.path("id").asText(), at).setAll(members);
+    }
+
     /** {@code spotlight.focused} and {@code spotlight.unfocused}. */
     ObjectNode focusChanged(ChannelReport.FocusChanged report) {
         ObjectNode body = envelope(report.focus().event(), report.facts());

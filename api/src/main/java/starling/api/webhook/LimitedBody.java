@@ -10,7 +10,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 
 /** Collects a body up to a limit; beyond it the connection is given up. Called by the HTTP client, one call at a time. */
-final class LimitedBody implements BodySubscriber<byte[]> {
+public final class LimitedBody implements BodySubscriber<byte[]> {
 
     /** The body went on behind the limit. */
     static final class TooLargeException extends IOException {
@@ -27,7 +27,7 @@ final class LimitedBody implements BodySubscriber<byte[]> {
     private Flow.Subscription subscription;
     private int size;
 
-    LimitedBody(int limit) {
+    public LimitedBody(int limit) {
         this.limit = limit;
     }
 

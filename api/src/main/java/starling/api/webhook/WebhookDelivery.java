@@ -205,6 +205,9 @@ final class WebhookDelivery implements PostQueues.Outcome, AutoCloseable {
     Map<String, String> headers(ObjectNode body) {
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put(kind.typeHeader, body.path("type").asText());
+        if (body.path("type").asText().endsWith(".uploaded")) {
+            headers.put("sora-archive-uploader-webhook-type", body.path("type").asText()); // where its backends look
+        }
         for (String id : new String[]{"session", "connection"}) {
             JsonNode value = JsonText.treeOf(body.path(id + "_id"));
             if (value.isTextual()) {

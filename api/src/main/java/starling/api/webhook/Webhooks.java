@@ -1,9 +1,11 @@
 package starling.api.webhook;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import starling.api.log.LogFiles;
 import starling.cluster.NodeListeners;
 import starling.cluster.node.NodeStartException;
+import starling.core.id.ChannelId;
 import starling.core.settings.NodeSettings;
 
 /** All webhooks of a node, from before its start until after its end. */
@@ -43,6 +45,11 @@ public final class Webhooks implements AutoCloseable {
      */
     public void resume() {
         channels.resume();
+    }
+
+    /** @param members of the event that tells that a file has arrived in the bucket */
+    public void uploaded(ChannelId channel, ObjectNode members) {
+        channels.uploaded(channel, members);
     }
 
     public WebhookCounters counters() {
