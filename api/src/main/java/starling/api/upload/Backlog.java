@@ -1,0 +1,101 @@
+package starling.api.upload;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.regex.Pattern;
+
+/** One look through {@code archive_dir}: how much waits, and whose turn it is. The disk is the queue; of it a few recordings are in memory. */
+final class Backlog {
+    private static final int MOST = 1_000;
+    private static final Pattern RECORDING = Pattern.compile("[0-9A-Z]{26}");
+    /** A directory that has changed so lately may change again and keep its time. */
+    private static final long SETTLED_MILLIS = 60_000;
+    private static final Comparator<Due> ORDER = Comparator.comparing(Due::tried).thenComparing(Due::changed);
+
+    private record Due(RecordingFiles files, Instant tried, FileTime changed) {}
+
+    private final Path archives;
+    private final boolean delete;
+    private final Retries retries;
+    private final Progress progress;
+    private final PriorityQueue<Due> due = new PriorityQueue<>(ORDER.reversed());
+    private long waitingFiles;
+    private long waitingBytes;
+    private boolean open;
+
+    Backlog(Path archives, boolean delete, Retries retries, Progress progress) {
+        this.archives = archives;
+        this.delete = delete;
+        this.retries = retries;
+        this.progress = progress;
+    }
+
+    /** Returns the recordings that there is something to do for now, the oldest first. */
+    List<RecordingFiles> look() throws IOException {
+        RecordingFiles.eachName(archives, name -> {
+            if (RECORDING.matcher(name).matches()
+                    && Files.isDirectory(archives.resolve(name), LinkOption.NOFOLLOW_LINKS)) {
+                look(new RecordingFiles(archives, name), true);
+            }
+        });
+        RecordingFiles.eachName(archives.resolve(RecordingFiles.LEDGERS), name -> {
+            String id = name.replace(RecordingFiles.LEDGER_SUFFIX, "");
+            if (RECORDING.matcher(id).matches() && Files.notExists(archives.resolve(id), LinkOption.NOFOLLOW_LINKS)) {
+                look(new RecordingFiles(archives, id), false);
+            }
+        });
+        progress.waiting(waitingFiles, waitingBytes);
+        return due.stream().sorted(ORDER).map(Due::files).toList();
+    }
+
+    /** Whether anything is left to do, now or later. */
+    boolean isOpen() {
+        return open;
+    }
+
+    private void look(RecordingFiles files, boolean there) {
+        try {
+            FileTime changed = Files.getLastModifiedTime(there ? files.directory() : files.ledger());
+            boolean markable = there && !delete && changed.toMillis() < System.currentTimeMillis() - SETTLED_MILLIS
+                    && Files.exists(files.ledger());
+            // A ledger with the time of its directory says that all is done: years of recordings are not read again.
+            if (markable && changed.equals(Files.getLastModifiedTime(files.ledger()))) {
+                return;
+            }
+            Plan plan = Plan.of(files, Ledger.peek(files.ledger()), delete);
+            if (!plan.isDone()) {
+                add(files, plan, changed);
+            } else if (markable) {
+                Files.setLastModifiedTime(files.ledger(), changed);
+            }
+        } catch (IOException e) {
+            if (Files.exists(files.directory()) && retries.isDue(files.directory())) {
+                retries.failed(files.directory(), false);
+                progress.failed(files.directory(), e);
+            }
+        }
+    }
+
+    private void add(RecordingFiles files, Plan plan, FileTime changed) {
+        open = true;
+        plan.tasks().stream().filter(task -> task.step() == Plan.Step.UPLOAD).forEach(task -> {
+            waitingFiles += task.item().files().size();
+            waitingBytes += task.item().sizeBytes();
+        });
+        List<Plan.Task> ready = plan.ready(retries);
+        if (retries.isDue(files.directory()) && (!ready.isEmpty() || !plan.orphans().isEmpty() || plan.over())) {
+            due.add(new Due(files, retries.last(ready.isEmpty() ? files.directory() : ready.get(0).item().json()),
+                    changed));
+        }
+        if (due.size() > MOST) {
+            due.remove();
+        }
+    }
+}
