@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import starling.api.tls.ServerTls;
+import starling.api.upload.UploadAccess;
 import starling.api.webhook.WebhookClient;
 import starling.cluster.node.NodeStartException;
 import starling.cluster.trust.ClusterTrust;
@@ -49,6 +50,7 @@ final class NamedFilesCheck {
         Optional<CertificateFiles> own = certificate("webhook_tls_");
         problems.addAll(WebhookClient.problems(new WebhookTlsSettings(file("webhook_tls_verify_cacert_file"),
                 own.map(CertificateFiles::fullChain), own.map(CertificateFiles::privateKey))));
+        problems.addAll(UploadAccess.problems(readable));
         try {
             ClusterTrust.secrets(new ClusterSecretSettings(List.of(), file("cluster_secret_file")));
         } catch (NodeStartException e) {

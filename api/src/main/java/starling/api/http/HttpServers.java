@@ -25,6 +25,7 @@ import starling.api.log.LogCounts;
 import starling.api.metrics.NodeMetricsText;
 import starling.api.operation.RpcDispatcher;
 import starling.api.operation.TargetDispatcher;
+import starling.api.upload.UploadCounts;
 import starling.api.webhook.WebhookCounters;
 import starling.api.whip.WhipRoute;
 import starling.cluster.StarlingNode;
@@ -56,7 +57,7 @@ public final class HttpServers {
      */
     public static CompletionStage<HttpServers> bind(StarlingNode node, NodeSettings settings, String version,
             WebhookCounters counters, Supplier<LogCounts> logs, Supplier<List<DiskRoom>> disks,
-            Supplier<SSLContext> tls) {
+            Supplier<UploadCounts> uploads, Supplier<SSLContext> tls) {
         ActorSystem<?> system = node.system();
         Materializer materializer = SystemMaterializer.get(system).materializer();
         Duration ping = settings.signaling().keepAlive().pingInterval();
@@ -73,7 +74,8 @@ public final class HttpServers {
         node.answerCalls(new RpcDispatcher(dispatcher));
         ApiRoute apiRoute = new ApiRoute(dispatcher,
                 new ReadRoute(dispatcher, node::status, disks,
-                        () -> NodeMetricsText.of(node, counters, logs.get(), disks.get(), entrance.counts()),
+                        () -> NodeMetricsText.of(node, counters, logs.get(), disks.get(), entrance.counts(),
+                                uploads.get()),
                         OperatorPage.front(settings), new ClusterPage(node, InstantSource.system()),
                         new RecordingsPage(node, InstantSource.system()), token, pages),
                 pages, new CrossOrigin(settings.network().apiCorsOrigins(), token.asked()), token, BODY_TIMEOUT,

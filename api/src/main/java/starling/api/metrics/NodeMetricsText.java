@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import starling.api.disk.DiskRoom;
 import starling.api.log.LogCounts;
+import starling.api.upload.UploadCounts;
 import starling.api.webhook.OutboxGauge;
 import starling.api.webhook.WebhookCounters;
 import starling.cluster.ClusterNode;
@@ -31,7 +32,7 @@ public final class NodeMetricsText {
     private NodeMetricsText() {}
 
     public static String of(StarlingNode node, WebhookCounters webhooks, LogCounts logs, List<DiskRoom> disks,
-            EntranceCounts entrance) {
+            EntranceCounts entrance, UploadCounts uploads) {
         PrometheusText text = new PrometheusText();
         NodeStatistics statistics = node.control().statistics();
         status(text, node.status(), statistics.version());
@@ -45,6 +46,7 @@ public final class NodeMetricsText {
         media(text, statistics.media());
         relay(text, statistics.media().relay());
         recordings(text, statistics.recording());
+        uploads(text, uploads);
         cluster(text, node.cluster().listNodes(), node.cluster().ledger());
         text.single("starling_cluster_open",
                 "1 if there is no cluster_secret: whoever reaches the ports between nodes is"
@@ -162,6 +164,15 @@ public final class NodeMetricsText {
                 "Packets missing in recordings because the disk was too slow.", counts.lostPackets());
         text.single(PREFIX + "recording_lost_pictures_total",
                 "Pictures missing in recordings because such took too much memory.", counts.lostPictures());
+    }
+
+    private static void uploads(PrometheusText text, UploadCounts counts) {
+        text.single(PREFIX + "upload_waiting_files", "Finished files of recordings that are not in the bucket yet.",
+                counts.waitingFiles());
+        text.single(PREFIX + "upload_waiting_bytes", "Size of these files.", counts.waitingBytes());
+        text.single(PREFIX + "upload_files_total", "Files that have arrived in the bucket.", counts.files());
+        text.single(PREFIX + "upload_bytes_total", "Size of these files.", counts.bytes());
+        text.single(PREFIX + "upload_failures_total", "Attempts to upload that have failed.", counts.failures());
     }
 
     private static void cluster(PrometheusText text, List<ClusterNode> nodes, LedgerStatus ledger) {

@@ -29,6 +29,7 @@ import starling.api.stats.ConnectionLog;
 import starling.api.stats.PastQuality;
 import starling.api.stats.QualityLog;
 import starling.api.tls.ServerTls;
+import starling.api.upload.Uploads;
 import starling.api.webhook.WebhookCounters;
 import starling.api.webhook.Webhooks;
 import starling.cluster.StarlingNode;
@@ -64,10 +65,11 @@ public final class RunningProcess {
     private final ConnectionLog connections;
     private final QualityLog quality;
     private final DiskWatch disks;
+    private final Uploads uploads;
     private volatile boolean stopping;
 
     private RunningProcess(LogFiles logs, PidFile pidFile, StarlingNode node, HttpServers servers,
-            Webhooks webhooks, ConnectionLog connections, QualityLog quality, DiskWatch disks) {
+            Webhooks webhooks, ConnectionLog connections, QualityLog quality, DiskWatch disks, Uploads uploads) {
         this.logs = logs;
         this.pidFile = pidFile;
         this.node = node;
@@ -76,6 +78,7 @@ public final class RunningProcess {
         this.connections = connections;
         this.quality = quality;
         this.disks = disks;
+        this.uploads = uploads;
     }
 
     /**
@@ -166,16 +169,19 @@ public final class RunningProcess {
         Supplier<SSLContext> tls = ServerTls.open(settings.tls());
         ConnectionLog connections = new ConnectionLog(logs.lines(LogFile.CONNECTION)::write, InstantSource.system());
         QualityLog quality = new QualityLog(logs.lines(LogFile.QUALITY)::write, InstantSource.system());
+        Uploads uploads = Uploads.of(settings.recording(), webhooks::uploaded);
         StarlingNode node = nodeStart.start(settings, advertised, ipv6, loops, tls,
                 webhooks.listeners().and(connections, connections::vanished)
-                        .and(signaling(logs), vanished -> {}).and(quality, vanished -> {}));
+                        .and(signaling(logs), vanished -> {}).and(quality, vanished -> {})
+                        .and(uploads, vanished -> {}));
         quality.start(node.control());
         node.control().follow(new PastQuality(quality, time -> logs.since(LogFile.QUALITY, time)));
         logs.namesKnownBy(node.control()::connectionName);
         DiskWatch disks = DiskWatch.of(settings);
         webhooks.resume();
-        HttpServers servers = listen(node, settings, version, webhooks.counters(), logs, disks, tls);
+        HttpServers servers = listen(node, settings, version, webhooks.counters(), logs, disks, uploads, tls);
         disks.start();
+        uploads.start();
         if (settings.cluster().enabled()) {
             logs.whenFailing(node.control()::logsFailing);
         }
@@ -190,7 +196,7 @@ public final class RunningProcess {
                 + shown(settings.network().apiAddress(), settings.network().apiPort()) + "/");
         LOG.info("STARTED | signaling_port={} api_port={}", settings.network().signalingPort(),
                 settings.network().apiPort());
-        return new RunningProcess(logs, pidFile, node, servers, webhooks, connections, quality, disks);
+        return new RunningProcess(logs, pidFile, node, servers, webhooks, connections, quality, disks, uploads);
     }
 
     private static NodeEvents signaling(LogFiles logs) {
@@ -199,9 +205,10 @@ public final class RunningProcess {
     }
 
     private static HttpServers listen(StarlingNode node, NodeSettings settings, String version,
-            WebhookCounters counters, LogFiles logs, DiskWatch disks, Supplier<SSLContext> tls) throws StartException {
+            WebhookCounters counters, LogFiles logs, DiskWatch disks, Uploads uploads, Supplier<SSLContext> tls)
+            throws StartException {
         try {
-            return HttpServers.bind(node, settings, version, counters, logs::counts, disks::rooms, tls)
+            return HttpServers.bind(node, settings, version, counters, logs::counts, disks::rooms, uploads::counts, tls)
                     .toCompletableFuture().get(START_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
             node.terminate();
@@ -264,6 +271,7 @@ public final class RunningProcess {
         LOG.info("STOPPING");
         logs.stopping();
         long deadline = System.nanoTime() + BEFORE_WEBHOOKS.toNanos();
+        uploads.close();
         await("stop listening", servers.stopAccepting(), atMost(STEP_SECONDS, deadline));
         await("stop the node", node.stop(), atMost(STOP_SECONDS, deadline));
         await("close HTTP connections", servers.close(), atMost(STEP_SECONDS, deadline));

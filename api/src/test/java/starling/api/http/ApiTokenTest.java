@@ -28,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import starling.api.FakeNode;
 import starling.api.log.LogCounts;
+import starling.api.upload.UploadCounts;
 import starling.api.webhook.WebhookCounters;
 import starling.core.conf.SettingsReader;
 import starling.core.settings.NodeSettings;
@@ -50,7 +51,7 @@ class ApiTokenTest {
                 .settings();
         servers = HttpServers
                 .bind(new FakeNode(kit.system()), settings, "2026.1.0", new WebhookCounters(), () -> LogCounts.NONE,
-                        List::of,
+                        List::of, () -> UploadCounts.NONE,
                         () -> null)
                 .toCompletableFuture().get(10, TimeUnit.SECONDS);
     }

@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import starling.api.FakeNode;
 import starling.api.log.LogCounts;
+import starling.api.upload.UploadCounts;
 import starling.api.webhook.WebhookCounters;
 import starling.core.conf.SettingsReader;
 
@@ -35,7 +36,8 @@ final class FakeServers implements AutoCloseable {
         servers = HttpServers.bind(node,
                 SettingsReader.read("listen_address = 127.0.0.1\nsignaling_port = " + signalingPort + "\napi_port = "
                         + apiPort + "\n" + settings, "2026.1.0").settings(),
-                "2026.1.0", new WebhookCounters(), () -> LogCounts.NONE, List::of, () -> null).toCompletableFuture()
+                "2026.1.0", new WebhookCounters(), () -> LogCounts.NONE, List::of, () -> UploadCounts.NONE, () -> null)
+                .toCompletableFuture()
                 .get(10, TimeUnit.SECONDS);
     }
 

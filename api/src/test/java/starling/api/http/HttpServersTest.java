@@ -43,6 +43,7 @@ import starling.api.disk.DiskRoom;
 import starling.api.disk.WrittenDirectory;
 import starling.api.log.LogCounts;
 import starling.api.tls.TestPki;
+import starling.api.upload.UploadCounts;
 import starling.api.webhook.WebhookCounters;
 import starling.cluster.node.NodeStatus;
 import starling.core.conf.SettingsReader;
@@ -69,7 +70,7 @@ class HttpServersTest {
         node = new FakeNode(kit.system());
         settings = onPorts(freePort(), freePort());
         servers = HttpServers.bind(node, settings, "2026.1.0", new WebhookCounters(), () -> LogCounts.NONE, () -> disks,
-                () -> tls).toCompletableFuture().get(10, TimeUnit.SECONDS);
+                () -> UploadCounts.NONE, () -> tls).toCompletableFuture().get(10, TimeUnit.SECONDS);
     }
 
     @AfterAll
@@ -360,7 +361,7 @@ class HttpServersTest {
             int port = taken.getLocalPort();
             CompletionException e = assertThrows(CompletionException.class, () -> HttpServers
                     .bind(node, onPorts(freePort(), port), "2026.1.0", new WebhookCounters(), () -> LogCounts.NONE,
-                            List::of,
+                            List::of, () -> UploadCounts.NONE,
                             () -> tls)
                     .toCompletableFuture()
                     .join());

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import starling.api.FakeNode;
 import starling.api.InstalledTool;
 import starling.api.log.LogCounts;
+import starling.api.upload.UploadCounts;
 import starling.api.webhook.WebhookCounters;
 import starling.cluster.ledger.LedgerStatus;
 import starling.cluster.ledger.RaftState;
@@ -43,7 +44,7 @@ class MonitoringFilesTest {
         FakeNode node = new FakeNode(null);
         node.ledger = new LedgerStatus(RaftState.LEADER, 3, 12, Optional.of("node-01@127.0.0.1"));
         return NodeMetricsText.of(node, new WebhookCounters(), LogCounts.NONE, NodeMetricsTextTest.DISKS,
-                EntranceCounts.NONE);
+                EntranceCounts.NONE, UploadCounts.NONE);
     }
 
     /** Expressions of both files. */

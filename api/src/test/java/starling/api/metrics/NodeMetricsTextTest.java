@@ -19,6 +19,7 @@ import starling.api.disk.DiskRoom;
 import starling.api.disk.WrittenDirectory;
 import starling.api.log.LogCounts;
 import starling.api.operation.TargetDispatcher;
+import starling.api.upload.UploadCounts;
 import starling.api.webhook.WebhookCounters;
 import starling.cluster.ledger.LedgerStatus;
 import starling.cluster.ledger.RaftState;
@@ -33,7 +34,8 @@ class NodeMetricsTextTest {
 
     private ParsedMetrics metrics() {
         return ParsedMetrics
-                .of(NodeMetricsText.of(node, new WebhookCounters(), LogCounts.NONE, DISKS, EntranceCounts.NONE));
+                .of(NodeMetricsText.of(node, new WebhookCounters(), LogCounts.NONE, DISKS, EntranceCounts.NONE,
+                        UploadCounts.NONE));
     }
 
     @Test

@@ -31,6 +31,7 @@ import starling.api.InstalledTool;
 import starling.api.ProxyProcess;
 import starling.api.http.HttpServers;
 import starling.api.log.LogCounts;
+import starling.api.upload.UploadCounts;
 import starling.api.webhook.WebhookCounters;
 import starling.cluster.node.NodeMode;
 import starling.core.conf.SettingsReader;
@@ -65,7 +66,8 @@ class HaproxyTest {
                 + "\napi_port = " + api + "\n", "2026.1.0").settings();
         node = new FakeNode(kit.system());
         servers = HttpServers
-                .bind(node, settings, "2026.1.0", new WebhookCounters(), () -> LogCounts.NONE, List::of, () -> null)
+                .bind(node, settings, "2026.1.0", new WebhookCounters(), () -> LogCounts.NONE, List::of,
+                        () -> UploadCounts.NONE, () -> null)
                 .toCompletableFuture().get(10, TimeUnit.SECONDS);
     }
 

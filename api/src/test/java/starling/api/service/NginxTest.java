@@ -30,6 +30,7 @@ import starling.api.InstalledTool;
 import starling.api.ProxyProcess;
 import starling.api.http.HttpServers;
 import starling.api.log.LogCounts;
+import starling.api.upload.UploadCounts;
 import starling.api.webhook.WebhookCounters;
 import starling.core.conf.SettingsReader;
 import starling.core.settings.NodeSettings;
@@ -61,7 +62,8 @@ class NginxTest {
                 + freePort() + "\napi_port = " + freePort() + "\n", "2026.1.0").settings();
         node = new FakeNode(kit.system());
         servers = HttpServers
-                .bind(node, settings, "2026.1.0", new WebhookCounters(), () -> LogCounts.NONE, List::of, () -> null)
+                .bind(node, settings, "2026.1.0", new WebhookCounters(), () -> LogCounts.NONE, List::of,
+                        () -> UploadCounts.NONE, () -> null)
                 .toCompletableFuture().get(10, TimeUnit.SECONDS);
         certificate = TestCertificate.create(dir);
         client = HttpClient.newBuilder().sslContext(certificate.trusting()).build();
