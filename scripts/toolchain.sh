@@ -73,6 +73,19 @@ need() {
     export JAVA_HOME
 }
 
+# Installs MinIO, which Debian lacks, from conda-forge into the user's cache, where the tests of uploads look for it. Nothing depends on it.
+want_minio() {
+    prefix=${XDG_CACHE_HOME:-${HOME:-/root}/.cache}/starling/minio
+    if [ -x "${MINIO:-$prefix/bin/minio}" ]; then
+        return 0
+    fi
+    if command -v micromamba >/dev/null 2>&1; then
+        say "Installing minio-server into $prefix"
+        micromamba create -q -y -p "$prefix" --override-channels -c conda-forge minio-server && return 0
+    fi
+    say "Not installed: MinIO (expected: micromamba on the PATH, or MINIO naming the server); the tests of uploads are skipped."
+}
+
 # Installs the tools named in the arguments if that is possible, starting none as a service. Nothing depends on them.
 want() {
     packages=$(missing_packages "$@")
