@@ -92,6 +92,14 @@ groups:
         annotations:
           summary: "Recordings of {{ $labels.instance }} have gaps"
           description: "The disk of archive_dir is too slow, or the node has too little memory: RECORDING-BEHIND or RECORDING-MEMORY in sora.jsonl tells (docs/recording.md, Memory)."
+      - alert: StarlingUploadFails
+        expr: increase(starling_upload_failures_total[10m]) > 0
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Recordings of {{ $labels.instance }} do not reach the bucket"
+          description: "They wait in archive_dir. UPLOAD-FAILING or UPLOAD-FILE in sora.jsonl tells why (docs/upload.md)."
       - alert: StarlingLogsFail
         expr: starling_log_files_failing > 0
         for: 0m
