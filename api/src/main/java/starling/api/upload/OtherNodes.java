@@ -1,6 +1,7 @@
 package starling.api.upload;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -38,7 +39,7 @@ final class OtherNodes {
      *
      * @param own names that this node has dealt with
      */
-    Optional<Duration> delay(String recording, Item report, Set<String> own) throws StorageException {
+    Optional<Duration> delay(String recording, Item report, Set<String> own) throws IOException {
         List<String> names = names(report);
         Wait before = waits.remove(recording);
         int arrived = before == null ? 0 : before.arrived;
@@ -67,7 +68,7 @@ final class OtherNodes {
     }
 
     /** The files that come last of each connection. */
-    private static List<String> names(Item report) {
+    private static List<String> names(Item report) throws IOException {
         List<String> names = new ArrayList<>();
         RecordingFiles.read(report.json()).ifPresent(json -> {
             for (JsonNode archive : json.tree().path("archives")) {

@@ -51,63 +51,62 @@ record RecordingFiles(Path archives, String id) {
 
     /** In their order. */
     List<Item> items() throws IOException {
-        // A list may lack what comes while it is made: what says that all before it is there counts if a second list begins after it.
+        // A list may lack what comes while it is made: a file that says that all before it is there counts if it was seen before.
         Set<String> before = names(directory());
-        Set<String> names = names(directory());
         List<Item> items = new ArrayList<>();
-        for (String name : names) {
-            item(name, names).filter(item -> before.contains(name)).ifPresent(items::add);
+        for (String name : names(directory())) {
+            item(name).filter(item -> item.kind().hasMedia() || before.contains(name)).ifPresent(items::add);
         }
         items.sort(Comparator.comparing(Item::kind).thenComparingInt(Item::index).thenComparing(Item::stay));
         return items;
     }
 
-    private Optional<Item> item(String name, Set<String> names) {
-        Path json = directory().resolve(name);
+    private Optional<Item> item(String name) throws IOException {
         Matcher part = PART.matcher(name);
         if (part.matches()) {
-            return item(Item.Kind.PART, part.group(1), Integer.parseInt(part.group(2)), json, media(json, names));
+            return item(name, Item.Kind.PART, part.group(1), Integer.parseInt(part.group(2)));
         }
         Matcher whole = WHOLE.matcher(name);
         if (whole.matches()) {
-            return item(Item.Kind.WHOLE, whole.group(1), 0, json, media(json, names));
+            return item(name, Item.Kind.WHOLE, whole.group(1), 0);
         }
         Matcher end = END.matcher(name);
         if (end.matches()) {
-            return item(Item.Kind.END, end.group(1), 0, json, Optional.empty());
+            return item(name, Item.Kind.END, end.group(1), 0);
         }
-        return name.equals("report-" + id + ".json")
-                ? item(Item.Kind.REPORT, "", 0, json, Optional.empty())
-                : Optional.empty();
+        return name.equals("report-" + id + ".json") ? item(name, Item.Kind.REPORT, "", 0) : Optional.empty();
     }
 
-    private static Optional<Item> item(Item.Kind kind, String stay, int index, Path json, Optional<Path> media) {
-        Optional<BasicFileAttributes> large = media.flatMap(RecordingFiles::regular);
+    private Optional<Item> item(String name, Item.Kind kind, String stay, int index) throws IOException {
+        Path json = directory().resolve(name);
+        Optional<Path> media = kind.hasMedia() ? Optional.of(media(json)) : Optional.empty();
+        Optional<BasicFileAttributes> large = media.isEmpty() ? Optional.empty() : regular(media.get());
         return regular(json).map(small -> new Item(kind, stay, index, json, media.filter(path -> large.isPresent()),
                 small.size() + large.map(BasicFileAttributes::size).orElse(0L),
                 stamp(small) + large.map(file -> " " + stamp(file)).orElse("")));
     }
 
     /** Where somebody has converted it and there are two, the one that was recorded. */
-    private static Optional<Path> media(Path json, Set<String> names) {
+    private static Path media(Path json) throws IOException {
         String name = json.getFileName().toString();
-        List<String> there = List.of("webm", "mp4").stream().map(type -> name.replace("json", type))
-                .filter(names::contains).toList();
-        return there.stream().filter(each -> there.size() == 1
-                || read(json).filter(text -> text.tree().path("filename").asText().equals(each)).isPresent())
-                .findFirst().map(json::resolveSibling);
+        Path webm = json.resolveSibling(name.replace(".json", ".webm"));
+        Path mp4 = json.resolveSibling(name.replace(".json", ".mp4"));
+        boolean isMp4 = regular(mp4).isPresent() && (regular(webm).isEmpty()
+                || read(json).filter(text -> text.tree().path("filename").asText().endsWith(".mp4")).isPresent());
+        return isMp4 ? mp4 : webm;
     }
 
     private static String stamp(BasicFileAttributes file) {
         return file.size() + "@" + file.lastModifiedTime().toMillis();
     }
 
-    private static Optional<BasicFileAttributes> regular(Path path) {
+    /** A disk that fails is not taken for one without the file: that would never be looked for again. */
+    private static Optional<BasicFileAttributes> regular(Path path) throws IOException {
         try {
             return Optional.of(Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS))
                     .filter(BasicFileAttributes::isRegularFile);
-        } catch (IOException e) {
-            return Optional.empty(); // deleted meanwhile
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
         }
     }
 
@@ -130,15 +129,13 @@ record RecordingFiles(Path archives, String id) {
     }
 
     /** The object in a file; empty: there is none, or something else. */
-    static Optional<JsonText> read(Path json) {
+    static Optional<JsonText> read(Path json) throws IOException {
         if (regular(json).isEmpty()) {
             return Optional.empty(); // a pipe would wait for ever
         }
         try (InputStream in = Files.newInputStream(json)) {
             return JsonText.parse(new String(in.readNBytes(MAX_JSON_BYTES), StandardCharsets.UTF_8))
                     .filter(JsonText::isObject);
-        } catch (IOException e) {
-            return Optional.empty();
         }
     }
 

@@ -2,6 +2,7 @@ package starling.api.upload;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,7 +22,7 @@ record UploadEvents(Bucket bucket, BiConsumer<ChannelId, ObjectNode> webhook) {
     private static final List<String> OF_REPORT = List.of("channel_id", "session_id", "recording_metadata");
 
     /** @param checksums of its files: told again after a crash, the same content has the same id */
-    void tell(String recording, Item item, List<String> checksums) {
+    void tell(String recording, Item item, List<String> checksums) throws IOException {
         ObjectNode file = RecordingFiles.read(item.json()).map(JsonText::members)
                 .orElseGet(JsonNodeFactory.instance::objectNode);
         String channel = JsonText.treeOf(file.path("channel_id")).asText();
