@@ -7,6 +7,8 @@ public final class Av1Configuration {
     private static final int SEQUENCE_HEADER = 1;
     private static final int MARKER_AND_VERSION = 0x81;
     private static final int SEQUENCE_HEADER_WITH_SIZE = 0x0A;
+    /** In the record: that of its sequence header. */
+    private static final int SIZE_AT = 5;
     /** Longer than any honest sequence header. */
     private static final int LONGEST_HEADER = 256;
     private static final byte[] NONE = {};
@@ -37,6 +39,15 @@ public final class Av1Configuration {
             at = contentAt + size;
         }
         return NONE;
+    }
+
+    /** Of the largest picture, see {@link FrameSizes#of}. @param record what {@link #of} has made */
+    static int frameSize(byte[] record) {
+        if (record.length == 0) {
+            return 0;
+        }
+        int header = SIZE_AT + Leb128.length(record, SIZE_AT, record.length);
+        return new Av1SequenceHeader(BitReader.of(record, header, record.length - header)).frameSize();
     }
 
     private static byte[] record(byte[] b, int off, int len) {

@@ -36,7 +36,7 @@ final class H264FrameSize {
         return in.damaged() ? 0 : PictureSize.of(width, fields * mapHeight);
     }
 
-    private static boolean isHigh(int profile) {
+    static boolean isHigh(int profile) {
         return switch (profile) {
             case 44, 83, 86, 100, 110, 118, 122, 128, 134, 135, 138, 139, 244 -> true;
             default -> false;

@@ -25,10 +25,16 @@ final class H265FrameSize {
         in.skip(4);
         int lowerSubLayers = in.bits(3);
         in.skip(1);
-        skipProfiles(in, lowerSubLayers);
+        in.skip(PROFILE_BITS + LEVEL_BITS);
+        skipSubLayers(in, lowerSubLayers);
         in.ue();
         long chroma = in.ue();
         in.skip(chroma == ChromaFormat.YUV_444 ? 1 : 0);
+        return read(in, chroma);
+    }
+
+    /** From {@code pic_width_in_luma_samples} to the end of the conformance window. */
+    static int read(BitReader in, long chroma) {
         long width = in.ue();
         long height = in.ue();
         if (in.flag()) {
@@ -38,9 +44,8 @@ final class H265FrameSize {
         return in.damaged() ? 0 : PictureSize.of(width, height);
     }
 
-    /** {@code profile_tier_level()}, H.265 7.3.3. */
-    private static void skipProfiles(BitReader in, int lowerSubLayers) {
-        in.skip(PROFILE_BITS + LEVEL_BITS);
+    /** The rest of {@code profile_tier_level()}, H.265 7.3.3. */
+    static void skipSubLayers(BitReader in, int lowerSubLayers) {
         if (lowerSubLayers == 0) {
             return;
         }

@@ -27,8 +27,13 @@ public interface Muxer {
      */
     void write(MediaKind kind, long timeMs, boolean keyFrame, byte[] b, int off, int len) throws IOException;
 
+    /** Up to here the file is filled with sound, and a file that continues it begins no earlier; 0 where frames have no durations. */
+    default long soundEndMs() {
+        return 0;
+    }
+
     /**
-     * Writes what is held in memory. The muxer does so by itself after two seconds of frames; the caller has to when none have come for
+     * Writes what is held in memory. The muxer does so by itself after two seconds of frames at most; the caller has to when none have come for
      * that long.
      */
     void flush() throws IOException;

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.UUID;
 import starling.core.media.MediaKind;
+import starling.core.recording.FileTail;
 import starling.core.recording.FinishedFile;
 import starling.core.recording.MediaFile;
 import starling.core.recording.Muxer;
@@ -24,6 +25,7 @@ public final class WebmMuxer implements Muxer {
     private static final int MAX_HELD_BYTES = 8 << 20;
 
     private final MediaFile file;
+    private final FileTail tail;
     private final TrackEntries tracks = new TrackEntries();
     private final FileHeader header;
     private final HeldBlocks held = new HeldBlocks();
@@ -32,12 +34,11 @@ public final class WebmMuxer implements Muxer {
     private final long[] lastMs = {0, -1, -1};
     private long newestMs;
     private long writtenMs;
-    private long size;
-    private boolean torn;
 
     /** @param id of the file, unlike that of any other */
     public WebmMuxer(MediaFile file, UUID id) {
         this.file = file;
+        this.tail = new FileTail(file);
         this.header = FileHeader.of(id, tracks);
     }
 
@@ -88,7 +89,7 @@ public final class WebmMuxer implements Muxer {
     @Override
     public Optional<FinishedFile> finish(long durationMs) throws IOException {
         flush();
-        return FileEnd.write(file, header, cues, size, Math.max(durationMs, writtenMs));
+        return FileEnd.write(file, header, cues, tail.size(), Math.max(durationMs, writtenMs));
     }
 
     private boolean isClusterDue() {
@@ -114,7 +115,7 @@ public final class WebmMuxer implements Muxer {
 
     private void writeCluster(int most) throws IOException {
         int blocks = held.clusterBlocks(most);
-        long begin = size;
+        long begin = tail.size();
         try {
             append(held.array(), held.toCluster(blocks));
         } catch (IOException e) {
@@ -128,7 +129,7 @@ public final class WebmMuxer implements Muxer {
 
     private void writeHeader() throws IOException {
         header.describe(tracks);
-        if (size == 0) {
+        if (tail.size() == 0) {
             append(header.bytes(), FileHeader.LENGTH);
         } else {
             file.overwrite(0, header.bytes(), 0, FileHeader.LENGTH);
@@ -136,12 +137,7 @@ public final class WebmMuxer implements Muxer {
     }
 
     private void append(byte[] b, int len) throws IOException {
-        if (torn) {
-            file.truncate(size);
-        }
-        torn = true;
-        file.write(b, 0, len);
-        torn = false;
-        size += len;
+        tail.write(b, 0, len);
+        tail.complete();
     }
 }

@@ -8,6 +8,7 @@ public final class MemoryFile implements UnfinishedFile {
     private byte[] b = new byte[1 << 12];
     private int size;
     private int room = Integer.MAX_VALUE;
+    private Runnable changed = () -> {};
 
     public static MemoryFile of(byte[] content) {
         MemoryFile file = new MemoryFile();
@@ -19,6 +20,10 @@ public final class MemoryFile implements UnfinishedFile {
     /** From now on the file can grow to this size only. */
     public void limit(int room) {
         this.room = room;
+    }
+
+    public void afterEachChange(Runnable watcher) {
+        changed = watcher;
     }
 
     public byte[] toBytes() {
@@ -33,6 +38,7 @@ public final class MemoryFile implements UnfinishedFile {
         }
         System.arraycopy(from, off, b, size, written);
         size += written;
+        changed.run();
         if (written < len) {
             throw new IOException("disk full at " + size + " bytes");
         }
@@ -44,11 +50,13 @@ public final class MemoryFile implements UnfinishedFile {
             throw new IllegalArgumentException(position + ", " + len + " bytes (expected: within " + size + ")");
         }
         System.arraycopy(from, off, b, (int) position, len);
+        changed.run();
     }
 
     @Override
     public void truncate(long newSize) {
         size = (int) Math.min(size, newSize);
+        changed.run();
     }
 
     @Override

@@ -14,6 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import starling.core.media.Codec;
 import starling.core.media.MediaKind;
+import starling.core.recording.EncodedFrames;
+import starling.core.recording.InstalledProgram;
 import starling.core.recording.MemoryFile;
 import starling.core.recording.VideoTrack;
 

@@ -1,19 +1,19 @@
-package starling.core.webm;
+package starling.core.recording;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 
 /** A program of the machine that tests use if it is there. */
-record InstalledProgram(String name) {
+public record InstalledProgram(String name) {
     /** @param bytes standard output and error together */
-    record Outcome(int code, byte[] bytes) {
-        String text() {
+    public record Outcome(int code, byte[] bytes) {
+        public String text() {
             return new String(bytes, StandardCharsets.UTF_8).strip();
         }
     }
 
-    boolean isMissing() throws InterruptedException {
+    public boolean isMissing() throws InterruptedException {
         try {
             run("-version");
             return false;
@@ -23,7 +23,7 @@ record InstalledProgram(String name) {
     }
 
     /** To its end. */
-    Outcome run(String... arguments) throws IOException, InterruptedException {
+    public Outcome run(String... arguments) throws IOException, InterruptedException {
         String[] command = new String[arguments.length + 1];
         command[0] = name;
         System.arraycopy(arguments, 0, command, 1, arguments.length);

@@ -1,4 +1,4 @@
-package starling.core.webm;
+package starling.core.recording;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -12,31 +12,40 @@ import java.util.stream.Stream;
 import starling.core.media.Codec;
 
 /** Three seconds of what encoders make, as a recorder gets it. 30 pictures a second, the first of each second a key frame. */
-final class EncodedFrames {
-    static final int WIDTH = 160;
-    static final int HEIGHT = 90;
-    static final int RATE = 30;
+public final class EncodedFrames {
+    public static final int WIDTH = 160;
+    public static final int HEIGHT = 90;
+    public static final int RATE = 30;
 
     private static final InstalledProgram FFMPEG = new InstalledProgram("ffmpeg");
     private static final byte[] H264_DELIMITER = {0, 0, 0, 1, 9};
+    private static final byte[] H265_DELIMITER = {0, 0, 0, 1, 0x46, 1};
 
     private EncodedFrames() {}
 
-    static List<byte[]> of(Codec codec) throws Exception {
+    public static List<byte[]> of(Codec codec) throws Exception {
+        return of(codec, WIDTH + "x" + HEIGHT);
+    }
+
+    public static List<byte[]> of(Codec codec, String size) throws Exception {
         return switch (codec) {
             case OPUS -> ogg(encode("sine=r=48000:d=3", "ogg", "-c:a", "libopus", "-ac", "2"));
-            case VP8 -> ivf(picture("ivf", "-c:v", "libvpx", "-deadline", "realtime"));
-            case VP9 -> ivf(picture("ivf", "-c:v", "libvpx-vp9", "-deadline", "realtime", "-cpu-used", "8"));
-            case AV1 -> ivf(picture("ivf", "-c:v", "libaom-av1", "-usage", "realtime", "-cpu-used", "8")).stream()
+            case VP8 -> ivf(picture(size, "ivf", "-c:v", "libvpx", "-deadline", "realtime"));
+            case VP9 -> ivf(picture(size, "ivf", "-c:v", "libvpx-vp9", "-deadline", "realtime", "-cpu-used", "8"));
+            case AV1 -> ivf(picture(size, "ivf", "-c:v", "libaom-av1", "-usage", "realtime", "-cpu-used", "8")).stream()
                     .map(frame -> Arrays.copyOfRange(frame, 2, frame.length)).toList(); // without the temporal delimiter
-            case H264 -> annexB(picture("h264", "-c:v", "libx264", "-bf", "0", "-x264-params", "aud=1:scenecut=0"));
-            case H265 -> throw new IllegalArgumentException("codec: " + codec);
+            case H264 ->
+                annexB(picture(size, "h264", "-c:v", "libx264", "-bf", "0", "-x264-params", "aud=1:scenecut=0"),
+                        H264_DELIMITER);
+            case H265 -> annexB(picture(size, "hevc", "-c:v", "libx265", "-preset", "ultrafast", "-x265-params",
+                    "aud=1:scenecut=0:bframes=0:open-gop=0:repeat-headers=1:pools=none:log-level=error"),
+                    H265_DELIMITER);
         };
     }
 
-    private static byte[] picture(String format, String... options) throws Exception {
+    private static byte[] picture(String size, String format, String... options) throws Exception {
         Stream<String> more = Stream.of("-pix_fmt", "yuv420p", "-g", "30", "-b:v", "200k");
-        return encode("testsrc2=size=" + WIDTH + "x" + HEIGHT + ":rate=" + RATE + ":d=3", format,
+        return encode("testsrc2=size=" + size + ":rate=" + RATE + ":d=3", format,
                 Stream.concat(Stream.of(options), more).toArray(String[]::new));
     }
 
@@ -62,14 +71,14 @@ final class EncodedFrames {
     }
 
     /** Each delimiter begins a picture and belongs to no recording. */
-    private static List<byte[]> annexB(byte[] stream) {
+    private static List<byte[]> annexB(byte[] stream, byte[] delimiter) {
         List<byte[]> frames = new ArrayList<>();
-        int begin = H264_DELIMITER.length + 1;
+        int begin = delimiter.length + 1;
         for (int i = begin; i <= stream.length; i++) {
-            int end = Math.min(stream.length, i + H264_DELIMITER.length);
-            if (i == stream.length || Arrays.equals(stream, i, end, H264_DELIMITER, 0, H264_DELIMITER.length)) {
+            int end = Math.min(stream.length, i + delimiter.length);
+            if (i == stream.length || Arrays.equals(stream, i, end, delimiter, 0, delimiter.length)) {
                 frames.add(Arrays.copyOfRange(stream, begin, i));
-                begin = i + H264_DELIMITER.length + 1;
+                begin = i + delimiter.length + 1;
             }
         }
         return frames;

@@ -1,0 +1,89 @@
+package starling.core.mp4;
+
+import java.io.IOException;
+
+/**
+ * Makes the rows of a track's tables of its samples, in one pass. A plain file has no times, only durations, and the composition program
+ * knows no edit lists: so the first sample begins at 0, and each lasts until the next.
+ */
+final class TrackIndex {
+    final SampleTables tables;
+    private long samples;
+    private long lastTicks;
+    private long lastDuration;
+    private long runDuration;
+    private long runSamples;
+    private long chunks;
+    private int chunkSamples;
+    private int chunkEntry;
+
+    TrackIndex(SampleTables tables) {
+        this.tables = tables;
+    }
+
+    /** So many samples follow each other from there on. */
+    void chunk(long position, int count) throws IOException {
+        chunks++;
+        tables.chunkPositions.add(position >> 32);
+        tables.chunkPositions.add(position);
+        if (count != chunkSamples || tables.entries.present() != chunkEntry) {
+            chunkSamples = count;
+            chunkEntry = tables.entries.present();
+            tables.chunkRuns.add(chunks);
+            tables.chunkRuns.add(chunkSamples);
+            tables.chunkRuns.add(chunkEntry);
+        }
+    }
+
+    void sample(long ticks, long duration, int size, boolean keyFrame) throws IOException {
+        if (samples++ > 0) {
+            lasts(ticks - lastTicks);
+            lastTicks = ticks;
+        }
+        lastDuration = ticks + duration - lastTicks;
+        tables.sizes.add(size);
+        if (keyFrame && tables.track == Track.VIDEO) {
+            tables.keyFrames.add(samples);
+        }
+    }
+
+    boolean isEmpty() {
+        return samples == 0;
+    }
+
+    /** When the last sample is over. */
+    long endTicks() {
+        return lastTicks + lastDuration;
+    }
+
+    /** No more samples come. The last picture stays until the file's end. */
+    void end(long fileMs) throws IOException {
+        if (isEmpty()) {
+            return;
+        }
+        if (tables.track == Track.VIDEO) {
+            lastDuration = Track.VIDEO.ticks(fileMs) - lastTicks;
+        }
+        lasts(lastDuration);
+        endRun();
+        for (Table table : tables.all()) {
+            table.flush();
+        }
+    }
+
+    private void lasts(long duration) throws IOException {
+        if (duration != runDuration) {
+            endRun();
+        }
+        runDuration = duration;
+        runSamples++;
+    }
+
+    private void endRun() throws IOException {
+        if (runSamples > 0) {
+            tables.durations.add(runSamples);
+            tables.durations.add(Math.min(runDuration, Integer.MAX_VALUE));
+        }
+        runSamples = 0;
+    }
+}
