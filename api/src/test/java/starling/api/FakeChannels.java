@@ -78,6 +78,8 @@ public final class FakeChannels implements ChannelOperations {
     public final List<String> calls = new ArrayList<>();
     /** Where recordings are. */
     public volatile Path archives = Path.of("/archive");
+    /** What the sender is listed with. */
+    public volatile Codec videoCodec = Codec.VP9;
     /** Whether the room has spotlight. */
     public volatile boolean spotlight = true;
     /** What becomes of a move. */

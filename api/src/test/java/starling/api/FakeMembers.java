@@ -92,7 +92,12 @@ final class FakeMembers implements MemberPort {
 
     @Override
     public List<ListedConnection> connections(Optional<ChannelId> channel, Optional<ConnectionId> after, int limit) {
-        return channel.filter(id -> !hasBranch(id)).isPresent() ? List.of() : List.of(FakeChannels.ONLY);
+        ListedConnection only = FakeChannels.ONLY;
+        ListedConnection listed = new ListedConnection(only.channel(), only.session(), only.client(), only.bundle(),
+                only.connection(), only.role(),
+                new ListedConnection.Media(false, true, Optional.empty(), Optional.of(channels.videoCodec), true, true),
+                only.created(), only.name());
+        return channel.filter(id -> !hasBranch(id)).isPresent() ? List.of() : List.of(listed);
     }
 
     @Override

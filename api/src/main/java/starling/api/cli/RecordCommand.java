@@ -7,13 +7,14 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import starling.core.json.JsonText;
+import starling.core.member.RecordingFormat;
 import starling.core.text.Written;
 
 /** {@code record}: begins or ends the recording of a channel, and tells where its files are. */
 final class RecordCommand {
     static final String USAGE = """
             usage: starling record CHANNEL [--expire-time SECONDS] [--split-duration SECONDS [--split-only]]
-                                           [--metadata JSON] [--config FILE] [--api URL]
+                                           [--format webm|mp4] [--metadata JSON] [--config FILE] [--api URL]
                    starling record CHANNEL --stop
 
             Records what everybody in the channel sends, until it is stopped or the channel's session ends.
@@ -22,6 +23,7 @@ final class RecordCommand {
               --expire-time SECONDS     it ends by itself then
               --split-duration SECONDS  a new file for each connection so often
               --split-only              no file of the whole beside these
+              --format webm|mp4         of the files; without it the node's default_recording_format
               --metadata JSON           comes back in the recording's report and in webhooks
 
             Exit code 0 done, 1 refused, 2 wrong arguments. docs/recording.md tells what the files are.
@@ -42,6 +44,9 @@ final class RecordCommand {
         JsonNode recording = api.call("Sora_20231220." + (stop ? "StopRecording" : "StartRecording"), body);
         out.println((stop ? "Stopped " : "Recording ") + recording.path("recording_id").asText() + ": files in "
                 + recording.path("directory").asText());
+        if (recording.has("warning")) {
+            out.println("Warning: " + recording.path("warning").asText());
+        }
     }
 
     private void parse(Deque<String> words) throws CommandException {
@@ -52,6 +57,7 @@ final class RecordCommand {
                 case "--split-only" -> body.put("split_only", true);
                 case "--expire-time" -> body.put("expire_time", seconds(word, words));
                 case "--split-duration" -> body.put("split_duration", seconds(word, words));
+                case "--format" -> body.put("format", format(word, words));
                 case "--metadata" -> json(word, words).putInto(body, "metadata");
                 default -> channel(word);
             }
@@ -67,7 +73,7 @@ final class RecordCommand {
     private void channel(String word) throws CommandException {
         if (word.startsWith("-")) {
             throw usage(word + ": unknown argument (expected: --stop, --expire-time SECONDS, --split-duration SECONDS,"
-                    + " --split-only, --metadata JSON)");
+                    + " --split-only, --format FORMAT, --metadata JSON)");
         }
         if (body.has("channel_id")) {
             throw usage(word + ": a second channel (expected: one at a time)");
@@ -83,6 +89,12 @@ final class RecordCommand {
             throw usage(option + " " + text + ": not a time (expected: seconds)");
         }
         return (int) seconds;
+    }
+
+    private static String format(String option, Deque<String> words) throws CommandException {
+        String text = words.isEmpty() ? "" : words.remove();
+        return Written.word(text, RecordingFormat.texts()).orElseThrow(() -> usage(option + " " + text
+                + ": not a format (expected: " + String.join(" or ", RecordingFormat.texts()) + ")"));
     }
 
     private static JsonText json(String option, Deque<String> words) throws CommandException {

@@ -85,7 +85,7 @@ public final class ComposeMain {
         List<ObjectNode> files = wanted(RecordingDirectory.at(directory).files(Integer.MAX_VALUE));
         if (files.isEmpty()) {
             throw new IOException(
-                    directory + ": no recording (expected: a directory with archive-*.webm and their .json)");
+                    directory + ": no recording (expected: a directory with archive-*.webm or .mp4 and their .json)");
         }
         if (files.size() > MAX_FILES) {
             throw new IOException(

@@ -8,17 +8,23 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 import starling.cluster.RecordingOperations;
 import starling.cluster.members.AllMembers;
 import starling.core.id.ChannelId;
 import starling.core.id.RecordingId;
 import starling.core.id.SessionId;
+import starling.core.media.Codec;
 import starling.core.member.RecordingChange;
+import starling.core.member.RecordingFormat;
 import starling.core.member.RecordingOrder;
 import starling.core.member.RecordingTerms;
+import starling.media.members.ListedConnection;
 import starling.media.members.ListedSession;
 
 /**
@@ -31,6 +37,7 @@ record RecordingCalls(Owner owner, AllMembers members, RecordingOperations recor
     private static final String LEGACY = "Sora_20161101.";
     private static final String START = "StartRecording";
     private static final String STOP = "StopRecording";
+    private static final int MOST_NAMED = 10;
 
     List<Operation> all() {
         Parameters start = Parameters.of(Ids.CHANNEL,
@@ -38,7 +45,7 @@ record RecordingCalls(Owner owner, AllMembers members, RecordingOperations recor
                 Parameters.Parameter.optional("split_duration", Parameters.Type.INTEGER),
                 Parameters.Parameter.optional("split_only", Parameters.Type.BOOLEAN),
                 Parameters.Parameter.optional("metadata", Parameters.Type.ANY),
-                Parameters.Parameter.oneOfOrNone("format", List.of("webm", "mp4")));
+                Parameters.Parameter.oneOfOrNone("format", RecordingFormat.texts()));
         return List.of(changing(TODAY + START, start, this::start), changing(TODAY + STOP, Ids.OF_CHANNEL, this::stop),
                 legacy(START, start), legacy(STOP, Ids.OF_CHANNEL));
     }
@@ -63,13 +70,35 @@ record RecordingCalls(Owner owner, AllMembers members, RecordingOperations recor
         Instant now = clock.instant();
         return owner.check(channel).thenCompose(here -> {
             RecordingTerms terms = terms(parameters);
+            CompletionStage<Optional<String>> warning = warning(channel, terms.format());
             return members.sessions(Optional.of(channel)).thenCompose(sessions -> {
                 SessionId session = sessions.stream().map(ListedSession::session).findFirst()
                         .orElseThrow(() -> Ids.noChannel(channel.value()));
                 RecordingOrder order = new RecordingOrder(RecordingId.random(RANDOM), session, now, terms);
                 return change(channel, new RecordingChange(order.text(), now.toEpochMilli()))
-                        .thenApply(before -> json(channel, order.text()));
+                        .thenCombine(warning, (before, text) -> {
+                            ObjectNode json = json(channel, order.text());
+                            text.ifPresent(each -> json.put("warning", each));
+                            return json;
+                        });
             });
+        });
+    }
+
+    /** Of those who are there now and send what the format does not hold. The recording begins even if they cannot be listed. */
+    private CompletionStage<Optional<String>> warning(ChannelId channel, RecordingFormat format) {
+        if (Arrays.stream(Codec.values()).allMatch(format::holds)) {
+            return CompletableFuture.completedStage(Optional.empty());
+        }
+        return members.connections(Optional.of(channel)).exceptionally(failure -> List.of()).thenApply(all -> {
+            List<ListedConnection> senders = all.stream()
+                    .filter(each -> each.media().videoCodec().filter(codec -> !format.holds(codec)).isPresent())
+                    .toList();
+            String named = senders.stream().limit(MOST_NAMED).map(each -> each.connection().value())
+                    .collect(Collectors.joining(", "));
+            String more = senders.size() > MOST_NAMED ? " and " + (senders.size() - MOST_NAMED) + " more" : "";
+            return senders.stream().findFirst().flatMap(first -> first.media().videoCodec())
+                    .map(codec -> "connection_id " + named + more + ": " + format.warning(codec));
         });
     }
 
@@ -102,7 +131,7 @@ record RecordingCalls(Owner owner, AllMembers members, RecordingOperations recor
     }
 
     /** With the directory of the files on this node: who calls may be a person who looks for them. */
-    private JsonNode json(ChannelId channel, String order) {
+    private ObjectNode json(ChannelId channel, String order) {
         ObjectNode json = JsonNodeFactory.instance.objectNode().put(Ids.CHANNEL_ID, channel.value());
         RecordingOrder.parse(order).ifPresent(recording -> {
             recording.putInto(json);

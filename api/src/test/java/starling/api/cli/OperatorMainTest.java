@@ -336,7 +336,7 @@ class OperatorMainTest {
             "why | why: no channel (expected: its channel_id, or a connection_id)",
             "why a b | b: a second one (expected: one channel or connection at a time)",
             "why a --at noon | --at noon: not a time (expected: as in 14:03, 14:03:10 or 2026-12-22T14:03:10Z)",
-            "record a --fast | --fast: unknown argument (expected: --stop, --expire-time SECONDS, --split-duration SECONDS, --split-only, --metadata JSON)"})
+            "record a --fast | --fast: unknown argument (expected: --stop, --expire-time SECONDS, --split-duration SECONDS, --split-only, --format FORMAT, --metadata JSON)"})
     void shouldNameAWrongArgument(String arguments, String message) {
         CommandException refusal = assertThrows(CommandException.class, () -> run(arguments));
 
@@ -348,6 +348,7 @@ class OperatorMainTest {
     @CsvSource(delimiter = '|', value = {
             "record room | StartRecording {\"channel_id\":\"room\"} | Recording",
             "record --expire-time 60 room --split-duration 10 --split-only --metadata {\"a\":1.50} | StartRecording {\"expire_time\":60,\"channel_id\":\"room\",\"split_duration\":10,\"split_only\":true,\"metadata\":{\"a\":1.50}} | Recording",
+            "record room --format mp4 | StartRecording {\"channel_id\":\"room\",\"format\":\"mp4\"} | Recording",
             "record room --stop | StopRecording {\"channel_id\":\"room\"} | Stopped"})
     void shouldRecordAndSayWhere(String arguments, String expectedCall, String expectedOutput) throws CommandException {
         answers.add("200 {'recording_id':'RCK','directory':'/archive/RCK'}");

@@ -103,7 +103,7 @@ class ComposeMainTest {
                 assertThrows(IllegalArgumentException.class, () -> compose()).getMessage());
         assertEquals("a.avi: not a video (expected: a name with .mp4 or .webm)",
                 assertThrows(IllegalArgumentException.class, () -> compose(dir.toString(), "a.avi")).getMessage());
-        assertEquals(dir + ": no recording (expected: a directory with archive-*.webm and their .json)",
+        assertEquals(dir + ": no recording (expected: a directory with archive-*.webm or .mp4 and their .json)",
                 assertThrows(IOException.class, () -> compose(dir.toString())).getMessage());
     }
 }

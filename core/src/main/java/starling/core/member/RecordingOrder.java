@@ -51,6 +51,9 @@ public record RecordingOrder(RecordingId id, SessionId session, Instant created,
         ObjectNode json = Json.object().put("recording_id", id.value()).put("session_id", session.value())
                 .put("created", created.toString()).put("expire_time", terms.expireSeconds())
                 .put("split_duration", terms.splitSeconds()).put("split_only", terms.splitOnly());
+        if (terms.format() != RecordingFormat.WEBM) {
+            json.put("format", terms.format().text()); // nodes that do not know the member write WebM
+        }
         terms.metadata().putInto(json, "metadata");
         return Json.write(json);
     }
@@ -68,7 +71,8 @@ public record RecordingOrder(RecordingId id, SessionId session, Instant created,
                     Instant.parse(fields.text("created").orElse("")),
                     new RecordingTerms(fields.number("expire_time", 0, Integer.MAX_VALUE).orElse(0),
                             fields.number("split_duration", 0, Integer.MAX_VALUE).orElse(0),
-                            fields.flag("split_only", false), fields.json("metadata"))));
+                            fields.flag("split_only", false), fields.json("metadata"),
+                            RecordingFormat.read(fields, "format").orElse(RecordingFormat.WEBM))));
         } catch (IllegalArgumentException | DateTimeException e) {
             return Optional.empty();
         }

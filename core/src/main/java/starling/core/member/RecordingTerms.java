@@ -3,7 +3,6 @@ package starling.core.member;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.List;
 import java.util.Optional;
 import starling.core.json.Fields;
 import starling.core.json.JsonText;
@@ -16,21 +15,32 @@ import starling.core.json.JsonText;
  * @param splitOnly false: beside the split files there is one of the whole
  * @param metadata the application's own, told with everything about the recording
  */
-public record RecordingTerms(int expireSeconds, int splitSeconds, boolean splitOnly, JsonText metadata) {
+public record RecordingTerms(int expireSeconds, int splitSeconds, boolean splitOnly, JsonText metadata,
+        RecordingFormat format) {
     /** So much of it fits into a message between nodes. */
     static final int MAX_METADATA_BYTES = 65_536;
-    private static final List<String> FORMATS = List.of("webm", "mp4");
 
     public RecordingTerms {
         requireNonNull(metadata, "metadata");
+    }
+
+    /** Into WebM. */
+    public RecordingTerms(int expireSeconds, int splitSeconds, boolean splitOnly, JsonText metadata) {
+        this(expireSeconds, splitSeconds, splitOnly, metadata, RecordingFormat.WEBM);
     }
 
     /**
      * What the operator allows.
      *
      * @param dualOutput whether there may be split files and one of the whole at once
+     * @param defaultFormat for who names none
      */
-    public record Limits(int maxExpireSeconds, int maxSplitSeconds, boolean dualOutput) {}
+    public record Limits(int maxExpireSeconds, int maxSplitSeconds, boolean dualOutput, RecordingFormat defaultFormat) {
+        /** With WebM for who names no format. */
+        public Limits(int maxExpireSeconds, int maxSplitSeconds, boolean dualOutput) {
+            this(maxExpireSeconds, maxSplitSeconds, dualOutput, RecordingFormat.WEBM);
+        }
+    }
 
     /**
      * What was read.
@@ -50,9 +60,7 @@ public record RecordingTerms(int expireSeconds, int splitSeconds, boolean splitO
         int split = number(fields, prefix + "split_duration", limits.maxSplitSeconds());
         boolean splitOnly = fields.flag(prefix + "split_only", false);
         JsonText metadata = fields.json(prefix + "metadata", MAX_METADATA_BYTES);
-        if (fields.word(prefix + "format", FORMATS).filter("mp4"::equals).isPresent()) {
-            fields.blame(prefix + "format", "mp4 cannot be written yet (expected: webm)");
-        }
+        RecordingFormat format = RecordingFormat.read(fields, prefix + "format").orElse(limits.defaultFormat());
         if (splitOnly && split == 0) {
             fields.blame(prefix + "split_only", "true without " + prefix + "split_duration (expected: both)");
         }
@@ -60,7 +68,7 @@ public record RecordingTerms(int expireSeconds, int splitSeconds, boolean splitO
             fields.blame(prefix + "split_duration", "also wants a file of the whole, as " + prefix
                     + "split_only is not true (expected: that, or recording_dual_output = true in sora.conf)");
         }
-        return new RecordingTerms(expire, split, splitOnly, metadata);
+        return new RecordingTerms(expire, split, splitOnly, metadata, format);
     }
 
     private static int number(Fields fields, String key, int max) {
@@ -77,7 +85,7 @@ public record RecordingTerms(int expireSeconds, int splitSeconds, boolean splitO
     /** Adds what webhooks and files tell. */
     void putInto(ObjectNode json) {
         metadata.putInto(json, "recording_metadata");
-        json.put("split_only", splitOnly);
+        json.put("format", format.text()).put("split_only", splitOnly);
         if (splitSeconds > 0) {
             json.put("split_duration", splitSeconds);
         }

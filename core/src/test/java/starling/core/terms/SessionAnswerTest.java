@@ -10,6 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import starling.core.json.JsonText;
 import starling.core.member.FilterReader;
+import starling.core.member.RecordingFormat;
 import starling.core.member.RecordingTerms;
 import starling.core.member.SessionSpotlight;
 import starling.core.member.SessionTerms;
@@ -70,6 +71,18 @@ class SessionAnswerTest {
         assertEquals(Optional.empty(), read("{\"recording\":false,\"recording_expire_time\":0}").recording());
         assertEquals("recording_expire_time: 101 (expected: 1 to 100)",
                 read("{\"recording\":true,\"recording_expire_time\":101}").problem());
+    }
+
+    @Test
+    void shouldTakeTheFormatOfTheAnswerOrOfTheOperator() {
+        RecordingTerms.Limits mp4 = new RecordingTerms.Limits(1, 1, false, RecordingFormat.MP4);
+
+        assertEquals(RecordingFormat.MP4,
+                read("{\"recording\":true,\"recording_format\":\"mp4\"}").recording().orElseThrow().format());
+        assertEquals(RecordingFormat.MP4,
+                SessionAnswer.read("{\"recording\":true}", mp4).recording().orElseThrow().format());
+        assertEquals(RecordingFormat.WEBM, SessionAnswer.read("{\"recording\":true,\"recording_format\":\"webm\"}", mp4)
+                .recording().orElseThrow().format());
     }
 
     @Test

@@ -69,7 +69,7 @@ final class Archive {
             String name = stay.wholeName();
             place.note(name, begun);
             if (!terms.splitOnly()) {
-                whole = writer(name, begun.deepCopy(), beginNanos);
+                whole = writer(name, begun.deepCopy(), beginNanos, terms.expireSeconds());
             }
             if (terms.splitSeconds() > 0) {
                 beginPart(beginNanos, beginNanos);
@@ -100,9 +100,9 @@ final class Archive {
         }
     }
 
-    private MediaWriter writer(String name, ObjectNode json, long beginNanos) throws IOException {
-        return new MediaWriter(name, json, beginNanos, frames.video,
-                place.disk().open(place.workMedia(name), StandardOpenOption.CREATE_NEW));
+    private MediaWriter writer(String name, ObjectNode json, long beginNanos, int mostSeconds) throws IOException {
+        return new MediaWriter(name, json, beginNanos, frames.video, terms.format(), mostSeconds,
+                place.disk().open(place.workMedia(name, terms.format()), StandardOpenOption.CREATE_NEW));
     }
 
     /**
@@ -117,7 +117,7 @@ final class Archive {
         ObjectNode json = ArchiveMetadata.moment(begun.deepCopy(), "start", clock.begin(), clock.instant(beginNanos))
                 .put("split_index", Stay.index(parts));
         place.note(name, json);
-        part = writer(name, json, beginNanos);
+        part = writer(name, json, beginNanos, (int) ((partEndNanos - beginNanos) / SECOND));
     }
 
     void onPacket(MediaKind kind, PacketBuffer packet) {
@@ -210,7 +210,7 @@ final class Archive {
         if (overNanos >= (begins ? 0 : SPLIT_WAIT_NANOS) && !part.isEmpty()) {
             part.trim();
             EndedFile ended = part.end(frames.stats());
-            long endNanos = part.lastNanos();
+            long endNanos = part.endNanos();
             part = null;
             finishing.execute(() -> ending.part(ended));
             beginPart(endNanos, frame.timeNanos());

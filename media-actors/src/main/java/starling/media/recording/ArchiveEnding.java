@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import starling.core.member.Member;
+import starling.core.member.RecordingFormat;
 import starling.core.recording.FinishedFile;
 
 /**
@@ -82,12 +83,13 @@ final class ArchiveEnding {
 
     /** Empty: there was nothing in it. */
     private Optional<ObjectNode> publish(EndedFile file) throws IOException {
-        Path media = place.media(file.name());
+        RecordingFormat format = file.format();
+        Path media = place.media(file.name(), format);
         Optional<FinishedFile> finished = file.finish(media);
         if (finished.isEmpty()) {
             return Optional.empty();
         }
-        last = ArchiveMetadata.finished(file.begun(), recording.begin(), finished.get(), media,
+        last = ArchiveMetadata.finished(file.begun(), recording.begin(), finished.get(), format, media,
                 place.metadata(file.name()));
         place.publish(file.name(), withMove(last));
         return Optional.of(last);
@@ -153,7 +155,8 @@ final class ArchiveEnding {
             failed = true;
         }
         if (failed) {
-            tell("archive.failed", ArchiveMetadata.file(withStop(begun.deepCopy()), place.media(stay.wholeName())));
+            tell("archive.failed", ArchiveMetadata.file(withStop(begun.deepCopy()),
+                    place.media(stay.wholeName(), recording.recording.order().terms().format())));
         }
     }
 

@@ -11,7 +11,9 @@ import java.util.List;
 import org.slf4j.spi.LoggingEventBuilder;
 import starling.core.member.Member;
 import starling.core.member.Notify;
+import starling.core.member.RecordingFormat;
 import starling.core.recording.FinishedFile;
+import starling.core.sdp.CodecFormat;
 import starling.media.channel.Recording;
 
 /** What is written and told of one connection's part of a recording. Whoever reads it knows these names from WebRTC SFU Sora. */
@@ -20,6 +22,8 @@ final class ArchiveMetadata {
     static final String NAME = "name";
     /** The connection goes on in other files; only if it does. */
     static final String MOVED_AWAY = "moved_away";
+    /** What of the connection has no place in its files; only if there is something. */
+    static final String WARNING = "warning";
 
     private static final List<String> PERSON = List.of("label", "node_name", "client_id", "bundle_id", "connection_id",
             NAME, Stay.MOVES, MOVED_AWAY);
@@ -37,6 +41,9 @@ final class ArchiveMetadata {
     static ObjectNode begun(Recording recording, Member member, int moves, NodeLabel node, Instant start) {
         ObjectNode json = ids(recording, member, moves).put("label", node.label()).put("node_name", node.nodeName());
         member.details().ifPresent(details -> details.media().putInto(json));
+        RecordingFormat format = recording.order().terms().format();
+        member.formats().stream().map(CodecFormat::codec).filter(codec -> !format.holds(codec))
+                .forEach(codec -> json.put(WARNING, format.warning(codec)));
         json.put("created_at", recording.order().created().getEpochSecond());
         return moment(json, "start", recording.order().created(), start);
     }
@@ -78,10 +85,11 @@ final class ArchiveMetadata {
     }
 
     /** Of a file that is whole, with its place and its end. */
-    static ObjectNode finished(ObjectNode begun, Instant begin, FinishedFile file, Path media, Path metadata) {
+    static ObjectNode finished(ObjectNode begun, Instant begin, FinishedFile file, RecordingFormat format, Path media,
+            Path metadata) {
         Instant stop = moment(begun, "start", begin).plusMillis(file.durationMs());
         ObjectNode json = moment(begun.deepCopy(), "stop", begin, stop);
-        return file(json.put("format", "webm").put("size", file.sizeBytes()), media)
+        return file(json.put("format", format.text()).put("size", file.sizeBytes()), media)
                 .put("metadata_file_path", metadata.toString())
                 .put("metadata_filename", metadata.getFileName().toString());
     }

@@ -4,12 +4,15 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import starling.core.member.RecordingFormat;
 import starling.core.recording.FinishedFile;
 
 /** A media file that nothing more is written into, but which is not whole yet. */
 interface EndedFile {
     /** Without suffix. */
     String name();
+
+    RecordingFormat format();
 
     /** Its metadata, as they were known when it began. */
     ObjectNode begun();

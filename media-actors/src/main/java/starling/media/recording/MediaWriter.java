@@ -8,6 +8,8 @@ import java.util.UUID;
 import starling.core.frame.Frame;
 import starling.core.media.Codec;
 import starling.core.media.MediaKind;
+import starling.core.member.RecordingFormat;
+import starling.core.mp4.Mp4Muxer;
 import starling.core.recording.FinishedFile;
 import starling.core.recording.Muxer;
 import starling.core.recording.VideoTrack;
@@ -22,6 +24,7 @@ final class MediaWriter implements EndedFile {
     private final ObjectNode begun;
     private final long beginNanos;
     private final Codec video;
+    private final RecordingFormat format;
     private final WorkFile file;
     private final Muxer muxer;
     private boolean hasAudio;
@@ -34,8 +37,10 @@ final class MediaWriter implements EndedFile {
      * @param begun its metadata so far
      * @param beginNanos its time 0
      * @param video null: no pictures
+     * @param mostSeconds so long it gets; 0: nobody knows
      */
-    MediaWriter(String name, ObjectNode begun, long beginNanos, Codec video, WorkFile file) {
+    MediaWriter(String name, ObjectNode begun, long beginNanos, Codec video, RecordingFormat format, int mostSeconds,
+            WorkFile file) {
         this.name = name;
         this.begun = begun;
         this.beginNanos = beginNanos;
@@ -43,7 +48,11 @@ final class MediaWriter implements EndedFile {
         this.flushedNanos = beginNanos;
         this.video = video;
         this.file = file;
-        this.muxer = new WebmMuxer(file, UUID.randomUUID());
+        this.format = format;
+        this.muxer = switch (format) {
+            case WEBM -> new WebmMuxer(file, UUID.randomUUID());
+            case MP4 -> new Mp4Muxer(file, mostSeconds);
+        };
     }
 
     /** Pictures before the first key frame are left out. */
@@ -93,9 +102,9 @@ final class MediaWriter implements EndedFile {
         muxer.trim();
     }
 
-    /** When its last frame was captured. */
-    long lastNanos() {
-        return lastNanos;
+    /** When its last frame was captured or, where sound has a duration, is over. */
+    long endNanos() {
+        return Math.max(lastNanos, beginNanos + muxer.soundEndMs() * MILLI);
     }
 
     /** Nothing more comes: from now on it belongs to the thread that finishes files. */
@@ -108,6 +117,11 @@ final class MediaWriter implements EndedFile {
     @Override
     public String name() {
         return name;
+    }
+
+    @Override
+    public RecordingFormat format() {
+        return format;
     }
 
     @Override

@@ -287,8 +287,12 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
         ObjectNode begun = ArchiveMetadata.begun(recording, member, moves, label,
                 part.clock().instant(part.clock().secondOf(nowNanos)));
         ArchiveEnding ending = new ArchiveEnding(part.files(), news, begun, member);
-        Archive archive = new Archive(part.files(), part.clock(), begun, new TappedFrames(member, lostHere), memory,
-                finishing, ending, nowNanos);
+        if (begun.has(ArchiveMetadata.WARNING)) {
+            ArchiveMetadata.about(LOG.atWarn(), begun).log("ARCHIVE-WITHOUT-VIDEO | connection_id={}: {}", connection,
+                    begun.get(ArchiveMetadata.WARNING).asText());
+        }
+        TappedFrames frames = new TappedFrames(member, recording.order().terms().format(), lostHere);
+        Archive archive = new Archive(part.files(), part.clock(), begun, frames, memory, finishing, ending, nowNanos);
         byTap.put(tap, new Recorded(connection, part, archive, tapping.get()));
         news.tell(recording.channel(), "archive.started", begun, member);
     }

@@ -12,6 +12,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import starling.core.json.JsonText;
+import starling.core.member.RecordingFormat;
 
 /**
  * Where the files of one recording are. What is not whole lies where other programs do not look, and beside it what is known of it, so that
@@ -23,15 +24,14 @@ import starling.core.json.JsonText;
 record RecordingPlace(Path work, Path archive, WorkFile.Disk disk) {
     private static final long MAX_JSON_BYTES = 1 << 20;
     private static final String JSON = ".json";
-    private static final String MEDIA = ".webm";
     private static final String NEW = ".new";
 
-    Path workMedia(String name) {
-        return work.resolve(name + MEDIA);
+    Path workMedia(String name, RecordingFormat format) {
+        return work.resolve(name + "." + format.text());
     }
 
-    Path media(String name) {
-        return archive.resolve(name + MEDIA);
+    Path media(String name, RecordingFormat format) {
+        return archive.resolve(name + "." + format.text());
     }
 
     Path metadata(String name) {

@@ -10,6 +10,7 @@ import starling.core.frame.Frame;
 import starling.core.media.Codec;
 import starling.core.media.MediaKind;
 import starling.core.member.Member;
+import starling.core.member.RecordingFormat;
 import starling.core.sdp.CodecFormat;
 
 /** Makes frames of what a tap tells of one connection, also where its sender begins anew or another encoding takes over. */
@@ -34,19 +35,14 @@ final class TappedFrames {
     }
 
     /** @param lost counts packets that never got here */
-    TappedFrames(Member member, AtomicLong lost) {
+    TappedFrames(Member member, RecordingFormat format, AtomicLong lost) {
         this.lost = lost;
-        List<Codec> codecs = codecs(member);
+        List<Codec> codecs = member.formats().stream().map(CodecFormat::codec).filter(format::holds).toList();
         for (Codec codec : codecs) {
             tracks[codec.kind().ordinal()] = new Track();
         }
         video = codecs.stream().filter(codec -> codec.kind() == MediaKind.VIDEO).findFirst().orElse(null);
         frames = new ConnectionFrames(codecs, true);
-    }
-
-    /** Of those who send H.265 only the sound: WebM has no place for it. */
-    private static List<Codec> codecs(Member member) {
-        return member.formats().stream().map(CodecFormat::codec).filter(codec -> codec != Codec.H265).toList();
     }
 
     void onPacket(MediaKind kind, PacketBuffer packet) {

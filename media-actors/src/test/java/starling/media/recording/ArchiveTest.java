@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -17,7 +18,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 import starling.core.media.Codec;
+import starling.core.media.MediaKind;
+import starling.core.member.RecordingFormat;
 import starling.media.channel.NodeLife;
 import starling.media.channel.OtherParts;
 import starling.media.channel.RecordedElsewhere;
@@ -25,9 +31,13 @@ import starling.media.channel.Recording;
 import starling.media.channel.RecordingPart;
 
 /** Which files a connection leaves, what is in them, and what is told of them. */
+@ParameterizedClass
+@EnumSource(RecordingFormat.class)
 class ArchiveTest {
     private static final NodeLife OTHER_NODE = new NodeLife("node@2.example", 1);
 
+    @Parameter
+    private RecordingFormat format;
     @TempDir
     private Path directory;
     private TestRecorder node;
@@ -39,7 +49,7 @@ class ArchiveTest {
     }
 
     private TestSender record(int splitSeconds, boolean splitOnly, Codec... codecs) {
-        recording = node.recording(splitSeconds, splitOnly);
+        recording = node.recording(splitSeconds, splitOnly, format);
         return join(codecs);
     }
 
@@ -60,11 +70,16 @@ class ArchiveTest {
     }
 
     private RecordedMedia media(String name) throws IOException {
-        return RecordedMedia.read(file(name + ".webm"));
+        return RecordedMedia.read(file(name + "." + format.text()));
     }
 
     private RecordedMedia whole(TestSender sender) throws IOException {
         return media("archive-" + sender.id());
+    }
+
+    /** MP4 has no gaps: its first picture is there from the beginning, and it lasts until its last sound is over. */
+    private int byFormat(int webm, int mp4) {
+        return format == RecordingFormat.WEBM ? webm : mp4;
     }
 
     private JsonNode json(String name) throws IOException {
@@ -78,20 +93,20 @@ class ArchiveTest {
 
         close();
 
-        assertEquals(List.of("archive-" + sender.id() + ".json", "archive-" + sender.id() + ".webm",
+        assertEquals(List.of("archive-" + sender.id() + ".json", "archive-" + sender.id() + "." + format.text(),
                 "report-" + recording.order().id() + ".json"), TestRecorder.files(node.place(recording)));
         assertEquals(List.of("archive.started", "archive.available", "recording.report"), node.types());
         RecordedMedia media = whole(sender);
         assertEquals(500, media.times(AUDIO).length);
         assertEquals(100, media.times(VIDEO).length);
         assertEquals(20, media.gapMs(AUDIO));
-        assertEquals(100, media.gapMs(VIDEO));
+        assertEquals(byFormat(100, 200), media.gapMs(VIDEO));
         assertTrue(sender.closed);
     }
 
     @Test
     void shouldTellInTheMetadataWhatTheFileIs() throws IOException {
-        recording = node.recording(0, false);
+        recording = node.recording(0, false, format);
         node.pass(3_700);
         TestSender sender = join(Codec.OPUS, Codec.VP8);
         node.pass(10_000);
@@ -107,13 +122,13 @@ class ArchiveTest {
                          "audio": true, "audio_codec_type": "OPUS", "video": true, "video_codec_type": "VP8",
                          "video_bit_rate": 500, "created_at": 1767323050,
                          "start_time": 1767323053, "start_time_offset": 3, "start_timestamp": "2026-01-02T03:04:13.250000Z",
-                         "stop_time": 1767323063, "stop_time_offset": 13, "stop_timestamp": "2026-01-02T03:04:23.950000Z",
-                         "format": "webm", "size": %s, "file_path": "%s.webm", "filename": "archive-%3$s.webm",
+                         "stop_time": 1767323063, "stop_time_offset": 13, "stop_timestamp": "2026-01-02T03:04:23.%7$s000Z",
+                         "format": "%6$s", "size": %s, "file_path": "%s.%6$s", "filename": "archive-%3$s.%6$s",
                          "metadata_file_path": "%5$s.json", "metadata_filename": "archive-%3$s.json",
                          "stats": {"total_received_bytes": 14700, "total_unrecorded_packets": 0, "total_unrecorded_pictures": 0}}
                         """
                         .formatted(recording.order().id(), recording.order().session(), sender.id(), json.path("size"),
-                                file)),
+                                file, format.text(), byFormat(950, 970))),
                 json);
         assertEquals(((ObjectNode) json).without("name"), node.event("archive.available"), "programs know the form");
         assertEquals(700, whole(sender).firstMs(AUDIO), 20);
@@ -184,8 +199,8 @@ class ArchiveTest {
         close();
 
         String part = "split-archive-" + sender.id() + "_000";
-        assertEquals(List.of("report-" + recording.order().id() + ".json", part + "1.json", part + "1.webm",
-                part + "2.json", part + "2.webm", part + "3.json", part + "3.webm",
+        assertEquals(List.of("report-" + recording.order().id() + ".json", part + "1.json", part + "1." + format.text(),
+                part + "2.json", part + "2." + format.text(), part + "3.json", part + "3." + format.text(),
                 "split-archive-end-" + sender.id() + ".json"), TestRecorder.files(node.place(recording)));
         assertEquals(List.of("archive.started", "split-archive.available", "split-archive.available",
                 "split-archive.available", "split-archive.end", "recording.report"), node.types());
@@ -215,12 +230,12 @@ class ArchiveTest {
             for (long time : media.times(VIDEO)) {
                 pictures.add(endMs + time);
             }
-            endMs += Math.max(media.lastMs(AUDIO), media.lastMs(VIDEO));
+            endMs += Math.max(media.lastMs(AUDIO) + byFormat(0, 20), media.lastMs(VIDEO));
             assertEquals(endMs / 1_000, json(name).path("stop_time_offset").asInt());
         }
         assertEquals(300, pictures.size());
-        for (int i = 1; i < pictures.size(); i++) {
-            assertEquals(100, pictures.get(i) - pictures.get(i - 1), 2, "picture " + i);
+        for (int i = byFormat(1, 2); i < pictures.size(); i++) {
+            assertEquals(100, pictures.get(i) - pictures.get(i - 1), byFormat(2, 20), "picture " + i);
         }
         assertEquals(8, last);
     }
@@ -239,7 +254,7 @@ class ArchiveTest {
                 + media("split-archive-" + sender.id() + "_0002").times(VIDEO).length);
         JsonNode entry = json("report-" + recording.order().id()).path("archives").path(0);
         assertEquals("0002", entry.path("split_last_index").asText());
-        assertEquals("archive-" + sender.id() + ".webm", entry.path("filename").asText());
+        assertEquals("archive-" + sender.id() + "." + format.text(), entry.path("filename").asText());
     }
 
     @Test
@@ -287,16 +302,22 @@ class ArchiveTest {
     }
 
     @Test
-    void shouldRecordOnlySoundOfH265() throws IOException {
+    void shouldRecordH265OrSayThatItHasNoPlace() throws IOException {
         TestSender sender = record(0, false, Codec.OPUS, Codec.H265);
-        node.pass(3_000);
+        sender.hasVideo = false;
+        node.pass(100);
+        sender.send(MediaKind.VIDEO, true, HexFormat.of().parseHex("60010003400180001a420101016000000300900000030000"
+                + "03003fa00502016965959a000344018000042601af01"), node.nanos());
+        node.pass(2_900);
 
         close();
 
         RecordedMedia media = whole(sender);
         assertEquals(150, media.times(AUDIO).length);
-        assertEquals(0, media.times(VIDEO).length);
-        assertEquals(0, sender.keyFrameRequests);
+        assertEquals(byFormat(0, 1), media.times(VIDEO).length);
+        assertEquals(format == RecordingFormat.MP4, sender.keyFrameRequests > 0);
+        assertEquals(format == RecordingFormat.WEBM,
+                node.event("archive.started").path("warning").asText().startsWith("H265 has no place in webm"));
     }
 
     @Test
@@ -329,7 +350,7 @@ class ArchiveTest {
         close();
 
         String second = "split-archive-" + sender.id() + "_0002";
-        assertEquals(20_020, media(second).firstMs(AUDIO), 1);
+        assertEquals(byFormat(20_020, 20_000), media(second).firstMs(AUDIO), 1);
         assertEquals(4_000, media(second).lastMs(AUDIO) - media(second).firstMs(AUDIO), 20);
         assertEquals("0003", json("split-archive-end-" + sender.id()).path("split_last_index").asText());
     }
@@ -345,7 +366,7 @@ class ArchiveTest {
         close();
 
         assertEquals(500, whole(sender).times(AUDIO).length);
-        assertEquals(7_100, whole(sender).firstMs(VIDEO), 20);
+        assertEquals(byFormat(7_100, 0), whole(sender).firstMs(VIDEO), 20);
     }
 
     @Test
@@ -361,7 +382,7 @@ class ArchiveTest {
         assertEquals(501, media.times(AUDIO).length, 1);
         assertEquals(100, media.times(VIDEO).length, 1);
         assertEquals(20, media.gapMs(AUDIO), 1);
-        assertEquals(100, media.gapMs(VIDEO), 1);
+        assertEquals(byFormat(100, 200), media.gapMs(VIDEO), 1);
     }
 
     @Test

@@ -12,15 +12,23 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 import starling.core.media.Codec;
 import starling.core.media.MediaKind;
+import starling.core.member.RecordingFormat;
 import starling.media.channel.Recording;
 
 /** More wants to wait for its place in a file than there is memory for. */
+@ParameterizedClass
+@EnumSource(RecordingFormat.class)
 class CrowdedRecorderTest {
     private static final int MEMORY = 2 << 20;
     private static final int PAYLOAD = 1_000;
 
+    @Parameter
+    private RecordingFormat format;
     @TempDir
     private Path directory;
     private TestRecorder node;
@@ -30,7 +38,7 @@ class CrowdedRecorderTest {
     void start() {
         node = new TestRecorder(directory, TestRecorder.QuickFile::new,
                 new RecordingMemory(new TapPages(100), MEMORY));
-        recording = node.recording(0, false);
+        recording = node.recording(0, false, format);
     }
 
     private List<TestSender> join(int count) {
@@ -56,7 +64,7 @@ class CrowdedRecorderTest {
     }
 
     private RecordedMedia media(TestSender of) throws IOException {
-        return RecordedMedia.read(node.place(recording).resolve("archive-" + of.id() + ".webm"));
+        return RecordedMedia.read(node.place(recording).resolve("archive-" + of.id() + "." + format.text()));
     }
 
     /** A piece of a picture that has not ended. */

@@ -15,14 +15,22 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 import starling.core.media.Codec;
+import starling.core.member.RecordingFormat;
 import starling.media.channel.Recording;
 
 /** A node is killed while it records, at any moment, and begins again. What it leaves is a copy of its directory. */
+@ParameterizedClass
+@EnumSource(RecordingFormat.class)
 class KilledRecorderTest {
     /** A cluster of frames is written at once. */
     private static final int LOST_MS = 2_000;
 
+    @Parameter
+    private RecordingFormat format;
     @TempDir
     private Path temporary;
     private final List<Moment> moments = new ArrayList<>();
@@ -83,10 +91,10 @@ class KilledRecorderTest {
         assertEquals(2, report.path("archives").size(), when);
     }
 
-    private static void assertFinished(String when, Path place, JsonNode entry, long recordedMs) throws IOException {
+    private void assertFinished(String when, Path place, JsonNode entry, long recordedMs) throws IOException {
         String id = entry.path("connection_id").asText();
         JsonNode json = TestRecorder.json(place.resolve("archive-" + id + ".json"));
-        Path file = place.resolve("archive-" + id + ".webm");
+        Path file = place.resolve("archive-" + id + "." + format.text());
         assertEquals(Files.size(file), json.path("size").asLong(), when);
         RecordedMedia whole = RecordedMedia.read(file);
         assertEquals(20, whole.gapMs(AUDIO), when);
@@ -96,7 +104,8 @@ class KilledRecorderTest {
         int packets = 0;
         for (int i = 1; i <= last; i++) {
             assertTrue(Files.exists(place.resolve(new Stay(id, 0).partName(i) + ".json")), when);
-            packets += RecordedMedia.read(place.resolve(new Stay(id, 0).partName(i) + ".webm")).times(AUDIO).length;
+            packets += RecordedMedia.read(place.resolve(new Stay(id, 0).partName(i) + "." + format.text()))
+                    .times(AUDIO).length;
         }
         assertEquals(whole.times(AUDIO).length, packets, LOST_MS / 20, when);
         assertEquals(last, entry.path("split_last_index").asInt(), when);
@@ -105,7 +114,7 @@ class KilledRecorderTest {
     /** Two people of whom one leaves; split files and whole ones. */
     private void record() throws IOException {
         start();
-        recording = node.recording(3, false);
+        recording = node.recording(3, false, format);
         TestSender first = node.sender(Codec.OPUS, Codec.VP8);
         TestSender second = node.sender(Codec.OPUS, Codec.VP8);
         node.recorder.begin(recording, first.member, 0);

@@ -14,15 +14,23 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 import starling.core.id.ConnectionId;
 import starling.core.media.Codec;
 import starling.core.member.Member;
+import starling.core.member.RecordingFormat;
 import starling.media.channel.NodeLife;
 import starling.media.channel.RecordedElsewhere;
 import starling.media.channel.Recording;
 
 /** What a node does with files that it finds unfinished, and with those that are none of its business. */
+@ParameterizedClass
+@EnumSource(RecordingFormat.class)
 class LeftRecordingsTest {
+    @Parameter
+    private RecordingFormat format;
     @TempDir
     private Path temporary;
     private TestRecorder killed;
@@ -34,7 +42,7 @@ class LeftRecordingsTest {
     @BeforeEach
     void killANodeThatRecords() throws IOException {
         killed = new TestRecorder(Files.createDirectory(temporary.resolve("archive")));
-        recording = killed.recording(0, false);
+        recording = killed.recording(0, false, format);
         sender = killed.sender(Codec.OPUS, Codec.VP8);
         killed.recorder.begin(recording, sender.member, 0);
         killed.turn();
@@ -96,7 +104,7 @@ class LeftRecordingsTest {
         TestRecorder other = startAgain(killed.directory);
         killed.recorder.close(); // lets go of the disk without having had a turn
 
-        other.recorder.begin(other.recording(0, false), other.sender(Codec.OPUS).member, 0);
+        other.recorder.begin(other.recording(0, false, format), other.sender(Codec.OPUS).member, 0);
         other.turn();
 
         assertEquals(List.of("archive.started", "archive.available", "recording.report"), other.types());
@@ -105,8 +113,8 @@ class LeftRecordingsTest {
     @Test
     void shouldTryOnceWhatCannotBeFinished() throws IOException {
         Path work = work(left);
-        Files.delete(work.resolve("archive-" + sender.id() + ".webm"));
-        Files.createDirectory(work.resolve("archive-" + sender.id() + ".webm"));
+        Files.delete(work.resolve("archive-" + sender.id() + "." + format.text()));
+        Files.createDirectory(work.resolve("archive-" + sender.id() + "." + format.text()));
         TestRecorder next = startAgain(left);
         assertEquals(List.of("archive.failed", "recording.report"), next.types());
 
@@ -168,7 +176,8 @@ class LeftRecordingsTest {
         killed.recorder.end(sender.member.connectionId());
         killed.turn();
         Path directory = copy("uploaded");
-        for (String file : List.of("archive-" + sender.id() + ".json", "archive-" + sender.id() + ".webm")) {
+        for (String file : List.of("archive-" + sender.id() + ".json",
+                "archive-" + sender.id() + "." + format.text())) {
             Files.delete(directory.resolve(recording.order().id().value()).resolve(file));
         }
 
@@ -204,10 +213,10 @@ class LeftRecordingsTest {
         byte[] garbage = {(byte) 0xFF, 0, 1, (byte) 0xC3, 7};
         ConnectionId other = ConnectionId.random(killed.random, 1);
         Files.write(work.resolve("archive-" + other + ".json"), garbage);
-        Files.write(work.resolve("archive-" + other + ".webm"), garbage);
+        Files.write(work.resolve("archive-" + other + "." + format.text()), garbage);
         Files.write(work.resolve("split-archive-" + sender.id() + "_0001.json"), garbage);
-        Files.write(work.resolve("archive-" + sender.id() + ".webm"), garbage);
-        Files.write(Files.createDirectory(work.resolveSibling(killed.recording(0, false).order().id().value()))
+        Files.write(work.resolve("archive-" + sender.id() + "." + format.text()), garbage);
+        Files.write(Files.createDirectory(work.resolveSibling(killed.recording(0, false, format).order().id().value()))
                 .resolve("recording.jsonl"), garbage);
 
         TestRecorder next = startAgain(left);
@@ -223,7 +232,7 @@ class LeftRecordingsTest {
         String name = "archive-" + sender.id();
         for (int i = 1; i < 1_000; i++) {
             String id = ConnectionId.random(killed.random, 1).value();
-            Files.copy(work.resolve(name + ".webm"), work.resolve("archive-" + id + ".webm"));
+            Files.copy(work.resolve(name + "." + format.text()), work.resolve("archive-" + id + "." + format.text()));
             Files.writeString(work.resolve("archive-" + id + ".json"),
                     Files.readString(work.resolve(name + ".json")).replace(sender.id(), id));
         }
@@ -232,7 +241,7 @@ class LeftRecordingsTest {
         next.finishes = false;
         next.finishNext();
         TestSender newcomer = next.sender(Codec.OPUS);
-        next.recorder.begin(next.recording(0, false), newcomer.member, 0);
+        next.recorder.begin(next.recording(0, false, format), newcomer.member, 0);
         next.pass(2_000);
         next.recorder.end(newcomer.member.connectionId());
         next.turn();

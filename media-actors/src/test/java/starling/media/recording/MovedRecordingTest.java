@@ -13,7 +13,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 import starling.core.media.Codec;
+import starling.core.member.RecordingFormat;
 import starling.media.channel.NodeLife;
 import starling.media.channel.OtherParts;
 import starling.media.channel.RecordedElsewhere;
@@ -21,9 +25,13 @@ import starling.media.channel.Recording;
 import starling.media.channel.RecordingPart;
 
 /** Files and reports of a connection that moves from node to node while it is recorded. The nodes share a disk. */
+@ParameterizedClass
+@EnumSource(RecordingFormat.class)
 class MovedRecordingTest {
     private static final NodeLife FIRST = new NodeLife("node@1.example", 1);
 
+    @Parameter
+    private RecordingFormat format;
     @TempDir
     private Path directory;
     private TestRecorder first;
@@ -37,7 +45,7 @@ class MovedRecordingTest {
         second = new TestRecorder(directory);
         connect(first, second);
         connect(second, first);
-        recording = first.recording(splitSeconds, splitSeconds > 0);
+        recording = first.recording(splitSeconds, splitSeconds > 0, format);
         sender = first.sender(Codec.OPUS, Codec.VP8);
         first.recorder.begin(recording, sender.member, 0);
         second.recorder.elsewhere(recording, new RecordedElsewhere(sender.member, FIRST, 0));
@@ -93,8 +101,9 @@ class MovedRecordingTest {
 
         JsonNode archives = report(first).path("archives");
 
-        assertEquals(List.of("archive-ID-move1.webm", "archive-ID-move2.webm", "archive-ID.webm"), files(".webm"));
-        assertEquals(files(".webm"), plain(archives.findValuesAsText("filename")));
+        assertEquals(List.of("archive-ID-move1." + format.text(), "archive-ID-move2." + format.text(),
+                "archive-ID." + format.text()), files("." + format.text()));
+        assertEquals(files("." + format.text()), plain(archives.findValuesAsText("filename")));
         assertEquals(List.of("0", "3", "6"), archives.findValuesAsText("start_time_offset"));
         assertEquals(List.of("1", "2"), archives.findValuesAsText("moves"));
         assertEquals(List.of("true", "true"), archives.findValuesAsText("moved_away"));
@@ -113,9 +122,11 @@ class MovedRecordingTest {
 
         JsonNode archives = report(second).path("archives");
 
-        assertEquals(List.of("split-archive-ID-move1_0001.webm", "split-archive-ID-move1_0002.webm",
-                "split-archive-ID_0001.webm",
-                "split-archive-ID_0002.webm"), files(".webm"));
+        assertEquals(
+                List.of("split-archive-ID-move1_0001." + format.text(), "split-archive-ID-move1_0002." + format.text(),
+                        "split-archive-ID_0001." + format.text(),
+                        "split-archive-ID_0002." + format.text()),
+                files("." + format.text()));
         assertTrue(files(".json").containsAll(List.of("split-archive-end-ID.json", "split-archive-end-ID-move1.json")));
         assertEquals(List.of("0002", "0002"), archives.findValuesAsText("split_last_index"));
         assertTrue(first.event("split-archive.end").path("moved_away").asBoolean());
@@ -136,7 +147,7 @@ class MovedRecordingTest {
 
         JsonNode report = report(third);
 
-        assertEquals(List.of("archive-ID-move1.webm", "archive-ID.webm"),
+        assertEquals(List.of("archive-ID-move1." + format.text(), "archive-ID." + format.text()),
                 plain(report.path("archives").findValuesAsText("filename")));
         assertEquals("[]", report.path("failed_archives").toString());
     }
@@ -149,7 +160,8 @@ class MovedRecordingTest {
 
         JsonNode report = report(first);
 
-        assertEquals(List.of("archive-ID.webm"), plain(report.path("archives").findValuesAsText("filename")));
+        assertEquals(List.of("archive-ID." + format.text()),
+                plain(report.path("archives").findValuesAsText("filename")));
         assertEquals(List.of("1"), report.path("failed_archives").findValuesAsText("moves"));
     }
 

@@ -21,6 +21,9 @@ record RecordedMedia(List<Block> blocks) {
     record Block(int track, long timeMs, boolean keyFrame, int bytes) {}
 
     static RecordedMedia read(Path file) throws IOException {
+        if (file.toString().endsWith(".mp4")) {
+            return new RecordedMedia(RecordedMp4.blocks(Files.readAllBytes(file)));
+        }
         ByteBuffer in = ByteBuffer.wrap(Files.readAllBytes(file)).position(HEADER_BYTES);
         List<Block> blocks = new ArrayList<>();
         int id = in.getInt();

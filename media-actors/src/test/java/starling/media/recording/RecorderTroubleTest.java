@@ -18,18 +18,26 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 import starling.core.media.Codec;
 import starling.core.media.MediaKind;
+import starling.core.member.RecordingFormat;
 import starling.media.channel.Recording;
 import starling.media.channel.RecordingPart;
 
 /** Disks that fail, and senders and callers that do what they should not: whoever else is recorded does not notice. */
+@ParameterizedClass
+@EnumSource(RecordingFormat.class)
 class RecorderTroubleTest {
     private static final int SPLITS = 1_200;
 
+    @Parameter
+    private RecordingFormat format;
     @TempDir
     private Path directory;
     /** Which files cannot be written at present. */
@@ -53,7 +61,7 @@ class RecorderTroubleTest {
                 super.write(b, off, len);
             }
         }, new RecordingMemory(new TapPages(1), 1 << 30));
-        recording = node.recording(0, false);
+        recording = node.recording(0, false, format);
     }
 
     private TestSender join(Codec... codecs) {
@@ -69,7 +77,7 @@ class RecorderTroubleTest {
     }
 
     private RecordedMedia whole(TestSender sender) throws IOException {
-        return RecordedMedia.read(node.place(recording).resolve("archive-" + sender.id() + ".webm"));
+        return RecordedMedia.read(node.place(recording).resolve("archive-" + sender.id() + "." + format.text()));
     }
 
     private List<String> reported(String list) {
@@ -166,7 +174,7 @@ class RecorderTroubleTest {
         close();
         assertEquals(1, reported("failed_archives").size());
 
-        recording = node.recording(0, false);
+        recording = node.recording(0, false, format);
         TestSender sender = join(Codec.OPUS, Codec.VP8);
         node.pass(3_000);
         close();
@@ -197,7 +205,7 @@ class RecorderTroubleTest {
 
     @Test
     void shouldNumberManySplitFiles() {
-        recording = node.recording(1, true);
+        recording = node.recording(1, true, format);
         TestSender sender = join(Codec.OPUS);
         for (int i = 0; i < SPLITS; i++) {
             node.pass(20);
@@ -208,7 +216,8 @@ class RecorderTroubleTest {
 
         assertEquals("" + SPLITS, node.event("split-archive.end").path("split_last_index").asText());
         assertTrue(
-                Files.exists(node.place(recording).resolve("split-archive-" + sender.id() + "_" + SPLITS + ".webm")));
+                Files.exists(node.place(recording)
+                        .resolve("split-archive-" + sender.id() + "_" + SPLITS + "." + format.text())));
         assertEquals("split-archive-x_10000", new Stay("x", 0).partName(10_000));
     }
 
@@ -282,7 +291,7 @@ class RecorderTroubleTest {
 
         node.recorder.close(recording, false);
         node.turn();
-        node.recorder.close(node.recording(0, false), false);
+        node.recorder.close(node.recording(0, false, format), false);
         node.turn();
 
         assertEquals(List.of("archive.started", "archive.available"), node.types());

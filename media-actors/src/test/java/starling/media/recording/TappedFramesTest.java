@@ -12,13 +12,14 @@ import starling.core.buffer.PacketBuffer;
 import starling.core.frame.Frame;
 import starling.core.media.Codec;
 import starling.core.media.MediaKind;
+import starling.core.member.RecordingFormat;
 import starling.media.engine.MediaTap;
 
 class TappedFramesTest {
     private static final long MILLI = 1_000_000;
 
     private final TestSender sender = new TestSender(new Random(1), "room", Codec.VP8);
-    private final TappedFrames frames = new TappedFrames(sender.member, new AtomicLong());
+    private final TappedFrames frames = new TappedFrames(sender.member, RecordingFormat.WEBM, new AtomicLong());
     private long nanos = 1_000 * MILLI;
 
     @BeforeEach

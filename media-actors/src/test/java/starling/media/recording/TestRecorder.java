@@ -25,6 +25,7 @@ import starling.core.id.RecordingId;
 import starling.core.id.SessionId;
 import starling.core.json.JsonText;
 import starling.core.media.Codec;
+import starling.core.member.RecordingFormat;
 import starling.core.member.RecordingOrder;
 import starling.core.member.RecordingTerms;
 import starling.media.channel.Recording;
@@ -114,8 +115,12 @@ final class TestRecorder {
 
     /** A recording that begins now. */
     Recording recording(int splitSeconds, boolean splitOnly) {
+        return recording(splitSeconds, splitOnly, RecordingFormat.WEBM);
+    }
+
+    Recording recording(int splitSeconds, boolean splitOnly, RecordingFormat format) {
         RecordingTerms terms = new RecordingTerms(0, splitSeconds, splitOnly,
-                JsonText.parse("{\"my\":1}").orElseThrow());
+                JsonText.parse("{\"my\":1}").orElseThrow(), format);
         return new Recording(new ChannelId(CHANNEL), new RecordingOrder(RecordingId.random(random),
                 SessionId.random(random), BEGIN.plusNanos(nanos), terms));
     }
