@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import starling.core.member.RecordingFormat;
 import starling.core.settings.AddressRange;
 import starling.core.settings.MinorityConnections;
 import starling.core.settings.NodeSettings;
@@ -275,6 +276,9 @@ final class SettingKeys {
             SettingTypes.integer(1, 2_592_000), "86400", "Longest split_duration of a recording, in seconds.");
     static final SettingKey<Boolean> RECORDING_DUAL_OUTPUT = key("recording_dual_output", SettingTypes.bool(), "false",
             "Whether a recording may have split files and a file of the whole at once, which takes twice the disk.");
+    static final SettingKey<RecordingFormat> DEFAULT_RECORDING_FORMAT = key("default_recording_format",
+            SettingTypes.choice(RecordingFormat.class), "webm",
+            "Container of recordings that are started without a format. Only mp4 holds H.265.");
     static final SettingKey<String> ARCHIVE_UPLOAD_BUCKET = key("archive_upload_bucket",
             SettingTypes.matching("[A-Za-z0-9][A-Za-z0-9._-]{2,254}",
                     "name of a bucket, 3 to 255 of A-Z a-z 0-9 . _ - without s3:// and path"),
