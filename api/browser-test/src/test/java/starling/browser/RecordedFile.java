@@ -18,20 +18,28 @@ final class RecordedFile {
     private static final double BRIGHT = 140;
     private static final double LOUD_DECIBELS = -25;
     private static final String PLAYED = """
-            async ({ file }) => {
+            async ({ file, type }) => {
               const bytes = Uint8Array.from(atob(file), (c) => c.charCodeAt(0));
               const video = document.createElement('video');
               const seen = (event) => new Promise((resolve, reject) => {
                 video.addEventListener(event, resolve, { once: true });
                 video.addEventListener('error', () => reject(new Error(video.error.message)), { once: true });
               });
-              video.src = URL.createObjectURL(new Blob([bytes], { type: 'video/webm' }));
+              video.src = URL.createObjectURL(new Blob([bytes], { type }));
               await seen('loadeddata');
+              // Until a picture is shown it is the size that the file names last.
+              let width = video.videoWidth;
+              video.addEventListener('resize', () => { width = Math.max(width, video.videoWidth); });
               const { duration } = video;
               const at = 0.8 * duration;
               video.currentTime = at;
               await seen('seeked');
-              return { duration, width: video.videoWidth, off: Math.abs(video.currentTime - at), ready: video.readyState };
+              const off = Math.abs(video.currentTime - at);
+              Object.assign(video, { muted: true, playbackRate: 8, currentTime: 0 });
+              await Promise.all([seen('ended'), video.play()]);
+              video.currentTime = duration - 0.1;
+              await seen('seeked');
+              return { duration, width, off, lastWidth: video.videoWidth };
             }""";
 
     private final Path file;
@@ -44,10 +52,11 @@ final class RecordedFile {
         return Files.isExecutable(FFMPEG);
     }
 
-    /** Its length, its size, and how exactly it can be entered at 80 %. */
+    /** Its length, its largest and last size, and how exactly it can be entered at 80 %. Fails unless it plays to its end. */
     JsonNode playedBy(Page page) throws IOException {
         return page.call(PLAYED,
-                Driver.parameters().put("file", Base64.getEncoder().encodeToString(Files.readAllBytes(file))));
+                Driver.parameters().put("type", "video/" + file.toString().replaceAll(".*\\.", ""))
+                        .put("file", Base64.getEncoder().encodeToString(Files.readAllBytes(file))));
     }
 
     /** By how many seconds each beep is later than its flash, for flashes that are in the file. */

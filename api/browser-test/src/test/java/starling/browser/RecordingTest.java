@@ -11,9 +11,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is left of a call: files that everybody can play, with sound and picture where they belong. */
 @Tag("slow")
@@ -24,8 +27,9 @@ class RecordingTest {
     /** 40 ms, and a packet of sound: libwebrtc may say that it was captured when it was full. */
     private static final double MOST_APART = 0.06;
 
-    @Test
-    void shouldKeepSoundAndPictureTogether(Stage stage) throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"webm", "mp4"})
+    void shouldKeepSoundAndPictureTogether(String format, Stage stage) throws Exception {
         LossyRelay line = stage.closeAfterTest(new LossyRelay(stage.cluster().mediaAddresses(),
                 new LossyRelay.Impairment(LossyRelay.Direction.UP, 0.05, Duration.ofMillis(30).toNanos()), 7));
         String channel = stage.channel();
@@ -34,7 +38,7 @@ class RecordingTest {
                 .flash(320, 180, 20).turn(line.addresses()));
         NodeProcess node = stage.cluster().nodeOf(first.served());
 
-        String recording = record(node, channel);
+        String recording = record(node, channel, format);
         first.untilHeard("r.notifications.some((n) => n.event_type === 'recording.started')", LIMIT);
         Participant late = stage.participant();
         late.join(Participant.options("sendrecv", channel, first.served()).codec("VP9").flash(320, 180, 20));
@@ -51,13 +55,50 @@ class RecordingTest {
     }
 
     @Test
+    void shouldPlayMp4OfEachCodecAcrossAChangeOfSize(Stage stage) throws Exception {
+        String channel = stage.channel();
+        Participant viewer = stage.participant();
+        viewer.join(Participant.options("recvonly", channel, stage.cluster().signalingUrl(1)));
+        NodeProcess node = stage.cluster().nodeOf(viewer.served());
+        String recording = record(node, channel, "mp4");
+        List<Participant> senders = Stream.of("VP8", "VP9", "AV1", "H264").map(codec -> stage.participant()
+                .join(Participant.options("sendonly", channel, viewer.served()).codec(codec).flash(320, 180, 10)))
+                .toList();
+        for (Participant sender : senders) {
+            viewer.untilSees(sender, 20, LIMIT);
+            sender.changeTrack("video", "const sender = session.senderOf(kind), all = sender.getParameters();"
+                    + " all.encodings[0].scaleResolutionDownBy = 2; return sender.setParameters(all)");
+        }
+        senders.forEach(sender -> viewer.untilShows(sender, 160, 90, LIMIT));
+        viewer.watch(3).join();
+        node.operation("Sora_20231220.StopRecording", "{\"channel_id\": \"" + channel + "\"}");
+
+        JsonNode archives = report(node, recording).get("archives");
+
+        assertEquals(senders.size(), archives.size(), archives.toString());
+        for (JsonNode archive : archives) {
+            assertEquals(160, played(stage, archive).get("lastWidth").intValue(), archive.toString());
+        }
+        Page page = stage.page(node.address().apiUrl() + "recordings/");
+        String row = "[...document.querySelectorAll('#newest tr')].find((row) => row.innerText.includes('" + channel
+                + "'))";
+        TwoPeopleTest.until(page, row + " !== undefined", LIMIT);
+        page.call("() => " + row + ".querySelector('button').click()");
+        TwoPeopleTest.until(page, "[...document.querySelectorAll('video')].filter((v) => v.duration > 0).length === 4",
+                LIMIT);
+    }
+
+    @Test
     void shouldFinishTheFilesOfAKilledNode(Stage stage) throws Exception {
         NodeProcess node = stage.node("recording-killed", "127.0.0.38", "");
         String channel = stage.channel();
         Participant participant = stage.participant();
         participant.join(Participant.options("sendonly", channel, node.address().signalingUrl()).codec("VP8")
                 .flash(320, 180, 20));
-        String recording = record(node, channel);
+        String recording = record(node, channel, "webm");
+        stage.participant().join(Participant.options("sendonly", channel + "-mp4", node.address().signalingUrl())
+                .codec("H264").flash(320, 180, 20));
+        String other = record(node, channel + "-mp4", "mp4");
         participant.watch(13).join();
 
         node.kill();
@@ -69,16 +110,20 @@ class RecordingTest {
         });
         next.awaitStarted();
 
-        JsonNode archive = report(next, recording).at("/archives/0");
-        JsonNode played = new RecordedFile(Path.of(archive.path("file_path").asText()))
-                .playedBy(stage.page("about:blank"));
-        assertTrue(played.get("duration").doubleValue() >= 5, "of 12 seconds: " + played);
+        for (String each : List.of(recording, other)) {
+            JsonNode archive = report(next, each).at("/archives/0");
+            JsonNode played = new RecordedFile(Path.of(archive.path("file_path").asText()))
+                    .playedBy(stage.page("about:blank"));
+            assertTrue(played.get("duration").doubleValue() >= 5, "of 12 seconds: " + played);
+        }
     }
 
     /** Begins. */
-    private static String record(NodeProcess node, String channel) throws IOException, InterruptedException {
+    private static String record(NodeProcess node, String channel, String format)
+            throws IOException, InterruptedException {
         return node.operation("Sora_20231220.StartRecording",
-                "{\"channel_id\": \"" + channel + "\", \"metadata\": {\"lesson\": 7}}").get("recording_id").textValue();
+                "{\"channel_id\": \"" + channel + "\", \"format\": \"" + format + "\", \"metadata\": {\"lesson\": 7}}")
+                .get("recording_id").textValue();
     }
 
     /** Waits until all is written. */
@@ -97,15 +142,22 @@ class RecordingTest {
         throw new AssertionError(of.connectionId() + " is not in " + report);
     }
 
-    private static void checkFile(Stage stage, JsonNode archive, Participant of)
-            throws IOException, InterruptedException {
+    /** With the length that was recorded. */
+    private static JsonNode played(Stage stage, JsonNode archive) throws IOException {
         RecordedFile file = new RecordedFile(Path.of(archive.get("file_path").textValue()));
         double length = archive.get("stop_time_offset").doubleValue() - archive.get("start_time_offset").doubleValue();
         JsonNode played = file.playedBy(stage.page("about:blank"));
         assertEquals(length, played.get("duration").doubleValue(), 1.1, played.toString());
         assertEquals(320, played.get("width").intValue());
         assertTrue(played.get("off").doubleValue() < 0.1, played.toString());
+        return played;
+    }
 
+    private static void checkFile(Stage stage, JsonNode archive, Participant of)
+            throws IOException, InterruptedException {
+        played(stage, archive);
+
+        RecordedFile file = new RecordedFile(Path.of(archive.get("file_path").textValue()));
         assumeTrue(RecordedFile.canBeRead(), "FFmpeg is not installed");
         List<Double> behind = file.beepsBehindFlashes();
         assertTrue(behind.size() >= 3, "beeps behind flashes: " + behind);
