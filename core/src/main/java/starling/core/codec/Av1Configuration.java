@@ -41,7 +41,7 @@ public final class Av1Configuration {
         return NONE;
     }
 
-    /** Of the largest picture, see {@link FrameSizes#of}. @param record what {@link #of} has made */
+    /** Of the largest picture in a record that {@link #of} has made; see {@link FrameSizes#of}. */
     static int frameSize(byte[] record) {
         if (record.length == 0) {
             return 0;

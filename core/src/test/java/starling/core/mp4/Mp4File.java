@@ -4,7 +4,7 @@ import java.util.List;
 
 /** What {@link StrictMp4Reader} found in a file. A track that it has not is without samples. */
 record Mp4File(long durationMs, boolean moovInFront, List<Sample> video, List<Sample> audio) {
-    /** @param width 0 for audio. @param configuration the content of the box in it, in hex */
+    /** Of audio the size is 0. The configuration is the content of the box in it, in hex. */
     record Entry(int number, String type, int width, int height, String configuration) {}
 
     record Sample(double timeMs, double durationMs, boolean keyFrame, Entry entry, byte[] data) {

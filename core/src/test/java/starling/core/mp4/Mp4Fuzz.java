@@ -50,7 +50,7 @@ public final class Mp4Fuzz {
         long timeMs = 0;
         for (int at = 1; at + 2 <= input.length;) {
             int length = Math.min(input[at + 1] & 0xFF, input.length - at - 2);
-            timeMs += (input[at] & 0x7F) * 10;
+            timeMs += (input[at] & 0x7F) * 10L;
             muxer.write(codec.kind(), timeMs, input[at] < 0, input, at + 2, length);
             at += 2 + length;
         }

@@ -147,7 +147,7 @@ final class StrictMp4Reader {
         return numbers;
     }
 
-    /** Those that fill the range. @param types a pattern for theirs, with a space between two */
+    /** Those that fill the range; their types, with a space between two, have to match the pattern. */
     private List<Box> boxes(int from, int end, String types) {
         List<Box> boxes = new ArrayList<>();
         for (int at = from; at < end; at = boxes.get(boxes.size() - 1).end) {
