@@ -48,6 +48,7 @@
     <slf4j.version>2.0.17</slf4j.version>
     <logback.version>1.5.38</logback.version>
     <jctools.version>4.0.5</jctools.version>
+    <httpcore.version>5.4.3</httpcore.version>
     <tls.channel.version>0.9.1</tls.channel.version>
     <ratis.version>3.3.0</ratis.version>
     <picocli.version>4.7.7</picocli.version>
@@ -79,6 +80,7 @@
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>${logback.version}</version></dependency>
       <dependency><groupId>com.typesafe</groupId><artifactId>config</artifactId><version>${typesafe.config.version}</version></dependency>
+      <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5-h2</artifactId><version>${httpcore.version}</version></dependency>
       <dependency><groupId>org.jctools</groupId><artifactId>jctools-core</artifactId><version>${jctools.version}</version></dependency>
       <dependency><groupId>com.github.marianobarrios</groupId><artifactId>tls-channel</artifactId><version>${tls.channel.version}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId><version>${ratis.version}</version></dependency>

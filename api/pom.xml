@@ -20,6 +20,7 @@
     <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-http_${scala.binary}</artifactId></dependency>
     <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-stream_${scala.binary}</artifactId></dependency>
     <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-slf4j_${scala.binary}</artifactId></dependency>
+    <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5-h2</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-actor-testkit-typed_${scala.binary}</artifactId><scope>test</scope></dependency>
     <dependency><groupId>starling</groupId><artifactId>partition</artifactId><scope>test</scope></dependency>
