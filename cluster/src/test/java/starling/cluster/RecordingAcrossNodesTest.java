@@ -70,7 +70,7 @@ class RecordingAcrossNodesTest {
                 new NodeSettings(s.nodeName(), s.maxConnections(), s.devtools(), s.logDir(), s.dataDir(),
                         new SessionSettings(Duration.ofSeconds(1), Optional.empty()), s.network(), s.media(),
                         s.signaling(), s.cluster(), s.journal(), s.webhooks(), s.eventWebhook(), s.tls(),
-                        recording, s.forwarding(), s.logs(), s.apiReading(), s.capture()),
+                        recording, s.forwarding(), s.logs(), s.apiReading(), s.capture(), s.audioStreaming()),
                 new ScriptedMediaNode(), new NodeListeners(events, vanished -> {}, AuthPort.OPEN, SessionPort.OPEN));
     }
 

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import starling.core.member.SpeechTerms;
 import starling.core.settings.AddressRange;
 import starling.core.settings.MinorityConnections;
 import starling.core.settings.NodeSettings;
@@ -282,6 +283,37 @@ final class SettingKeys {
             SettingTypes.interval(SECOND, MINUTE), "4 s",
             "How often a sender whose RTP is forwarded makes a key frame at least: HLS cuts only there. Each costs all"
                     + " who receive that sender some bandwidth.");
+    static final SettingKey<URI> AUDIO_STREAMING_URL = key("audio_streaming_url", SettingTypes.webhookUrl(), "",
+            "The speech gateway that gets each speaker's sound by HTTP/2 while a channel's audio is streamed"
+                    + " (docs/speech.md).");
+    static final SettingKey<Boolean> AUDIO_STREAMING_HEADER = key("audio_streaming_header", SettingTypes.bool(),
+            "false",
+            "Whether each packet has its time, number and length before it. Better, but the gateway must expect it.");
+    static final SettingKey<String> DEFAULT_AUDIO_STREAMING_LANGUAGE_CODE = key("default_audio_streaming_language_code",
+            SettingTypes.quotable("language code", SpeechTerms.MAX_LANGUAGE_CHARS), "",
+            "Of connections that name none, such as en-US. Without it these are not streamed.");
+    static final SettingKey<Boolean> DEFAULT_AUDIO_STREAMING_RESULT_PUSH = key("default_audio_streaming_result_push",
+            SettingTypes.bool(), "true",
+            "Whether a connection gets the gateway's results until the API says otherwise.");
+    static final SettingKey<Duration> AUDIO_STREAMING_TIMEOUT = key("audio_streaming_timeout",
+            SettingTypes.interval(SECOND, HOUR), "15 s",
+            "A stream has failed when the gateway has not begun its answer, takes no sound or is not there for so long.");
+    static final SettingKey<Integer> AUDIO_STREAMING_MAX_RETRIES = key("audio_streaming_max_retries",
+            SettingTypes.integer(0, 1_000_000), "",
+            "How often in a row a stream that has failed is begun again. Without it for as long as its speaker is there.");
+    static final SettingKey<Duration> AUDIO_STREAMING_RETRY_INTERVAL = key("audio_streaming_retry_interval",
+            SettingTypes.interval(Duration.ZERO, HOUR), "5 s",
+            "The longest pause before that. The first is a quarter of a second, each next one twice as long.");
+    static final SettingKey<String> AUDIO_STREAMING_TLS_VERIFY_CACERT_FILE = key(
+            "audio_streaming_tls_verify_cacert_file",
+            SettingTypes.path("file"), "",
+            "PEM file with the CA certificates that an https gateway is verified by. Without it those the machine trusts.");
+    static final SettingKey<String> AUDIO_STREAMING_TLS_FULLCHAIN_FILE = key("audio_streaming_tls_fullchain_file",
+            SettingTypes.path("file"), "",
+            "PEM file with this node's certificate for a gateway that asks for one, and the intermediate certificates.");
+    static final SettingKey<String> AUDIO_STREAMING_TLS_PRIVKEY_FILE = key("audio_streaming_tls_privkey_file",
+            SettingTypes.path("file"), "",
+            "PEM file with the private key of audio_streaming_tls_fullchain_file, PKCS #8.");
     static final SettingKey<String> JOURNAL_URL = key("journal_url", SettingTypes.postgresUrl(), "",
             "PostgreSQL database of the sessions journal. Without it the journal is a file below data_dir.");
     static final SettingKey<String> JOURNAL_USER = key("journal_user", SettingTypes.text("text"), "starling",
@@ -350,7 +382,10 @@ final class SettingKeys {
     static final Map<String, SettingKey<Boolean>> IGNORE_WEBHOOKS = ignoreWebhooks("connection.created",
             "connection.destroyed", "connection.failed", "recording.started", "recording.report", "archive.started",
             "archive.available", "archive.failed", "split-archive.available", "split-archive.end", "spotlight.focused",
-            "spotlight.unfocused", "session.destroyed", "session.vanished");
+            "spotlight.unfocused", "session.destroyed", "session.vanished", "audio-streaming.failed");
+    static final SettingKey<Boolean> IGNORE_AUDIO_STREAMING_WEBHOOK = key("ignore_audio_streaming_webhook",
+            SettingTypes.bool(), "false",
+            "Whether audio-streaming.started and audio-streaming.stopped are neither sent nor logged.");
     static final SettingKey<String> RECORDING_WEBHOOK = key("recording_webhook", SettingTypes.word("event", "session"),
             "event",
             "Where recording.started and recording.report go: to event_webhook_url or to session_webhook_url.");

@@ -17,6 +17,7 @@ import starling.core.member.SimulcastTerms;
 import starling.core.member.SpotlightSettings;
 import starling.core.settings.AddressRange;
 import starling.core.settings.ApiReadSettings;
+import starling.core.settings.AudioStreamingSettings;
 import starling.core.settings.CaptureSettings;
 import starling.core.settings.CertificateFiles;
 import starling.core.settings.ClusterFailureSettings;
@@ -106,7 +107,21 @@ public final class SettingsReader {
                 new LogSettings(conf.get(SettingKeys.RTC_STATS_LOG), conf.get(SettingKeys.LOG_ROTATE_MAX_SIZE),
                         conf.get(SettingKeys.LOG_ROTATE_DAILY), conf.get(SettingKeys.LOG_ROTATE_MAX_BACKUPS)),
                 new ApiReadSettings(conf.find(SettingKeys.API_READ_NETWORKS).orElse(List.of())),
-                new CaptureSettings(conf.get(SettingKeys.CAPTURE_DECRYPTED)));
+                new CaptureSettings(conf.get(SettingKeys.CAPTURE_DECRYPTED)), audioStreaming());
+    }
+
+    private AudioStreamingSettings audioStreaming() throws InvalidSettingException {
+        Optional<CertificateFiles> own = certificate(SettingKeys.AUDIO_STREAMING_TLS_FULLCHAIN_FILE,
+                SettingKeys.AUDIO_STREAMING_TLS_PRIVKEY_FILE);
+        return new AudioStreamingSettings(conf.find(SettingKeys.AUDIO_STREAMING_URL),
+                conf.get(SettingKeys.AUDIO_STREAMING_HEADER),
+                conf.find(SettingKeys.DEFAULT_AUDIO_STREAMING_LANGUAGE_CODE).orElse(""),
+                conf.get(SettingKeys.DEFAULT_AUDIO_STREAMING_RESULT_PUSH),
+                conf.get(SettingKeys.AUDIO_STREAMING_TIMEOUT),
+                conf.find(SettingKeys.AUDIO_STREAMING_MAX_RETRIES),
+                conf.get(SettingKeys.AUDIO_STREAMING_RETRY_INTERVAL),
+                new WebhookTlsSettings(conf.find(SettingKeys.AUDIO_STREAMING_TLS_VERIFY_CACERT_FILE),
+                        own.map(CertificateFiles::fullChain), own.map(CertificateFiles::privateKey)));
     }
 
     private EventWebhookSettings eventWebhook() throws InvalidSettingException {
@@ -123,6 +138,9 @@ public final class SettingsReader {
             if (conf.get(each.getValue())) {
                 ignored.add(each.getKey());
             }
+        }
+        if (conf.get(SettingKeys.IGNORE_AUDIO_STREAMING_WEBHOOK)) {
+            ignored.addAll(List.of("audio-streaming.started", "audio-streaming.stopped"));
         }
         return new EventWebhookSettings(conf.get(SettingKeys.EVENT_WEBHOOK_WORKER_NUMBER),
                 conf.get(SettingKeys.CONNECTION_UPDATED_WEBHOOK_INTERVAL),
@@ -177,7 +195,7 @@ public final class SettingsReader {
     /** Reads every part, whatever is wrong with another, so that all mistakes are found; {@link #conf} remembers them. */
     private void parts() {
         for (Part part : List.<Part>of(this::network, this::media, this::signaling, this::cluster, this::journal,
-                this::webhooks, this::eventWebhook, this::tls, this::ports)) {
+                this::webhooks, this::eventWebhook, this::tls, this::ports, this::audioStreaming)) {
             try {
                 part.read();
             } catch (InvalidSettingException e) {

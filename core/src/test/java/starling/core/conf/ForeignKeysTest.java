@@ -23,7 +23,7 @@ class ForeignKeysTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = { //
-            "audio_streaming_url = http://a/ | MISSED", "turn = true | HARMLESS", "turn = false | MISSED",
+            "stats_collector_url = http://a/ | MISSED", "turn = true | HARMLESS", "turn = false | MISSED",
             "data_channel_messaging_only = true | HARMLESS", "legacy_recording = false | HARMLESS",
             "legacy_recording = true | MISSED", "e2ee = true | HARMLESS",
             "spotlight_encodings_file = etc/spotlight.json | MISSED", "license_file = etc/license.json | HARMLESS",
