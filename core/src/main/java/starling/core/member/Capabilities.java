@@ -1,6 +1,8 @@
 package starling.core.member;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Optional;
 
 /**
  * What a connection has beyond one audio and one video stream each way and signaling by WebSocket: the effective values, as offer,
@@ -13,34 +15,56 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
  * @param ignoreDisconnectWebSocket and the connection outlives its WebSocket then
  * @param recordingBlock it is left out of recordings
  * @param e2ee its media is encrypted from client to client
+ * @param speech what it brings for audio streaming; empty: nothing
  */
 public record Capabilities(boolean simulcast, boolean simulcastMulticodec, boolean spotlight,
-        boolean dataChannelSignaling, boolean ignoreDisconnectWebSocket, boolean recordingBlock, boolean e2ee) {
+        boolean dataChannelSignaling, boolean ignoreDisconnectWebSocket, boolean recordingBlock, boolean e2ee,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<SpeechTerms> speech) {
     /** Nothing of all that. */
     public static final Capabilities NONE = new Capabilities(false, false, false, false, false, false, false);
+
+    public Capabilities {
+        speech = speech == null ? Optional.empty() : speech; // from a node that streams nothing yet
+    }
+
+    /** With nothing for audio streaming. */
+    public Capabilities(boolean simulcast, boolean simulcastMulticodec, boolean spotlight, boolean dataChannelSignaling,
+            boolean ignoreDisconnectWebSocket, boolean recordingBlock, boolean e2ee) {
+        this(simulcast, simulcastMulticodec, spotlight, dataChannelSignaling, ignoreDisconnectWebSocket, recordingBlock,
+                e2ee, Optional.empty());
+    }
+
+    /** The same with what is said for audio streaming, as far as anything is. */
+    public Capabilities withSpeech(Optional<String> language, Optional<Boolean> streamed) {
+        SpeechTerms before = speech.orElse(SpeechTerms.NONE);
+        SpeechTerms after = new SpeechTerms(language.orElse(before.language()), !streamed.orElse(!before.blocked()));
+        return new Capabilities(simulcast, simulcastMulticodec, spotlight, dataChannelSignaling,
+                ignoreDisconnectWebSocket, recordingBlock, e2ee,
+                Optional.of(after).filter(terms -> !terms.equals(SpeechTerms.NONE)));
+    }
 
     /** The same with other data channels; without signaling by them a connection ends with its WebSocket. */
     public Capabilities withDataChannels(boolean signaling, boolean ignoresDisconnectWebSocket) {
         return new Capabilities(simulcast, simulcastMulticodec, spotlight, signaling,
-                signaling && ignoresDisconnectWebSocket, recordingBlock, e2ee);
+                signaling && ignoresDisconnectWebSocket, recordingBlock, e2ee, speech);
     }
 
     /** The same, left out of recordings or not. */
     public Capabilities withRecordingBlock(boolean on) {
         return new Capabilities(simulcast, simulcastMulticodec, spotlight, dataChannelSignaling,
-                ignoreDisconnectWebSocket, on, e2ee);
+                ignoreDisconnectWebSocket, on, e2ee, speech);
     }
 
     /** The same with or without simulcast. */
     public Capabilities withSimulcast(boolean on) {
         return new Capabilities(on, simulcastMulticodec, spotlight, dataChannelSignaling, ignoreDisconnectWebSocket,
-                recordingBlock, e2ee);
+                recordingBlock, e2ee, speech);
     }
 
     /** The same with or without spotlight. */
     public Capabilities withSpotlight(boolean on) {
         return new Capabilities(simulcast, simulcastMulticodec, on, dataChannelSignaling, ignoreDisconnectWebSocket,
-                recordingBlock, e2ee);
+                recordingBlock, e2ee, speech);
     }
 
     /** Adds the two that webhooks, logs and lists tell of every connection. */

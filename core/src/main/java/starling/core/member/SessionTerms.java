@@ -13,10 +13,12 @@ import java.util.Optional;
  * @param filters the channel's forwarding filters to begin with, as {@link ForwardingFilters#text}; empty = none
  * @param recording that begins with it, as {@link RecordingOrder#text}; empty = none
  * @param spotlight in which all its members are; empty = none
+ * @param audioStreaming whether that begins with it
  */
 public record SessionTerms(int maxConnections, String metadata, String filters,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) String recording,
-        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<SessionSpotlight> spotlight) {
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<SessionSpotlight> spotlight,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean audioStreaming) {
     /** A session of which nothing was said. */
     public static final SessionTerms NONE = new SessionTerms(0, "");
     /** Longest {@link #metadata}: it crosses nodes together with other things, within 256 KiB. */
@@ -31,6 +33,12 @@ public record SessionTerms(int maxConnections, String metadata, String filters,
         spotlight = spotlight == null ? Optional.empty() : spotlight; // likewise
     }
 
+    /** Without audio streaming. */
+    public SessionTerms(int maxConnections, String metadata, String filters, String recording,
+            Optional<SessionSpotlight> spotlight) {
+        this(maxConnections, metadata, filters, recording, spotlight, false);
+    }
+
     /** Without filters. */
     public SessionTerms(int maxConnections, String metadata) {
         this(maxConnections, metadata, "", "", Optional.empty());
@@ -38,7 +46,12 @@ public record SessionTerms(int maxConnections, String metadata, String filters,
 
     /** The same, recorded from the beginning. */
     public SessionTerms recorded(RecordingOrder order) {
-        return new SessionTerms(maxConnections, metadata, filters, order.text(), spotlight);
+        return new SessionTerms(maxConnections, metadata, filters, order.text(), spotlight, audioStreaming);
+    }
+
+    /** The same, with audio streaming from the beginning or without. */
+    public SessionTerms streamed(boolean on) {
+        return new SessionTerms(maxConnections, metadata, filters, recording, spotlight, on);
     }
 
     /**
@@ -67,7 +80,7 @@ public record SessionTerms(int maxConnections, String metadata, String filters,
 
     /** The same with this one. */
     public SessionTerms withSpotlight(Optional<SessionSpotlight> other) {
-        return new SessionTerms(maxConnections, metadata, filters, recording, other);
+        return new SessionTerms(maxConnections, metadata, filters, recording, other, audioStreaming);
     }
 
     /** Whether somebody must count the connections. */

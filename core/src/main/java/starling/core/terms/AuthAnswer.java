@@ -13,6 +13,7 @@ import starling.core.json.Json;
 import starling.core.json.JsonText;
 import starling.core.media.Codec;
 import starling.core.member.FilterReader;
+import starling.core.member.SpeechTerms;
 import starling.core.member.SpotlightTerms;
 import starling.core.member.VideoParameters;
 import starling.core.sdp.OpusParameters;
@@ -43,9 +44,9 @@ public record AuthAnswer(AuthVerdict verdict, String problem, List<String> ignor
             "signaling_notify_ice_connection_state", "simulcast", "simulcast_encodings", "simulcast_rid",
             "simulcast_request_rid", "simulcast_rpc_rids", "spotlight", SpotlightTerms.NUMBER, SpotlightTerms.FOCUS_RID,
             SpotlightTerms.UNFOCUS_RID, "spotlight_encodings", INCOMING_LOSS, OUTGOING_LOSS,
-            "recording_block");
+            "recording_block", "audio_streaming", SpeechTerms.LANGUAGE);
     /** Switches of what this version does not have: to switch it off is no news. */
-    private static final Set<String> OFF_ANYWAY = Set.of("simulcast_multicodec", "audio_streaming", "stats_exporter");
+    private static final Set<String> OFF_ANYWAY = Set.of("simulcast_multicodec", "stats_exporter");
 
     public AuthAnswer {
         ignored = List.copyOf(ignored);
@@ -98,7 +99,8 @@ public record AuthAnswer(AuthVerdict verdict, String problem, List<String> ignor
                 new ServiceOverrides(answer.flag("signaling_notify"),
                         answer.flag("signaling_notify_ice_connection_state"), answer.flag("rtc_stats"),
                         answer.flag("cluster_affinity"), seconds(answer), percent(answer, INCOMING_LOSS),
-                        percent(answer, OUTGOING_LOSS), answer.flag("recording_block")),
+                        percent(answer, OUTGOING_LOSS), answer.flag("recording_block"),
+                        answer.flag("audio_streaming"), answer.text(SpeechTerms.LANGUAGE)),
                 FilterReader.read(answer));
     }
 

@@ -8,6 +8,7 @@ import starling.core.json.Json;
 import starling.core.member.Capabilities;
 import starling.core.member.ChannelCounts;
 import starling.core.member.SimulcastTerms;
+import starling.core.member.SpeechTerms;
 
 /**
  * Whether a client may enter.
@@ -35,6 +36,7 @@ public record AuthQuestion(ConnectionId connectionId, ChannelId channelId, Objec
             request.spotlight().putInto(fields);
         }
         request.media().putInto(fields);
+        capabilities.speech().ifPresent(speech -> fields.put(SpeechTerms.LANGUAGE, speech.language()));
         fields.put("data_channel_signaling", capabilities.dataChannelSignaling());
         fields.put("ignore_disconnect_websocket", capabilities.ignoreDisconnectWebSocket());
         if (!request.messaging().isEmpty()) {

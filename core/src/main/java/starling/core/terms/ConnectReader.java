@@ -16,6 +16,7 @@ import starling.core.member.ForwardingFilters;
 import starling.core.member.MediaTerms;
 import starling.core.member.Role;
 import starling.core.member.SimulcastTerms;
+import starling.core.member.SpeechTerms;
 import starling.core.member.SpotlightTerms;
 import starling.core.member.VideoParameters;
 import starling.core.messaging.MessagingChannel;
@@ -75,9 +76,8 @@ public final class ConnectReader {
         VideoParameters parameters = video.map(fields -> VideoParameters.read(fields, "").allowedBy(settings.connect()))
                 .orElse(VideoParameters.NONE);
 
-        // Nothing here needs them, but a client is to learn of its mistake.
+        // Nothing here needs it, but a client is to learn of its mistake.
         connect.flag("multistream", true);
-        connect.text("audio_streaming_language_code");
         ForwardingFilters filters = FilterReader.read(connect).orElse(ForwardingFilters.NONE);
         if (filters.values() > MAX_FILTER_VALUES) {
             connect.blame(connect.has(FilterReader.MANY) ? FilterReader.MANY : FilterReader.ONE,
@@ -85,7 +85,7 @@ public final class ConnectReader {
         }
         List<MessagingChannel> messaging = DeclaredChannels.read(connect).orElse(List.of());
         MediaTerms media = new MediaTerms(isOn("audio"), opus, isOn("video"), videoCodec, parameters, videoBitRate);
-        Capabilities capabilities = capabilities();
+        Capabilities capabilities = capabilities().withSpeech(connect.text(SpeechTerms.LANGUAGE), Optional.empty());
         SimulcastTerms simulcast = SimulcastTerms.read(connect, settings.defaults().simulcastEncoding());
         SpotlightTerms spotlight = SpotlightTerms.read(connect, settings.defaults().spotlight());
         if (!media.audio() && !media.video() && !capabilities.dataChannelSignaling()) {

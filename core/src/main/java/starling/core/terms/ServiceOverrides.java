@@ -1,5 +1,6 @@
 package starling.core.terms;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Optional;
 import starling.core.media.RtpLoss;
 import starling.core.member.Capabilities;
@@ -15,16 +16,27 @@ import starling.core.member.Capabilities;
  * @param incomingLoss so many percent of its RTP packets are dropped
  * @param outgoingLoss the same of those for it
  * @param recordingBlock whether it is left out of recordings
+ * @param audioStreaming whether its sound may go to the speech gateway
+ * @param language in which it speaks
  */
 public record ServiceOverrides(Optional<Boolean> notifies, Optional<Boolean> notifiesIceState,
         Optional<Boolean> rtcStats, Optional<Boolean> affinity, Optional<Integer> lifetimeSeconds,
-        Optional<Integer> incomingLoss, Optional<Integer> outgoingLoss, Optional<Boolean> recordingBlock) {
+        Optional<Integer> incomingLoss, Optional<Integer> outgoingLoss, Optional<Boolean> recordingBlock,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> audioStreaming,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> language) {
     static final ServiceOverrides NONE = new ServiceOverrides(Optional.empty(), Optional.empty(), Optional.empty(),
-            Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+            Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
+            Optional.empty(), Optional.empty());
+
+    public ServiceOverrides {
+        audioStreaming = audioStreaming == null ? Optional.empty() : audioStreaming; // from a node that streams nothing yet
+        language = language == null ? Optional.empty() : language; // likewise
+    }
 
     /** What becomes of what the client asked for. */
     Capabilities applyTo(Capabilities asked) {
-        return asked.withRecordingBlock(recordingBlock.orElse(asked.recordingBlock()));
+        return asked.withRecordingBlock(recordingBlock.orElse(asked.recordingBlock())).withSpeech(language,
+                audioStreaming);
     }
 
     public RtpLoss loss() {
