@@ -25,12 +25,12 @@ public record SessionAnswer(SessionTerms terms, Optional<RecordingTerms> recordi
         List<String> ignored) {
     private static final String MAX_CONNECTIONS = "trial_max_connections";
     private static final String METADATA = "session_metadata";
+    private static final String STREAMING = "audio_streaming";
     private static final String RECORDING = "recording";
     private static final Set<String> KNOWN = Set.of(MAX_CONNECTIONS, METADATA, SpotlightTerms.NUMBER, FilterReader.ONE,
-            FilterReader.MANY,
+            FilterReader.MANY, STREAMING, STREAMING + "_auto",
             RECORDING, RECORDING + "_expire_time", RECORDING + "_split_duration", RECORDING + "_split_only",
             RECORDING + "_metadata", RECORDING + "_format");
-    private static final Set<String> OFF_ANYWAY = Set.of("audio_streaming", "audio_streaming_auto");
 
     public SessionAnswer {
         ignored = List.copyOf(ignored);
@@ -58,9 +58,12 @@ public record SessionAnswer(SessionTerms terms, Optional<RecordingTerms> recordi
         Optional<RecordingTerms> recording = answer.flag(RECORDING, false)
                 ? Optional.of(RecordingTerms.read(answer, RECORDING + "_", limits))
                 : Optional.empty();
-        SessionTerms terms = new SessionTerms(max, metadata, filters, "", spotlight);
+        // Streams come and go with those who speak in any case, so the two mean the same.
+        boolean auto = answer.flag(STREAMING + "_auto", false);
+        SessionTerms terms = new SessionTerms(max, metadata, filters, "", spotlight,
+                answer.flag(STREAMING, false) || auto);
         return answer.problem().map(SessionAnswer::failed).orElseGet(
-                () -> new SessionAnswer(terms, recording, "", IgnoredItems.of(object.get(), KNOWN, OFF_ANYWAY)));
+                () -> new SessionAnswer(terms, recording, "", IgnoredItems.of(object.get(), KNOWN, Set.of())));
     }
 
     private static String metadata(Fields answer) {
