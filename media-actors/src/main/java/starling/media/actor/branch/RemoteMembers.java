@@ -17,6 +17,7 @@ import starling.media.channel.Audience;
 import starling.media.channel.HubNews;
 import starling.media.channel.MembersHash;
 import starling.media.channel.NodeLife;
+import starling.media.move.LatestMoves;
 
 /**
  * Which members of a channel are on which other node, by what the channel's bookkeeping has told. Turns its messages, whole
