@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import starling.api.stats.HistoryJson;
 import starling.cluster.members.AllMembers;
 import starling.cluster.members.MembersActor;
 import starling.core.health.ChannelJudge;

@@ -1,4 +1,4 @@
-package starling.api.operation;
+package starling.api.stats;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -16,12 +16,12 @@ import starling.core.member.SimulcastTerms;
 import starling.media.members.ConnectionHistory;
 
 /** What flowed over one connection's line as JSON: stretches of seconds that were alike, the latest first. */
-final class HistoryJson {
+public final class HistoryJson {
     private HistoryJson() {}
 
-    static ObjectNode of(ConnectionId connection, ConnectionHistory history, Instant now) {
+    public static ObjectNode of(ConnectionId connection, ConnectionHistory history, Instant now) {
         ObjectNode json = JsonNodeFactory.instance.objectNode().put("timestamp", Notify.timestamp(now))
-                .put(Ids.CONNECTION_ID, connection.value());
+                .put("connection_id", connection.value());
         ArrayNode line = json.putArray("line");
         for (Stretch stretch : history.line()) {
             if (!stretch.isAbsent()) {
