@@ -62,6 +62,7 @@ import starling.media.port.ResourceAnswer;
 import starling.media.port.ResourceRequest;
 import starling.media.port.RtcReport;
 import starling.media.port.SignalingSocket;
+import starling.media.streaming.AudioStreamingPort;
 
 /** Which connections and branches live on this node; written by their actors, read from any thread. */
 public final class LocalRegistry implements BranchPort, MemberPort, BranchRegister, NodeEvents {
@@ -90,6 +91,7 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
     private volatile RecorderPort recorder = RecorderPort.NONE;
     private volatile PastCalls past = PastCalls.NONE;
     private volatile CapturePort captures = CapturePort.NONE;
+    private volatile AudioStreamingPort streams = AudioStreamingPort.NONE;
 
     private record Local(Branch branch, ActorRef<BranchCommand> actor, SessionTally tally) {}
 
@@ -514,6 +516,16 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
     /** By whom connections here are captured. */
     public void captures(CapturePort by) {
         captures = by;
+    }
+
+    @Override
+    public AudioStreamingPort streams() {
+        return streams;
+    }
+
+    /** By whom connections here are streamed. */
+    public void streams(AudioStreamingPort by) {
+        streams = by;
     }
 
     /** Sockets open now, those that have not said {@code connect} yet included. */

@@ -32,6 +32,8 @@ import starling.core.spotlight.HeardSpeaker;
         @JsonSubTypes.Type(value = BranchNews.Check.class, name = "check"),
         @JsonSubTypes.Type(value = BranchNews.Filters.class, name = "filters"),
         @JsonSubTypes.Type(value = BranchNews.Recording.class, name = "recording"),
+        @JsonSubTypes.Type(value = BranchNews.Streaming.class, name = "streaming"),
+        @JsonSubTypes.Type(value = BranchNews.ToListeners.class, name = "to-listeners"),
         @JsonSubTypes.Type(value = BranchNews.Heard.class, name = "heard"),
         @JsonSubTypes.Type(value = BranchNews.Speaking.class, name = "speaking"),
         @JsonSubTypes.Type(value = BranchNews.Focus.class, name = "focus"),
@@ -165,6 +167,31 @@ public sealed interface BranchNews {
         public Recording {
             requireNonNull(channel, "channel");
             requireNonNull(order, "order");
+        }
+    }
+
+    /**
+     * Whether the channel's audio is streamed, as the branch knows it; comes before a summary if it ever was, and answers
+     * {@link HubNews.Streaming}.
+     *
+     * @param revision the larger, the newer
+     */
+    record Streaming(ChannelId channel, long life, long revision, boolean on) implements BranchNews {
+        public Streaming {
+            requireNonNull(channel, "channel");
+        }
+    }
+
+    /**
+     * For the members of other branches who want the results of audio streaming.
+     *
+     * @param json the complete message
+     * @param push false: it is a notify event
+     */
+    record ToListeners(ChannelId channel, long life, String json, boolean push) implements BranchNews {
+        public ToListeners {
+            requireNonNull(channel, "channel");
+            requireNonNull(json, "json");
         }
     }
 

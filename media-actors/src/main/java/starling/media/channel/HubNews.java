@@ -28,6 +28,8 @@ import starling.core.spotlight.HeardSpeaker;
         @JsonSubTypes.Type(value = HubNews.Checked.class, name = "checked"),
         @JsonSubTypes.Type(value = HubNews.Filters.class, name = "filters"),
         @JsonSubTypes.Type(value = HubNews.Recording.class, name = "recording"),
+        @JsonSubTypes.Type(value = HubNews.Streaming.class, name = "streaming"),
+        @JsonSubTypes.Type(value = HubNews.ToListeners.class, name = "to-listeners"),
         @JsonSubTypes.Type(value = HubNews.Heard.class, name = "heard"),
         @JsonSubTypes.Type(value = HubNews.Focus.class, name = "focus"),
         @JsonSubTypes.Type(value = HubNews.FocusSoon.class, name = "focus-soon"),
@@ -157,6 +159,20 @@ public sealed interface HubNews {
     record Recording(long life, long revision, String order) implements HubNews {
         public Recording {
             requireNonNull(order, "order");
+        }
+    }
+
+    /**
+     * Whether the channel's audio is streamed; outside the numbered stream, too.
+     *
+     * @param revision the larger, the newer
+     */
+    record Streaming(long life, long revision, boolean on) implements HubNews {}
+
+    /** What another branch has said by {@link BranchNews.ToListeners}; not said again if it is lost. */
+    record ToListeners(String json, boolean push) implements HubNews {
+        public ToListeners {
+            requireNonNull(json, "json");
         }
     }
 

@@ -35,6 +35,11 @@ public interface MediaTap {
         return Long.MAX_VALUE;
     }
 
+    /** False: it gets sound alone, and the sender is asked for no key frames and no encodings on its account. */
+    default boolean takesVideo() {
+        return true;
+    }
+
     /** The last call. */
     default void onClosed(long nowNanos) {}
 }

@@ -12,6 +12,7 @@ import starling.media.move.MovePort;
 import starling.media.port.RecorderPort;
 import starling.media.port.ResourceAnswer;
 import starling.media.port.ResourceRequest;
+import starling.media.streaming.AudioStreamingPort;
 
 /** What operations may do with the members of this node's channels. Answers at once, from any thread. */
 public interface MemberPort {
@@ -112,6 +113,11 @@ public interface MemberPort {
     /** Shows what members here send and get. */
     default CapturePort captures() {
         return CapturePort.NONE;
+    }
+
+    /** Knows who of the members here wants the results of audio streaming. */
+    default AudioStreamingPort streams() {
+        return AudioStreamingPort.NONE;
     }
 
     /** Hands members here to other nodes, and takes theirs. */

@@ -3,6 +3,7 @@ package starling.media.port;
 import java.time.Instant;
 import java.util.Optional;
 import starling.core.id.ChannelId;
+import starling.core.id.SessionId;
 import starling.core.json.JsonText;
 import starling.core.member.FocusedMember;
 import starling.core.member.Member;
@@ -87,6 +88,16 @@ public sealed interface ChannelReport {
             return facts.member().channelId();
         }
     }
+
+    /**
+     * Something about audio streaming.
+     *
+     * @param type as the webhook names it
+     * @param speaker whose stream is meant; empty: the session's
+     * @param data a JSON object
+     */
+    record Streamed(ChannelId channel, String type, SessionId session, Optional<Member> speaker, JsonText data,
+            Instant at) implements ChannelReport {}
 
     /**
      * Something about a recording.

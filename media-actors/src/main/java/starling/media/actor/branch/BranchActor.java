@@ -127,6 +127,8 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
                 .onMessage(BranchRecording.Expired.class, this::onRecordingExpired)
                 .onMessage(BranchSpotlight.Spoken.class, this::onSpoken)
                 .onMessage(BranchSpotlight.Retry.class, this::onSpotlightRetry)
+                .onMessage(BranchStreaming.Result.class, this::onStreamResult)
+                .onMessage(BranchStreaming.Failed.class, this::onStreamFailed)
                 .onSignal(PostStop.class, this::onPostStop)
                 .build();
     }
@@ -162,6 +164,7 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
         session.reports().createdHere(entry, now);
         recording.announced(entry);
         spotlight.announced(entry);
+        session.streaming().arrived(entry);
         book.joined(entry, members.announcedSize());
         flushLater();
     }
@@ -182,6 +185,7 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
             return this;
         }
         recording.left(message.connection());
+        session.streaming().left(message.connection());
         places.forget(message.connection());
         hearing.remote().moves().left(message.connection(), entry.moves());
         book.left(message.connection());
@@ -237,6 +241,7 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
             spotlight.adopt(now);
             flushLater();
         }
+        session.streaming().heard(message.news());
         hearing.heard(message.news());
         moves.coming().answer();
         return this;
@@ -347,6 +352,16 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
         return this;
     }
 
+    private Behavior<BranchCommand> onStreamResult(BranchStreaming.Result message) {
+        session.streaming().result(message, hearing.remote().hasBranches());
+        return this;
+    }
+
+    private Behavior<BranchCommand> onStreamFailed(BranchStreaming.Failed message) {
+        session.streaming().failed(message, hearing.remote().hasBranches());
+        return this;
+    }
+
     private Behavior<BranchCommand> onStop(BranchCommand.Stop message) {
         stopped = true;
         return Behaviors.stopped();
@@ -356,12 +371,14 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
     private Behavior<BranchCommand> onPostStop(PostStop signal) {
         for (ChannelMembers.Entry entry : List.copyOf(members.all())) {
             entry.actor.tell(new ConnectionCommand.Ended(CloseReason.CHANNEL_UNAVAILABLE));
+            session.streaming().left(entry.member.connectionId());
             members.remove(entry.member.connectionId());
             session.reports().left(entry, ConnectionEnd.of(CloseReason.CHANNEL_UNAVAILABLE), branch.now());
         }
         SessionEnd end = stopped ? SessionEnd.TERMINATED_API : SessionEnd.SERVER_SHUTDOWN;
         boolean alone = hearing.isAlone() && !moves.going().isWaiting();
         recording.end(session.endsWith(end, alone));
+        session.streaming().end(session.endsWith(end, alone));
         places.end();
         moves.coming().end();
         moves.going().end();

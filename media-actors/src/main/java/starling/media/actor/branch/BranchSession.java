@@ -40,6 +40,7 @@ final class BranchSession implements SessionGate.Door {
     private final ChannelReports reports;
     private final BranchRecording recording;
     private final BranchSpotlight spotlight;
+    private final BranchStreaming streaming;
     private final SessionGate gate;
     private final Consumer<BranchCommand.Join> enter;
     private final boolean shared;
@@ -72,6 +73,7 @@ final class BranchSession implements SessionGate.Door {
                 members);
         this.recording = new BranchRecording(branch, members, reports);
         this.spotlight = new BranchSpotlight(branch, members, reports);
+        this.streaming = new BranchStreaming(branch, members, reports);
         this.gate = new SessionGate(branch, shared, members, reports, this);
     }
 
@@ -93,6 +95,10 @@ final class BranchSession implements SessionGate.Door {
 
     BranchSpotlight spotlight() {
         return spotlight;
+    }
+
+    BranchStreaming streaming() {
+        return streaming;
     }
 
     /** Whether other nodes may have branches: then only the bookkeeping knows who is the last. */
@@ -280,6 +286,7 @@ final class BranchSession implements SessionGate.Door {
         }
         recording.begin(terms.recording());
         recording.news().ifPresent(node.cluster()::tell);
+        streaming.begin(terms.audioStreaming());
         idleIfEmpty();
     }
 

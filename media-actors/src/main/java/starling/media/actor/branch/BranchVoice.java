@@ -53,6 +53,7 @@ final class BranchVoice {
         filters.news().ifPresent(node.cluster()::tell);
         session.recording().news().ifPresent(node.cluster()::tell);
         session.spotlight().news().ifPresent(node.cluster()::tell);
+        session.streaming().beforeSummary();
         book.summary(session.session(), members.size(), members.countsHere(), branch.now())
                 .forEach(node.cluster()::tell);
         session.gate().report();

@@ -119,6 +119,7 @@ final class ComingMembers {
         entry.actor.tell(new ConnectionCommand.Joined(branch.self(), session.session()));
         session.recording().arrived(entry);
         session.spotlight().arrived(entry);
+        session.streaming().arrived(entry);
         parts.bitRate().arrived(entry);
         return !known && !member.tracks().isEmpty();
     }

@@ -111,6 +111,7 @@ final class GoingMembers {
         onward.watch(id);
         parts.filters().left(id);
         session.recording().departed(id);
+        session.streaming().left(id);
         parts.book().departed(entry);
         if (entry.counted) {
             members.remove(id);

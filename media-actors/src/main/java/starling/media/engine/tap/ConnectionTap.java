@@ -23,7 +23,9 @@ public final class ConnectionTap implements TimerWheel.Expiry {
         audio = new TrackTap(sources, tools, new TrackKey(connection, MediaKind.AUDIO), tap);
         video = new TrackTap(sources, tools, new TrackKey(connection, MediaKind.VIDEO), tap);
         audio.open();
-        video.open();
+        if (tap.takesVideo()) {
+            video.open();
+        }
         onTimer(tools.nowNanos());
     }
 
