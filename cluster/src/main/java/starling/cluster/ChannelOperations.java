@@ -2,6 +2,7 @@ package starling.cluster;
 
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import starling.cluster.channel.StreamingChanged;
 import starling.cluster.members.AllMembers;
 import starling.cluster.move.MovedChannel;
 import starling.cluster.node.ClusterException;
@@ -38,6 +39,9 @@ public interface ChannelOperations {
      * @return empty: there are none
      */
     CompletionStage<Optional<MovedChannel>> move(MemberSelection selection, String node);
+
+    /** Begins or ends the audio streaming of a channel, on all its nodes. */
+    CompletionStage<StreamingChanged> stream(ChannelId channel, boolean on);
 
     /** The forwarding filters of channels and connections. */
     FilterOperations filters();

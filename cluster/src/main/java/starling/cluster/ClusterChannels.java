@@ -6,6 +6,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import starling.cluster.channel.SpotlightChanged;
+import starling.cluster.channel.StreamingChanged;
 import starling.cluster.members.AllMembers;
 import starling.cluster.membership.MemberNode;
 import starling.cluster.move.ClusterMoves;
@@ -20,11 +21,12 @@ import starling.media.members.MemberSelection;
 /**
  * What there is to ask of channels, put together.
  *
- * @param spotlight asks a channel's bookkeeping
+ * @param spotlight and {@code streaming}: ask a channel's bookkeeping
  * @param moves empty while this node is in no cluster, not even one of its own
  */
 record ClusterChannels(AllMembers members, FilterOperations filters, RecordingOperations recordings,
         BiFunction<ChannelId, SpotlightChange, CompletionStage<SpotlightChanged>> spotlight,
+        BiFunction<ChannelId, Boolean, CompletionStage<StreamingChanged>> streaming,
         Supplier<Optional<ClusterMoves>> moves) implements ChannelOperations {
 
     @Override
@@ -44,6 +46,11 @@ record ClusterChannels(AllMembers members, FilterOperations filters, RecordingOp
     @Override
     public CompletionStage<SpotlightChange.Outcome> change(ChannelId channel, SpotlightChange change) {
         return ClusterFilters.orUnreachable(spotlight.apply(channel, change).thenApply(SpotlightChanged::outcome));
+    }
+
+    @Override
+    public CompletionStage<StreamingChanged> stream(ChannelId channel, boolean on) {
+        return ClusterFilters.orUnreachable(streaming.apply(channel, on));
     }
 
     @Override

@@ -22,6 +22,7 @@ import starling.media.members.ListedChannel;
 import starling.media.members.ListedConnection;
 import starling.media.members.PastCalls;
 import starling.media.port.RtpForwardingPort;
+import starling.media.streaming.AudioStreamingPort;
 
 /** The operator's hand on this node. */
 record LocalControl(ThisNode node, Supplier<NodeStatistics> count, VanishedSessions vanishedSessions,
@@ -31,6 +32,11 @@ record LocalControl(ThisNode node, Supplier<NodeStatistics> count, VanishedSessi
     @Override
     public NodeDrain drain() {
         return node.drain();
+    }
+
+    @Override
+    public AudioStreamingPort streams() {
+        return node.registry().streams();
     }
 
     @Override

@@ -20,6 +20,7 @@ import starling.media.members.ListedChannel;
 import starling.media.members.ListedConnection;
 import starling.media.members.PastCalls;
 import starling.media.port.RtpForwardingPort;
+import starling.media.streaming.AudioStreamingPort;
 
 /** What an operator may do with this one node, and see of it. Any thread may call; nothing blocks. */
 public interface NodeControl {
@@ -36,6 +37,9 @@ public interface NodeControl {
 
     /** Sends what connections of this node send to other programs. */
     RtpForwardingPort forwarding();
+
+    /** Takes the sound of connections of this node to the speech gateway. */
+    AudioStreamingPort streams();
 
     /** Whether the application may look at the metadata of notify events, and change it. */
     boolean notifyMetadataExt();

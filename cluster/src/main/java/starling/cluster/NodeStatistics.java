@@ -4,6 +4,7 @@ import starling.media.engine.NodeMediaStats;
 import starling.media.port.AuthPort;
 import starling.media.port.NodeCounters;
 import starling.media.port.RecordingCounts;
+import starling.media.streaming.StreamingCounts;
 
 /**
  * Everything a node counts since its start.
@@ -11,4 +12,4 @@ import starling.media.port.RecordingCounts;
  * @param ongoing connections at this moment
  */
 public record NodeStatistics(String version, int ongoing, NodeCounters.Counts counts, NodeMediaStats media,
-        AuthPort.Counts auth, RecordingCounts recording) {}
+        AuthPort.Counts auth, RecordingCounts recording, StreamingCounts streaming) {}

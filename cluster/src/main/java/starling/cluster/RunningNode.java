@@ -104,6 +104,8 @@ final class RunningNode implements StarlingNode {
                 new ClusterRecordings(recording, cluster),
                 (channel, change) -> ClusterSystem.change(cluster.get(), channel,
                         (self, replyTo) -> new ChannelActor.ChangeSpotlight(self, change, replyTo)),
+                (channel, on) -> ClusterSystem.change(cluster.get(), channel,
+                        (self, replyTo) -> new ChannelActor.ChangeStreaming(self, on, replyTo)),
                 () -> cluster.get().flatMap(ClusterSystem::moves));
         this.journal = journal;
         this.recorder = recorder;
@@ -118,6 +120,7 @@ final class RunningNode implements StarlingNode {
         try {
             return launch(settings, media, listeners);
         } catch (RuntimeException | Error e) {
+            listeners.streams().close();
             media.close();
             throw e;
         }
@@ -164,12 +167,14 @@ final class RunningNode implements StarlingNode {
                 new PacketCaptures.Node(name.value(), local.version(), settings.capture().decrypted()),
                 Clocks.SYSTEM, CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS));
         registry.captures(captures);
+        registry.streams(listeners.streams());
         NodeEvents events = NodeEvents.all(registry, counters, journal.events(), forwardings, captures, new MoveLog(),
                 listeners.events());
         Recorder recorder = Recorder.start(Path.of(settings.recording().directory()), settings.webhooks().label(),
                 name.value(), media, events, Clocks.SYSTEM);
         NodeContext context = new NodeContext(forActors(settings, name), Clocks.SYSTEM, random, media, supervisor,
-                limit, events, new Approval(listeners.auth(), listeners.sessions()), rpc, recorder);
+                limit, events, new Approval(listeners.auth(), listeners.sessions()), rpc, recorder,
+                listeners.streams());
         // What the parent of all connections knows must outlive a fault in handling one message.
         Behavior<NodeActor.Command> guardian = Behaviors.supervise(NodeActor.create(context, registry))
                 .onFailure(SupervisorStrategy.resume());
@@ -182,7 +187,7 @@ final class RunningNode implements StarlingNode {
             RelayExchange relay = new RelayExchange(media, name.value(), () -> members(supervisor), System::nanoTime);
             LocalControl control = new LocalControl(node,
                     () -> new NodeStatistics(local.version(), limit.count(), counters.counts(), media.totals(),
-                            listeners.auth().counts(), recorder.counts()),
+                            listeners.auth().counts(), recorder.counts(), listeners.streams().counts()),
                     journal.vanished(), supervisor::overview, settings.signaling().notifyMetadataExt(), forwardings);
             return new RunningNode(system, supervisor, backbone, node, relay, control, rpc, journal, recorder,
                     forwardings, settings.recording());
@@ -306,6 +311,7 @@ final class RunningNode implements StarlingNode {
         backbone.ifPresent(Backbone::close);
         recorder.close();
         forwardings.close();
+        node.registry().streams().close();
         node.media().close();
     }
 

@@ -15,6 +15,7 @@ import starling.cluster.channel.ChannelActor;
 import starling.cluster.channel.FiltersChanged;
 import starling.cluster.channel.RecordingChanged;
 import starling.cluster.channel.SpotlightChanged;
+import starling.cluster.channel.StreamingChanged;
 import starling.cluster.journal.LostSession;
 import starling.cluster.journal.PurgeReportActor;
 import starling.cluster.members.MembersActor;
@@ -86,6 +87,7 @@ import starling.media.move.MoveRequest;
 import starling.media.port.Branch;
 import starling.media.port.ResourceAnswer;
 import starling.media.port.ResourceRequest;
+import starling.media.streaming.AudioStreamingPort;
 
 /** An example of every message that crosses nodes, the same each time. */
 final class MessageExamples {
@@ -232,6 +234,17 @@ final class MessageExamples {
                 new MembersActor.TakeCapture(MEMBER.connectionId(), "c0ffee", true, asker()),
                 new MembersActor.Captured(new CapturedPart(CapturedPart.State.CONNECTION_ENDED, 20_000,
                         new byte[]{0x0A, 0x0D, 0x0D, 0x0A}, 1L << 33, 1)),
+                new ChannelActor.BranchSays(NODE, new BranchNews.Streaming(BRANCH.channel(), 5, 6, true)),
+                new ChannelActor.BranchSays(NODE, new BranchNews.ToListeners(BRANCH.channel(), 5, "{}", true)),
+                new BranchesActor.ToBranch(BRANCH.channel(), new HubNews.Streaming(5, 6, true)),
+                new BranchesActor.ToBranch(BRANCH.channel(), new HubNews.ToListeners("{}", true)),
+                new BranchesActor.ToBranch(BRANCH.channel(),
+                        new HubNews.SessionOpen(5, BRANCH.session(), SessionTerms.NONE.streamed(true))),
+                new ChannelActor.ChangeStreaming(NODE, true, asker()), new StreamingChanged(true, true),
+                new MembersActor.ListSubscriptions(BRANCH.channel(),
+                        Optional.of(new ConnectionId(BRANCH.session().value())), asker()),
+                new MembersActor.Subscriptions(
+                        List.of(new AudioStreamingPort.Subscription(new ConnectionId(BRANCH.session().value()), true))),
                 new MembersActor.TellRecorder(new RecordingId(BRANCH.session().value()),
                         new RecordingPart(List.of("{\"a\":1}"), List.of("{}"), true), asker()),
                 new MembersActor.AskRecorder(new RecordingId(BRANCH.session().value()), 100, asker()),

@@ -84,6 +84,10 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
     public record ChangeRecording(NodeRef contacted, RecordingChange change,
             ActorRef<RecordingChanged> replyTo) implements Change {}
 
+    /** Begins or ends the channel's audio streaming. */
+    public record ChangeStreaming(NodeRef contacted, boolean on,
+            ActorRef<StreamingChanged> replyTo) implements Change {}
+
     /** Changes who has the focus, or how many may. */
     public record ChangeSpotlight(NodeRef contacted, SpotlightChange change,
             ActorRef<SpotlightChanged> replyTo) implements Change {}
@@ -296,6 +300,8 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
             filters.replyTo().tell(shared.filters().change(filters.contacted(), filters.change()));
         } else if (message instanceof ChangeRecording recording) {
             recording.replyTo().tell(shared.recording().change(recording.change()));
+        } else if (message instanceof ChangeStreaming streaming) {
+            streaming.replyTo().tell(shared.streaming().change(streaming.on()));
         } else if (message instanceof ChangeSpotlight spotlight) {
             spotlight.replyTo().tell(new SpotlightChanged(shared.spotlight().change(spotlight.change())));
             settle(); // the session's terms may be others

@@ -7,11 +7,12 @@ import starling.cluster.membership.NodeRef;
 import starling.media.channel.BranchNews;
 import starling.media.channel.HubNews;
 
-/** All that holds for a whole channel beside its session: its forwarding filters, its recording, and who has the focus. Not thread safe. */
+/** All that holds for a whole channel beside its session: its forwarding filters, its recording, its audio streaming, and who has the focus. Not thread safe. */
 final class SharedValues {
     private final FilterDesk filters;
     private final RecordingDesk recording;
     private final SpotlightDesk spotlight;
+    private final StreamingDesk streaming;
     private final List<SharedValue<?>> all;
 
     SharedValues(ChannelBook book, BiConsumer<NodeRef, HubNews> send, SessionDesk session, long focusDelayNanos,
@@ -19,7 +20,8 @@ final class SharedValues {
         filters = new FilterDesk(book, send);
         recording = new RecordingDesk(book, send);
         spotlight = new SpotlightDesk(book, send, session, focusDelayNanos, nanoClock);
-        all = List.of(filters, recording, spotlight);
+        streaming = new StreamingDesk(book, send);
+        all = List.of(filters, recording, spotlight, streaming);
     }
 
     FilterDesk filters() {
@@ -34,6 +36,10 @@ final class SharedValues {
         return spotlight;
     }
 
+    StreamingDesk streaming() {
+        return streaming;
+    }
+
     /**
      * A branch tells something that may be about one of them.
      *
@@ -44,6 +50,10 @@ final class SharedValues {
             filters.heard(node, told);
         } else if (news instanceof BranchNews.Recording told) {
             recording.heard(node, told);
+        } else if (news instanceof BranchNews.Streaming told) {
+            streaming.heard(node, told);
+        } else if (news instanceof BranchNews.ToListeners told) {
+            streaming.heard(node, told);
         } else if (news instanceof BranchNews.OfSpotlight told) {
             spotlight.heard(node, told, known);
         } else if (news instanceof BranchNews.OfSession) {

@@ -40,6 +40,7 @@ import starling.media.members.MemberSelection;
 import starling.media.members.SpotlightWish;
 import starling.media.port.ResourceAnswer;
 import starling.media.port.ResourceRequest;
+import starling.media.streaming.AudioStreamingPort.Subscription;
 
 /**
  * The way to the members of channels, wherever in the cluster they are: each question is answered by the nodes that they are connected to.
@@ -224,6 +225,13 @@ public final class AllMembers {
     public CompletionStage<List<MemberMetadata>> metadata(ChannelId channel) {
         return list(done(here.metadata(channel, Optional.empty(), Integer.MAX_VALUE)), MembersActor.Metadata.class,
                 (after, to) -> new MembersActor.ListMetadata(channel, after, to), MemberMetadata::connection);
+    }
+
+    /** Who of a channel's established connections wants the results of audio streaming, in no order. */
+    public CompletionStage<List<Subscription>> subscriptions(ChannelId channel) {
+        return list(done(here.streams().subscriptions(channel, Optional.empty(), Integer.MAX_VALUE)),
+                MembersActor.Subscriptions.class, (after, to) -> new MembersActor.ListSubscriptions(channel, after, to),
+                Subscription::connection);
     }
 
     /**

@@ -34,6 +34,7 @@ import starling.media.members.RtcStatsPage;
 import starling.media.members.SpotlightWish;
 import starling.media.port.ResourceAnswer;
 import starling.media.port.ResourceRequest;
+import starling.media.streaming.AudioStreamingPort.Subscription;
 
 /**
  * Answers what other nodes ask about the members of this one. Each question is a message that says itself how it is answered; {@link AllMembers}
@@ -224,6 +225,32 @@ public final class MembersActor {
         @Override
         public Optional<ConnectionId> next() {
             return page.last() ? Optional.empty() : behind(page.receivers(), 1, FilterPort.ReceiverFilters::connection);
+        }
+    }
+
+    /** Asks who of the {@value #PAGE} established connections behind {@code after} wants the results of audio streaming. */
+    public record ListSubscriptions(ChannelId channel, Optional<ConnectionId> after,
+            ActorRef<Subscriptions> replyTo) implements Question<Subscriptions> {
+        @Override
+        public CompletionStage<Subscriptions> answer(MemberPort here) {
+            return done(new Subscriptions(here.streams().subscriptions(channel, after, PAGE)));
+        }
+    }
+
+    /** A page; a short one is the last. */
+    public record Subscriptions(List<Subscription> items) implements Page<Subscription, ConnectionId> {
+        public Subscriptions {
+            items = List.copyOf(items);
+        }
+
+        @Override
+        public List<Subscription> listed() {
+            return items;
+        }
+
+        @Override
+        public Optional<ConnectionId> next() {
+            return behind(items, PAGE, Subscription::connection);
         }
     }
 
