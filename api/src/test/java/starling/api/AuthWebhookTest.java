@@ -72,7 +72,7 @@ class AuthWebhookTest {
     @Test
     void shouldLetInWhomTheApplicationLetsInOnItsTerms() throws Exception {
         receiver.answers(200, "{\"allowed\":true,\"client_id\":\"alice\",\"metadata\":{\"n\":1},\"video\":false,"
-                + "\"ipv4_address\":\"198.51.100.9\",\"audio_streaming\":true}");
+                + "\"ipv4_address\":\"198.51.100.9\",\"stats_exporter\":true}");
         Conversation client = connect();
         JsonNode offer = JSON.readTree(client.next());
         assertEquals("offer alice {\"n\":1} false", offer.path("type").textValue() + " "
@@ -133,7 +133,7 @@ class AuthWebhookTest {
                 "internal.jsonl")) {
             assertFalse(Files.readString(dir.resolve("log").resolve(file)).contains("sesame"), file);
         }
-        assertTrue(Files.readString(dir.resolve("log/sora.jsonl")).contains("item=audio_streaming"));
+        assertTrue(Files.readString(dir.resolve("log/sora.jsonl")).contains("item=stats_exporter"));
     }
 
     private void refused(String answer, int status, String reason) throws Exception {

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletionStage;
 import starling.cluster.ChannelOperations;
 import starling.cluster.FilterOperations;
 import starling.cluster.RecordingOperations;
+import starling.cluster.channel.StreamingChanged;
 import starling.cluster.members.AllMembers;
 import starling.cluster.move.MoveTally;
 import starling.cluster.move.MovedChannel;
@@ -97,6 +98,12 @@ public final class FakeChannels implements ChannelOperations {
     @Override
     public FilterOperations filters() {
         return filters;
+    }
+
+    /** The room is not streamed. */
+    @Override
+    public CompletionStage<StreamingChanged> stream(ChannelId channel, boolean on) {
+        return CompletableFuture.completedStage(new StreamingChanged(channel.equals(ROOM), false));
     }
 
     /** The room is not recorded until somebody begins. */

@@ -43,6 +43,8 @@ import starling.media.port.ConnectionLimit;
 import starling.media.port.NodeCounters;
 import starling.media.port.RecordingCounts;
 import starling.media.port.RtpForwardingPort;
+import starling.media.streaming.AudioStreamingPort;
+import starling.media.streaming.StreamingCounts;
 
 /** A node with 7 connections, none of which it finds but one. */
 public final class FakeControl implements NodeControl {
@@ -88,6 +90,11 @@ public final class FakeControl implements NodeControl {
     @Override
     public RtpForwardingPort forwarding() {
         return forwarding;
+    }
+
+    @Override
+    public AudioStreamingPort streams() {
+        return AudioStreamingPort.NONE;
     }
 
     @Override
@@ -185,7 +192,8 @@ public final class FakeControl implements NodeControl {
                                 new LoopHistogram.Observed(List.of(5L, 0L, 2L, 0L, 0L, 0L, 0L, 1L), 13.5)),
                         List.of(new RelayPeerStats("node-02@127.0.0.2", new RelayPeerStats.Sent(1, 2, 5, 9),
                                 new RelayPeerStats.Received(3, 4, 6, 7, 8, 10)))),
-                new AuthPort.Counts(20, 5, 3), new RecordingCounts(1 << 20, 12, 34));
+                new AuthPort.Counts(20, 5, 3), new RecordingCounts(1 << 20, 12, 34),
+                new StreamingCounts(6, 1, 900, 40, 18, 2));
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import starling.api.tls.ClientTls;
 import starling.api.tls.ServerTls;
 import starling.api.webhook.WebhookClient;
 import starling.cluster.node.NodeStartException;
@@ -46,14 +47,19 @@ final class NamedFilesCheck {
     private void read() {
         certificate("tls_").ifPresent(files -> problems
                 .addAll(ServerTls.problems(new TlsSettings(Optional.of(files), Optional.empty()))));
-        Optional<CertificateFiles> own = certificate("webhook_tls_");
-        problems.addAll(WebhookClient.problems(new WebhookTlsSettings(file("webhook_tls_verify_cacert_file"),
-                own.map(CertificateFiles::fullChain), own.map(CertificateFiles::privateKey))));
+        problems.addAll(WebhookClient.problems(clientFiles(ClientTls.WEBHOOKS)));
+        problems.addAll(new ClientTls(ClientTls.AUDIO_STREAMING, clientFiles(ClientTls.AUDIO_STREAMING)).problems());
         try {
             ClusterTrust.secrets(new ClusterSecretSettings(List.of(), file("cluster_secret_file")));
         } catch (NodeStartException e) {
             problems.add(e.getMessage());
         }
+    }
+
+    private WebhookTlsSettings clientFiles(String prefix) {
+        Optional<CertificateFiles> own = certificate(prefix);
+        return new WebhookTlsSettings(file(prefix + "verify_cacert_file"), own.map(CertificateFiles::fullChain),
+                own.map(CertificateFiles::privateKey));
     }
 
     private Optional<CertificateFiles> certificate(String prefix) {

@@ -36,6 +36,12 @@ enum OperationError {
     RTP_FORWARDING_ALREADY_STARTED("RtpForwardingAlreadyStarted"),
     /** The connection's RTP is not forwarded. */
     RTP_FORWARDING_NOT_FOUND("RtpForwardingNotFound"),
+    /** The node has no {@code audio_streaming_url}. */
+    AUDIO_STREAMING_DISABLED("AudioStreamingDisabled"),
+    /** The channel's audio is streamed already. */
+    AUDIO_STREAMING_ALREADY_STARTED("AudioStreamingAlreadyStarted"),
+    /** The channel's audio is not streamed. */
+    AUDIO_STREAMING_NOT_FOUND("AudioStreamingNotFound"),
     /** What is wanted of a capture cannot be; the message names the member. */
     INVALID_CAPTURE("InvalidCapture"),
     /** Somebody captures this connection already. */

@@ -60,6 +60,7 @@ public final class TargetDispatcher {
                 new FilterCalls(owner, channels.filters()).all(), new MetadataCalls(owner, members, node).all(),
                 new RecordingCalls(owner, members, channels.recordings(), clock).all(),
                 new ForwardingCalls(owner, node.forwarding()).all(), new CaptureCalls(members).all(),
+                new AudioStreamingCalls(owner, channels, node.streams()).all(),
                 new StatisticsCalls(owner, members, node, clock).all(), new RtcStatsCalls(owner, members, node).all(),
                 new DiagnosisCalls(members, clock).all(),
                 List.of(new MoveCalls(channels).operation(), new StatsReport(cluster, node, webhooks).operation()))

@@ -169,6 +169,9 @@ public final class ChannelWebhooks implements AutoCloseable {
     }
 
     private WebhookDelivery delivery(ChannelReport report) {
+        if (report instanceof ChannelReport.Streamed streamed) {
+            return streamed.speaker().isEmpty() ? sessionDelivery : eventDelivery;
+        }
         return ReportFacts.session(report).isPresent() || isForSessions(report) ? sessionDelivery : eventDelivery;
     }
 
@@ -192,6 +195,8 @@ public final class ChannelWebhooks implements AutoCloseable {
                 tellVanished(vanished);
             } else if (report instanceof ChannelReport.Recorded recorded) {
                 tellRecorded(recorded);
+            } else if (report instanceof ChannelReport.Streamed streamed) {
+                delivery(streamed).send(streamed.channel(), events.streamed(streamed), false);
             } else if (report instanceof ChannelReport.FocusChanged changed) {
                 eventDelivery.send(changed.channel(), events.focusChanged(changed), false);
             } else {

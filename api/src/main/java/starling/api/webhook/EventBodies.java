@@ -89,6 +89,19 @@ final class EventBodies {
         return body;
     }
 
+    /** Of audio streaming; those without a speaker are for the session webhook. */
+    ObjectNode streamed(ChannelReport.Streamed report) {
+        ObjectNode body = start(report.type(), SessionId.random(random).value(), report.at())
+                .put("channel_id", report.channel().value()).put("session_id", report.session().value());
+        report.speaker().ifPresent(member -> {
+            body.put("role", member.role().text()).put("client_id", member.clientId().value())
+                    .put("bundle_id", member.bundleId().value()).put("connection_id", member.connectionId().value());
+            member.details().ifPresent(details -> details.eventMetadata().putInto(body, "event_metadata"));
+            report.data().putInto(body, "data");
+        });
+        return body;
+    }
+
     /** {@code spotlight.focused} and {@code spotlight.unfocused}. */
     ObjectNode focusChanged(ChannelReport.FocusChanged report) {
         ObjectNode body = envelope(report.focus().event(), report.facts());

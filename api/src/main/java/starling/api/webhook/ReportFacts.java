@@ -16,6 +16,9 @@ final class ReportFacts {
         if (report instanceof ChannelReport.Recorded recorded) {
             return recorded.type();
         }
+        if (report instanceof ChannelReport.Streamed streamed) {
+            return streamed.type();
+        }
         if (report instanceof ChannelReport.FocusChanged changed) {
             return changed.focus().event();
         }

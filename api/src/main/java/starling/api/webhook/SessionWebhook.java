@@ -5,6 +5,7 @@ import java.net.URI;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -40,10 +41,12 @@ public final class SessionWebhook implements SessionPort {
     private final AuthLog log;
     private final WebhookCounters counters;
     private final RecordingTerms.Limits limits;
+    private final boolean hasGateway;
     private final IgnoredItemsLog ignored = new IgnoredItemsLog("SESSION");
 
     private SessionWebhook(Optional<URI> url, WebhookClient client, WebhookSource source, AuthLog log,
-            WebhookCounters counters, RecordingTerms.Limits limits) {
+            WebhookCounters counters, RecordingTerms.Limits limits, boolean hasGateway) {
+        this.hasGateway = hasGateway;
         this.url = url;
         this.client = client;
         this.source = source;
@@ -59,7 +62,7 @@ public final class SessionWebhook implements SessionPort {
                 new WebhookSource(settings.webhooks().label(), settings.nodeName(), version),
                 new AuthLog(files.lines(LogFile.SESSION_WEBHOOK)::write,
                         files.lines(LogFile.SESSION_WEBHOOK_ERROR)::write, Optional.empty(), InstantSource.system()),
-                counters, settings.recording().limits());
+                counters, settings.recording().limits(), settings.audioStreaming().url().isPresent());
     }
 
     @Override
@@ -93,8 +96,12 @@ public final class SessionWebhook implements SessionPort {
         counters.count(WebhookKind.SESSION.successful);
         log.done(body, text.isBlank() ? "" : text);
         ignored.tell(read.ignored());
-        return Optional.of(read.recording().map(wanted -> read.terms().recorded(
-                new RecordingOrder(RecordingId.random(RANDOM), session, Instant.now(), wanted))).orElse(read.terms()));
+        if (read.terms().audioStreaming() && !hasGateway) {
+            ignored.tell(List.of("audio_streaming"));
+        }
+        SessionTerms terms = read.terms().streamed(read.terms().audioStreaming() && hasGateway);
+        return Optional.of(read.recording().map(wanted -> terms.recorded(
+                new RecordingOrder(RecordingId.random(RANDOM), session, Instant.now(), wanted))).orElse(terms));
     }
 
     private Optional<SessionTerms> unanswered(ObjectNode body, Throwable failure) {

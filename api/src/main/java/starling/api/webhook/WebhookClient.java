@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -26,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
+import starling.api.tls.ClientTls;
 import starling.core.settings.WebhookSettings;
 import starling.core.settings.WebhookTlsSettings;
 
@@ -80,7 +81,7 @@ public final class WebhookClient implements AutoCloseable {
         threads.allowCoreThreadTimeOut(true);
         builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
                 .followRedirects(HttpClient.Redirect.NEVER).proxy(HttpClient.Builder.NO_PROXY).executor(threads);
-        WebhookTls.context(settings.tls()).ifPresent(builder::sslContext);
+        new ClientTls(ClientTls.WEBHOOKS, settings.tls()).context().ifPresent(builder::sslContext);
     }
 
     private synchronized HttpClient client() {
@@ -92,7 +93,7 @@ public final class WebhookClient implements AutoCloseable {
 
     /** Every mistake in the files that the settings name, a line each for the operator; empty: they can be used. */
     public static List<String> problems(WebhookTlsSettings settings) {
-        return WebhookTls.problems(settings);
+        return new ClientTls(ClientTls.WEBHOOKS, settings).problems();
     }
 
     /** Requests that may wait for their answers at the same time, of all who ask. */

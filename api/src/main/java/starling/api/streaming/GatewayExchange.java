@@ -1,0 +1,154 @@
+package starling.api.streaming;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.apache.hc.core5.http.ContentType;
+import org.apache.hc.core5.http.EntityDetails;
+import org.apache.hc.core5.http.Header;
+import org.apache.hc.core5.http.HttpException;
+import org.apache.hc.core5.http.HttpRequest;
+import org.apache.hc.core5.http.HttpResponse;
+import org.apache.hc.core5.http.HttpStatus;
+import org.apache.hc.core5.http.impl.BasicEntityDetails;
+import org.apache.hc.core5.http.nio.AsyncClientExchangeHandler;
+import org.apache.hc.core5.http.nio.CapacityChannel;
+import org.apache.hc.core5.http.nio.DataStreamChannel;
+import org.apache.hc.core5.http.nio.RequestChannel;
+import org.apache.hc.core5.http.protocol.HttpContext;
+import org.jspecify.annotations.Nullable;
+import starling.core.json.Fields;
+import starling.core.json.JsonText;
+import starling.core.streaming.ResultLines;
+import starling.core.terms.CloseText;
+
+/** One request to the gateway: sound up, results down, both at once. The library's thread calls; any other may ask how it goes. */
+final class GatewayExchange implements AsyncClientExchangeHandler {
+    private static final int MAX_REASON_BYTES = 200;
+
+    /**
+     * How it has ended.
+     *
+     * @param refused whether the gateway has said that another attempt is of no use
+     */
+    record End(String reason, boolean refused) {}
+
+    private final HttpRequest request;
+    private final RequestSound sound;
+    private final ResultLines lines;
+    private final AtomicReference<End> end = new AtomicReference<>();
+    private volatile boolean answered;
+
+    GatewayExchange(HttpRequest request, RequestSound sound, Consumer<JsonText> results) {
+        this.request = request;
+        this.sound = sound;
+        this.lines = new ResultLines(result -> {
+            results.accept(result);
+            Fields fields = new Fields(result.members());
+            if (fields.text("type").filter("error"::equals).isPresent()) {
+                end.compareAndSet(null, new End("the gateway has given up: "
+                        + CloseText.cut(fields.text("reason").orElse("no reason"), MAX_REASON_BYTES), true));
+            }
+        }, System.nanoTime());
+    }
+
+    RequestSound sound() {
+        return sound;
+    }
+
+    /** Whether the gateway has begun a good answer. */
+    boolean isAnswered() {
+        return answered;
+    }
+
+    /** Empty while it goes on. */
+    Optional<End> end() {
+        return Optional.ofNullable(end.get());
+    }
+
+    /** The first reason counts. */
+    void end(String reason) {
+        end.compareAndSet(null, new End(reason, false));
+    }
+
+    @Override
+    public void produceRequest(RequestChannel channel, HttpContext context) throws HttpException, IOException {
+        channel.sendRequest(request, new BasicEntityDetails(-1, ContentType.APPLICATION_OCTET_STREAM), context);
+    }
+
+    @Override
+    public int available() {
+        return end.get() == null ? sound.available() : 0;
+    }
+
+    @Override
+    public void produce(DataStreamChannel channel) throws IOException {
+        if (end.get() == null) {
+            sound.write(channel);
+        }
+    }
+
+    @Override
+    public void consumeInformation(HttpResponse response, HttpContext context) {
+        // Says nothing of the outcome.
+    }
+
+    @Override
+    public void consumeResponse(HttpResponse response, @Nullable EntityDetails body, HttpContext context) {
+        if (response.getCode() != HttpStatus.SC_OK) {
+            end("the gateway answers with status " + response.getCode()
+                    + " (expected: 200; check the path of audio_streaming_url, and the language code)");
+        } else if (body == null) {
+            streamEnd(List.of());
+        } else {
+            answered = true;
+        }
+    }
+
+    @Override
+    public void updateCapacity(CapacityChannel channel) throws IOException {
+        if (end.get() == null) {
+            channel.update(GatewayClient.WINDOW_BYTES);
+        }
+    }
+
+    @Override
+    public synchronized void consume(ByteBuffer bytes) {
+        if (end.get() == null) {
+            lines.read(bytes, System.nanoTime());
+            lines.problem().ifPresent(problem -> end("the gateway answers with " + problem));
+        }
+        bytes.position(bytes.limit());
+    }
+
+    @Override
+    public void streamEnd(@Nullable List<? extends Header> trailers) {
+        over("the gateway has ended the stream");
+    }
+
+    @Override
+    public void failed(Exception cause) {
+        over(CloseText.cut(cause.getClass().getSimpleName() + ": " + cause.getMessage(), MAX_REASON_BYTES)
+                + (answered ? "" : " (expected: a gateway that speaks HTTP/2 at audio_streaming_url)"));
+    }
+
+    @Override
+    public void cancel() {
+        over("the connection to the gateway is closed");
+    }
+
+    @Override
+    public void releaseResources() {
+        // Its end is told by one of the others, or found by a time-out.
+    }
+
+    private synchronized void over(String reason) {
+        if (end.get() == null) {
+            lines.end();
+            end(reason);
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package starling.api.tls;
+
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import starling.core.settings.WebhookTlsSettings;
+
+/**
+ * Whom the node trusts when it calls others, and as whom it shows itself, from PEM files.
+ *
+ * @param prefix of the keys that name the files
+ */
+public record ClientTls(String prefix, WebhookTlsSettings settings) {
+    public static final String WEBHOOKS = "webhook_tls_";
+    public static final String AUDIO_STREAMING = "audio_streaming_tls_";
+
+    /** Empty: the machine's defaults are right. */
+    public Optional<SSLContext> context() throws IOException {
+        if (settings.caCertificates().isEmpty() && settings.fullChain().isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(keys(), trust(), null);
+            return Optional.of(context);
+        } catch (GeneralSecurityException e) {
+            throw new IOException("the files of " + prefix + " settings cannot be used together: " + e.getMessage(), e);
+        }
+    }
+
+    /** Every mistake in the files, a line each; empty: they can be used. */
+    public List<String> problems() {
+        List<String> problems = new ArrayList<>();
+        for (Part part : List.<Part>of(this::trust, this::keys)) {
+            try {
+                part.read();
+            } catch (IOException e) {
+                problems.add(e.getMessage());
+            } catch (GeneralSecurityException e) {
+                problems.add("the files of " + prefix + " settings cannot be used together: " + e.getMessage());
+            }
+        }
+        return problems;
+    }
+
+    private interface Part {
+        Object read() throws IOException, GeneralSecurityException;
+    }
+
+    /** Null: the machine's. */
+    private TrustManager[] trust() throws IOException, GeneralSecurityException {
+        return settings.caCertificates().isEmpty()
+                ? null
+                : KeyStores.trusted(new PemFile(prefix + "verify_cacert_file", settings.caCertificates().get()));
+    }
+
+    /** Null: none. */
+    private KeyManager[] keys() throws IOException, GeneralSecurityException {
+        return settings.fullChain().isEmpty()
+                ? null
+                : KeyStores.own(new PemFile(prefix + "fullchain_file", settings.fullChain().get()),
+                        new PemFile(prefix + "privkey_file", settings.privateKey().orElseThrow()));
+    }
+}
