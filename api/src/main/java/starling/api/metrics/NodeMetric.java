@@ -41,6 +41,18 @@ public enum NodeMetric {
             "Connections that have moved from this node to another.", s -> s.counts().movedAway()), //
     MOVED_HERE("total_connection_moved_here", "connections_moved_here_total",
             "Connections that have moved from another node to this one.", s -> s.counts().movedHere()), //
+    AUDIO_STREAMS("", "audio_streams", "Connections whose sound is to go to the speech gateway.",
+            s -> s.streaming().streams()), //
+    AUDIO_STREAMS_BROKEN("", "audio_streams_broken", "Those of them whose stream has failed and does not work again.",
+            s -> s.streaming().broken()), //
+    AUDIO_STREAMING_SENT("", "audio_streaming_sent_packets_total", "Packets sent to the speech gateway.",
+            s -> s.streaming().sentPackets()), //
+    AUDIO_STREAMING_DROPPED("", "audio_streaming_dropped_packets_total",
+            "Packets that the speech gateway did not take in time.", s -> s.streaming().droppedPackets()), //
+    AUDIO_STREAMING_RESULTS("", "audio_streaming_results_total", "Results of the speech gateway.",
+            s -> s.streaming().results()), //
+    AUDIO_STREAMING_FAILURES("", "audio_streaming_failures_total", "Requests to the speech gateway that have failed.",
+            s -> s.streaming().failures()), //
     SIGNALING_ERRORS("", "signaling_errors_total",
             "Connections ended because of what the client said, or did not say in time.",
             s -> s.counts().signalingErrors()), //
