@@ -288,6 +288,7 @@ async function newConnection(options) {
   const { default: sdk } = options.sdk ? await import(options.sdk) : { default: Sora };
   const wanted = { audio, video, clientId: options.clientId, signalingNotifyMetadata: options.metadata, simulcast: options.simulcast, spotlight: options.spotlight,
     simulcastRequestRid: options.simulcastRequestRid,
+    audioStreamingLanguageCode: options.language,
     dataChannelSignaling: options.dataChannelSignaling, ignoreDisconnectWebSocket: options.ignoreDisconnectWebSocket,
     dataChannels: options.messages };
   if (options.role !== 'recvonly' && video) {

@@ -17,6 +17,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -138,6 +139,23 @@ class SessionWebhookTest {
         assertEquals("[STATUS, the answer is no JSON object, trial_max_connections has a wrong type or value, TIMEOUT]",
                 lines("session_webhook_error.jsonl").stream().map(line -> line.path("error").textValue()).toList()
                         .toString());
+    }
+
+    @Test
+    void shouldBeginAudioStreamingWithTheSessionAndTellOfIt() throws Exception {
+        node.stop();
+        Path conf = Files.writeString(dir.resolve("sora.conf"), "audio_streaming_url = http://127.0.0.1:" + freePort() + "/speech\n",
+                StandardOpenOption.APPEND);
+        node = new Main(new PrintStream(OutputStream.nullOutputStream()), new EventLoopNodeStart())
+                .start("--config", conf.toString()).orElseThrow();
+        receiver.answers(200, "{\"audio_streaming\":true}");
+        String session = connect("room").offer().path("session_id").textValue();
+
+        assertEquals("room", told("audio-streaming.started", session).path("channel_id").textValue());
+        call("Sora_20230628.TerminateSession", "{\"channel_id\":\"room\",\"session_id\":\"" + session + "\"}");
+
+        told("audio-streaming.stopped", session);
+        told("session.destroyed", session);
     }
 
     private void refused(int status, String answer) throws Exception {

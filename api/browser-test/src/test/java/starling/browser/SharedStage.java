@@ -1,6 +1,7 @@
 package starling.browser;
 
 import java.util.concurrent.atomic.AtomicInteger;
+import starling.partition.FreePorts;
 
 /** What all browser tests share, those that run side by side, too: clusters, one driver, one browser. Everything ends after the last test. */
 final class SharedStage implements AutoCloseable {
@@ -15,9 +16,13 @@ final class SharedStage implements AutoCloseable {
             data_channel_messaging = true
             default_spotlight_number = 2
             auth_webhook_url = %s
+            audio_streaming_url = http://127.0.0.1:%d/speech
+            audio_streaming_header = true
+            audio_streaming_retry_interval = 1 s
             """;
 
     private final AtomicInteger names = new AtomicInteger();
+    private final int gatewayPort = FreePorts.freePorts(1, "127.0.0.1");
     private final Backend backend;
     private final Cluster cluster;
     private final OneAttempt<Cluster> spread;
@@ -30,7 +35,7 @@ final class SharedStage implements AutoCloseable {
                 ? question.path("metadata").toString()
                 : "{\"allowed\":true}");
         cluster = Cluster.start("cluster", "127.0.0.2", PATIENT);
-        spread = new OneAttempt<>(() -> Cluster.start("spread", "127.0.42.", SPREAD.formatted(backend.url())));
+        spread = new OneAttempt<>(() -> Cluster.start("spread", "127.0.42.", SPREAD.formatted(backend.url(), gatewayPort)));
         pages = PageServer.start();
         driver = Driver.start();
         browser = launch(Browser.Kind.CHROMIUM, "shared",
@@ -45,6 +50,11 @@ final class SharedStage implements AutoCloseable {
     /** Here whichever node is asked serves. */
     Cluster spread() {
         return spread.get();
+    }
+
+    /** Where {@link #spread} expects a speech gateway. */
+    int gatewayPort() {
+        return gatewayPort;
     }
 
     PageServer pages() {

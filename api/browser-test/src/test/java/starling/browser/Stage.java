@@ -53,6 +53,11 @@ final class Stage implements AutoCloseable {
         return new Participant(in.open(shared.pages().url()));
     }
 
+    /** Where {@link #spread} expects a speech gateway, on 127.0.0.1. */
+    int gatewayPort() {
+        return shared.gatewayPort();
+    }
+
     PageServer pages() {
         return shared.pages();
     }
