@@ -144,7 +144,8 @@ class SessionWebhookTest {
     @Test
     void shouldBeginAudioStreamingWithTheSessionAndTellOfIt() throws Exception {
         node.stop();
-        Path conf = Files.writeString(dir.resolve("sora.conf"), "audio_streaming_url = http://127.0.0.1:" + freePort() + "/speech\n",
+        Path conf = Files.writeString(dir.resolve("sora.conf"),
+                "audio_streaming_url = http://127.0.0.1:" + freePort() + "/speech\n",
                 StandardOpenOption.APPEND);
         node = new Main(new PrintStream(OutputStream.nullOutputStream()), new EventLoopNodeStart())
                 .start("--config", conf.toString()).orElseThrow();

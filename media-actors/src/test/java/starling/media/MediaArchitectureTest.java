@@ -40,7 +40,8 @@ class MediaArchitectureTest {
     void shouldKeepOutOfWhatKnowsNoActors(String packages) {
         noClasses().that()
                 .resideInAnyPackage("starling.media.port..", "starling.media.channel..", "starling.media.members..",
-                        "starling.media.tls..", "starling.media.forwarding..", "starling.media.capture..", "starling.media.streaming..")
+                        "starling.media.tls..", "starling.media.forwarding..", "starling.media.capture..",
+                        "starling.media.streaming..")
                 .should()
                 .dependOnClassesThat().resideInAPackage(packages).check(MEDIA);
     }
@@ -50,7 +51,8 @@ class MediaArchitectureTest {
     void shouldShowOfTheEngineOnlyItsContract() {
         noClasses().that()
                 .resideInAnyPackage("starling.media.actor..", "starling.media.port..", "starling.media.channel..",
-                        "starling.media.members..", "starling.media.forwarding..", "starling.media.capture..", "starling.media.streaming..")
+                        "starling.media.members..", "starling.media.forwarding..", "starling.media.capture..",
+                        "starling.media.streaming..")
                 .should().dependOnClassesThat().resideInAPackage("starling.media.engine.*..").check(MEDIA);
     }
 

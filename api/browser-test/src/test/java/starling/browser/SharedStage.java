@@ -35,7 +35,8 @@ final class SharedStage implements AutoCloseable {
                 ? question.path("metadata").toString()
                 : "{\"allowed\":true}");
         cluster = Cluster.start("cluster", "127.0.0.2", PATIENT);
-        spread = new OneAttempt<>(() -> Cluster.start("spread", "127.0.42.", SPREAD.formatted(backend.url(), gatewayPort)));
+        spread = new OneAttempt<>(
+                () -> Cluster.start("spread", "127.0.42.", SPREAD.formatted(backend.url(), gatewayPort)));
         pages = PageServer.start();
         driver = Driver.start();
         browser = launch(Browser.Kind.CHROMIUM, "shared",
