@@ -182,6 +182,9 @@ public final class ChannelWebhooks implements AutoCloseable {
     }
 
     private WebhookDelivery delivery(ChannelReport report) {
+        if (report instanceof ChannelReport.Streamed streamed) {
+            return streamed.speaker().isEmpty() ? sessionDelivery : eventDelivery;
+        }
         return ReportFacts.session(report).isPresent() || isForSessions(report) ? sessionDelivery : eventDelivery;
     }
 
@@ -207,6 +210,8 @@ public final class ChannelWebhooks implements AutoCloseable {
                 tellRecorded(recorded);
             } else if (report instanceof Uploaded uploaded) {
                 eventDelivery.send(uploaded.channel(), events.uploaded(uploaded.members(), clock.instant()), false);
+            } else if (report instanceof ChannelReport.Streamed streamed) {
+                delivery(streamed).send(streamed.channel(), events.streamed(streamed), false);
             } else if (report instanceof ChannelReport.FocusChanged changed) {
                 eventDelivery.send(changed.channel(), events.focusChanged(changed), false);
             } else {
