@@ -52,7 +52,8 @@ final class HlsEncoder implements AutoCloseable {
                 "-f sdp -i pipe:0", picture,
                 // Players stall where sound is missing, as while somebody is silent.
                 "-c:a aac -af aresample=async=1000 -f hls -hls_time 2",
-                options.liveOnly() ? "-hls_list_size 10 -hls_flags delete_segments" : "-hls_playlist_type event", PLAYLIST)
+                options.liveOnly() ? "-hls_list_size 10 -hls_flags delete_segments" : "-hls_playlist_type event",
+                PLAYLIST)
                 .split(" "));
     }
 

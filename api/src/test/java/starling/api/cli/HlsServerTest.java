@@ -26,7 +26,9 @@ class HlsServerTest {
         }
         try (HlsServer server = new HlsServer(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), directory)) {
             HttpResponse<String> answer = HttpClient.newHttpClient()
-                    .send(HttpRequest.newBuilder(URI.create("http://" + server.url(InetAddress.getLoopbackAddress()).getAuthority() + path))
+                    .send(HttpRequest
+                            .newBuilder(URI.create(
+                                    "http://" + server.url(InetAddress.getLoopbackAddress()).getAuthority() + path))
                             .method(method, HttpRequest.BodyPublishers.noBody()).build(),
                             HttpResponse.BodyHandlers.ofString());
 

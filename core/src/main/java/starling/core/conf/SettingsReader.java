@@ -197,7 +197,8 @@ public final class SettingsReader {
     /** Reads every part, whatever is wrong with another, so that all mistakes are found; {@link #conf} remembers them. */
     private void parts() {
         for (Part part : List.<Part>of(this::network, this::media, this::signaling, this::cluster, this::journal,
-                this::webhooks, this::eventWebhook, this::tls, new UploadReader(conf)::read, this::ports, this::audioStreaming)) {
+                this::webhooks, this::eventWebhook, this::tls, new UploadReader(conf)::read, this::ports,
+                this::audioStreaming)) {
             try {
                 part.read();
             } catch (InvalidSettingException e) {
