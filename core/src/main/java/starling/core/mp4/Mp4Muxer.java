@@ -139,10 +139,19 @@ public final class Mp4Muxer implements Muxer {
 
     @Override
     public Optional<FinishedFile> finish(long durationMs) throws IOException {
-        if (fragments.hasPictures() || fragments.audioEndTicks() > 0) {
-            fillWithSilence(durationMs);
-        }
         flush();
+        if (fragments.hasPictures() || fragments.audioEndTicks() > 0) {
+            endWithSilence(durationMs);
+        }
         return PlainEnd.write(file, fragments.first, durationMs);
+    }
+
+    private void endWithSilence(long durationMs) {
+        try {
+            fillWithSilence(durationMs);
+            flush();
+        } catch (IOException full) {
+            // The file is as good without it, and may need no more room to be finished.
+        }
     }
 }

@@ -2,6 +2,7 @@ package starling.core.mp4;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -92,6 +93,30 @@ class Mp4RepairTest {
 
         assertArrayEquals(before, file.toBytes());
         assertEquals(3_000, repaired(before));
+    }
+
+    @Test
+    void shouldFinishAShortFileOnADiskThatIsFull() throws IOException {
+        Call call = new Call(file, 1).talk(0, 2_000);
+        call.muxer.flush();
+        file.limit((int) file.size());
+        assertThrows(IOException.class, () -> call.talk(2_000, 4_000));
+
+        assertTrue(call.muxer.finish(4_000).isPresent());
+
+        assertEquals(100, repaired(file.toBytes()));
+    }
+
+    @Test
+    void shouldSayThatItIsPlainOnlyWhenAllElseIsOnTheDisk() throws IOException {
+        List<byte[]> synced = new ArrayList<>();
+        file.afterEachSync(() -> synced.add(file.toBytes()));
+        new Call(file, 1).talk(0, 2_000).muxer.finish(2_000);
+        MemoryFile left = MemoryFile.of(synced.get(0));
+
+        assertFalse(FileHead.isPlain(left));
+        FileHead.makePlain(left);
+        assertArrayEquals(file.toBytes(), left.toBytes());
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.util.Arrays;
 /** A file in memory, on a disk that may be full. */
 public final class MemoryFile implements UnfinishedFile {
     private byte[] b = new byte[1 << 12];
+    private Runnable synced = () -> {};
     private int size;
     private int room = Integer.MAX_VALUE;
     private Runnable changed = () -> {};
@@ -24,6 +25,15 @@ public final class MemoryFile implements UnfinishedFile {
 
     public void afterEachChange(Runnable watcher) {
         changed = watcher;
+    }
+
+    public void afterEachSync(Runnable watcher) {
+        synced = watcher;
+    }
+
+    @Override
+    public void sync() {
+        synced.run();
     }
 
     public byte[] toBytes() {

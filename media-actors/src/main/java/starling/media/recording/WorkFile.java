@@ -95,7 +95,8 @@ class WorkFile implements UnfinishedFile {
     }
 
     /** What has its final name is to be whole even if the power fails. */
-    void sync() throws IOException {
+    @Override
+    public void sync() throws IOException {
         channel.force(true);
     }
 

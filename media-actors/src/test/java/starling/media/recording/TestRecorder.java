@@ -78,7 +78,7 @@ final class TestRecorder {
         }
 
         @Override
-        void sync() {}
+        public void sync() {}
     }
 
     private static final class Tasks extends AbstractExecutorService {
