@@ -2,6 +2,7 @@ package starling.core.conf;
 
 import java.net.Inet6Address;
 import java.net.InetAddress;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -113,16 +114,21 @@ public final class SettingsReader {
     }
 
     private AudioStreamingSettings audioStreaming() throws InvalidSettingException {
-        Optional<CertificateFiles> own = certificate(SettingKeys.AUDIO_STREAMING_TLS_FULLCHAIN_FILE,
-                SettingKeys.AUDIO_STREAMING_TLS_PRIVKEY_FILE);
-        return new AudioStreamingSettings(conf.find(SettingKeys.AUDIO_STREAMING_URL),
+        Optional<URI> url = conf.find(SettingKeys.AUDIO_STREAMING_URL);
+        // Files for no gateway keep no node from starting: released versions ignored these keys.
+        Optional<CertificateFiles> own = url.isEmpty()
+                ? Optional.empty()
+                : certificate(SettingKeys.AUDIO_STREAMING_TLS_FULLCHAIN_FILE,
+                        SettingKeys.AUDIO_STREAMING_TLS_PRIVKEY_FILE);
+        return new AudioStreamingSettings(url,
                 conf.get(SettingKeys.AUDIO_STREAMING_HEADER),
                 conf.find(SettingKeys.DEFAULT_AUDIO_STREAMING_LANGUAGE_CODE).orElse(""),
                 conf.get(SettingKeys.DEFAULT_AUDIO_STREAMING_RESULT_PUSH),
                 conf.get(SettingKeys.AUDIO_STREAMING_TIMEOUT),
                 conf.find(SettingKeys.AUDIO_STREAMING_MAX_RETRIES),
                 conf.get(SettingKeys.AUDIO_STREAMING_RETRY_INTERVAL),
-                new WebhookTlsSettings(conf.find(SettingKeys.AUDIO_STREAMING_TLS_VERIFY_CACERT_FILE),
+                new WebhookTlsSettings(
+                        conf.find(SettingKeys.AUDIO_STREAMING_TLS_VERIFY_CACERT_FILE).filter(file -> url.isPresent()),
                         own.map(CertificateFiles::fullChain), own.map(CertificateFiles::privateKey)));
     }
 

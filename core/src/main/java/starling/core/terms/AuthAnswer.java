@@ -86,6 +86,13 @@ public record AuthAnswer(AuthVerdict verdict, String problem, List<String> ignor
         return new AuthAnswer(new AuthVerdict.Allowed(allowed.overrides().withoutNotifyMetadataExt()), problem, items);
     }
 
+    /** Released versions took any value for the items of audio streaming, so none fails an answer; who may have meant no is not streamed. */
+    private static Optional<Boolean> streaming(Fields answer) {
+        return answer.has("audio_streaming")
+                ? Optional.of(answer.any("audio_streaming").booleanValue())
+                : Optional.empty();
+    }
+
     private static Overrides overrides(Fields answer) {
         return new Overrides(answer.text("client_id", ClientId::isValid).map(ClientId::new),
                 answer.text("bundle_id", BundleId::isValid).map(BundleId::new), media(answer),
@@ -100,7 +107,7 @@ public record AuthAnswer(AuthVerdict verdict, String problem, List<String> ignor
                         answer.flag("signaling_notify_ice_connection_state"), answer.flag("rtc_stats"),
                         answer.flag("cluster_affinity"), seconds(answer), percent(answer, INCOMING_LOSS),
                         percent(answer, OUTGOING_LOSS), answer.flag("recording_block"),
-                        answer.flag("audio_streaming"), answer.text(SpeechTerms.LANGUAGE)),
+                        streaming(answer), Optional.ofNullable(answer.any(SpeechTerms.LANGUAGE).textValue())),
                 FilterReader.read(answer));
     }
 

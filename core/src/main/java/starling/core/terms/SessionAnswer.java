@@ -58,10 +58,10 @@ public record SessionAnswer(SessionTerms terms, Optional<RecordingTerms> recordi
         Optional<RecordingTerms> recording = answer.flag(RECORDING, false)
                 ? Optional.of(RecordingTerms.read(answer, RECORDING + "_", limits))
                 : Optional.empty();
-        // Streams come and go with those who speak in any case, so the two mean the same.
-        boolean auto = answer.flag(STREAMING + "_auto", false);
+        // Streams come and go with those who speak in any case, so the two mean the same. Released versions took any value.
+        boolean auto = answer.any(STREAMING + "_auto").booleanValue();
         SessionTerms terms = new SessionTerms(max, metadata, filters, "", spotlight,
-                answer.flag(STREAMING, false) || auto);
+                answer.any(STREAMING).booleanValue() || auto);
         return answer.problem().map(SessionAnswer::failed).orElseGet(
                 () -> new SessionAnswer(terms, recording, "", IgnoredItems.of(object.get(), KNOWN, Set.of())));
     }

@@ -15,7 +15,8 @@ class SpeechTermsTest {
     @CsvSource(delimiter = '|', value = {"ja-JP | '' | en-US | ja-JP", "'' | '' | en-US | en-US", "'' | '' | '' |",
             "ja-JP | ,\"audio_streaming_language_code\":\"de-DE\" | '' | de-DE",
             "ja-JP | ,\"audio_streaming\":true | '' | ja-JP",
-            "ja-JP | ,\"audio_streaming\":false | en-US |"})
+            "ja-JP | ,\"audio_streaming\":false | en-US |", "ja-JP | ,\"audio_streaming\":\"false\" | en-US |",
+            "ja-JP | ,\"audio_streaming_language_code\":1 | '' | ja-JP"})
     void shouldLetTheWebhookBeatConnectAndThatTheDefault(String asked, String items, String standard, String expected) {
         AuthVerdict.Allowed allowed = (AuthVerdict.Allowed) AuthAnswer.read("{\"allowed\":true" + items + "}")
                 .verdict();
@@ -28,12 +29,14 @@ class SpeechTermsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"audio_streaming, true", "audio_streaming_auto, true", "audio_streaming, false"})
-    void shouldBeginWithTheSession(String key, boolean on) {
-        SessionAnswer answer = SessionAnswer.read("{\"" + key + "\":" + on + "}",
+    @CsvSource({"audio_streaming, true", "audio_streaming_auto, true", "audio_streaming, false",
+            "audio_streaming_auto, 0"})
+    void shouldBeginWithTheSession(String key, String value) {
+        SessionAnswer answer = SessionAnswer.read("{\"" + key + "\":" + value + "}",
                 new RecordingTerms.Limits(100, 10, true));
 
-        assertEquals(on, answer.terms().begunWith(Optional.empty()).audioStreaming());
+        assertEquals("", answer.problem());
+        assertEquals(value.equals("true"), answer.terms().begunWith(Optional.empty()).audioStreaming());
         assertEquals(List.of(), answer.ignored());
     }
 }
