@@ -26,8 +26,8 @@ import starling.media.streaming.StreamingCounts;
 public final class AudioStreams implements AudioStreamingPort {
     /** What a packet may wait for the pump. With headers two share a write, which halves the cost. */
     private static final Duration WITH_HEADERS = Duration.ofMillis(40);
-    /** Without them each goes alone, and those that have waited must be able to catch up. */
-    private static final Duration ONE_BY_ONE = Duration.ofMillis(10);
+    /** Without them each goes alone, and those that have waited must be able to catch up, also packets of 10 ms. */
+    private static final Duration ONE_BY_ONE = Duration.ofMillis(8);
 
     private record Gateway(SpeakerStream.Tools tools, StreamPump pump) {}
 

@@ -60,6 +60,14 @@ final class SpeakerStream {
         ended = true;
     }
 
+    /** After a defect, in place of all further ticks. */
+    void giveUp() {
+        if (link != null) {
+            link.close();
+        }
+        failed(new GatewayExchange.End("a defect of the node; please report it", true), 0, System.nanoTime());
+    }
+
     /** Does what is due; false: nothing ever will be again. */
     boolean tick(long nowNanos) {
         long dropped = queue.dropBefore(nowNanos - MAX_WAIT_NANOS);

@@ -49,6 +49,7 @@ final class StreamPump implements AutoCloseable {
             return stream.tick(nowNanos);
         } catch (RuntimeException e) { // a bug with one stream must not silence all others
             LOG.error("AUDIO-STREAMING-FAILED | a stream is given up", e);
+            stream.giveUp();
             return false;
         }
     }

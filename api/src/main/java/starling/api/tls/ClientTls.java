@@ -8,6 +8,7 @@ import java.util.Optional;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
+import org.jspecify.annotations.Nullable;
 import starling.core.settings.WebhookTlsSettings;
 
 /**
@@ -49,18 +50,19 @@ public record ClientTls(String prefix, WebhookTlsSettings settings) {
     }
 
     private interface Part {
+        @Nullable
         Object read() throws IOException, GeneralSecurityException;
     }
 
     /** Null: the machine's. */
-    private TrustManager[] trust() throws IOException, GeneralSecurityException {
+    private TrustManager @Nullable [] trust() throws IOException, GeneralSecurityException {
         return settings.caCertificates().isEmpty()
                 ? null
                 : KeyStores.trusted(new PemFile(prefix + "verify_cacert_file", settings.caCertificates().get()));
     }
 
     /** Null: none. */
-    private KeyManager[] keys() throws IOException, GeneralSecurityException {
+    private KeyManager @Nullable [] keys() throws IOException, GeneralSecurityException {
         return settings.fullChain().isEmpty()
                 ? null
                 : KeyStores.own(new PemFile(prefix + "fullchain_file", settings.fullChain().get()),

@@ -129,7 +129,7 @@ class AudioStreamsTest {
     @ParameterizedTest
     @CsvSource({"status, 60, status 500", "rubbish, 60, no JSON object", "endless, 60, more than 16384 bytes",
             "flood, 60, too many results", "ends, 60, has ended the stream", "mute, 1, within audio_streaming_timeout",
-            "deaf, 1, within audio_streaming_timeout", "frozen, 1, within audio_streaming_timeout"})
+            "deaf, 1, within audio_streaming_timeout", "frozen, 1, answered"})
     void shouldTryAgainAndGiveUpAsItIsTold(String fault, int timeout, String reason) throws Exception {
         begin(fault,
                 gateway(BAD)

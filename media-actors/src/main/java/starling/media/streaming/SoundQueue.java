@@ -97,7 +97,7 @@ public final class SoundQueue implements MediaTap {
             out.putLong((BigEndian.u64(readHeader, 0) + epochNanos) / 1000).put(readHeader, 8, HEADER_BYTES - 8);
         }
         long at = read.getPlain() + HEADER_BYTES;
-        get(at, out.array(), out.position(), length);
+        get(at, out.array(), out.arrayOffset() + out.position(), length);
         out.position(out.position() + length);
         read.setRelease(at + length);
         return true;
