@@ -23,6 +23,8 @@ final class VideoAssembler implements PacketOrder.Output {
     private long timestamp = -1;
     /** The next packet is the first of its frame. */
     private boolean atBegin;
+    /** Whether the sender marks the ends of frames at all. */
+    private boolean marks;
     private long dropped;
 
     /** @param keyFramesOnRequest false: the sender makes them when it likes, so pictures go on without */
@@ -36,8 +38,9 @@ final class VideoAssembler implements PacketOrder.Output {
     @Override
     public void onPacket(long packetTimestamp, boolean marker, byte[] b, int off, int len, long packetArrivalNanos) {
         if (timestamp >= 0 && timestamp != packetTimestamp) {
-            finish();
-            atBegin = true;
+ // With a key frame to send, browsers discard the packets that wait, which have no numbers yet.
+ finish(marks && payloads.beginsKeyFrame(b, off, len));
+ atBegin = true;
         }
         timestamp = packetTimestamp;
         if (!open && (atBegin || canBegin(b, off, len))) {
@@ -52,7 +55,8 @@ final class VideoAssembler implements PacketOrder.Output {
         }
         atBegin = marker;
         if (marker) {
-            finish();
+ marks = true;
+ finish(false);
         }
     }
 
@@ -100,7 +104,8 @@ final class VideoAssembler implements PacketOrder.Output {
         return needsKeyFrame ? payloads.beginsKeyFrame(b, off, len) : payloads.begins(b, off, len);
     }
 
-    private void finish() {
+    /** @param cut whether its end has never been sent */
+    private void finish(boolean cut) {
         if (!open) {
             return;
         }
@@ -109,6 +114,7 @@ final class VideoAssembler implements PacketOrder.Output {
         if (whole && queue.bytes.length() == 0) {
             return; // parameter sets alone
         }
+        whole &= !cut;
         needsKeyFrame |= !whole && keyFramesOnRequest;
         boolean keyFrame = payloads.keyFrameSize != 0;
         if (!whole || needsKeyFrame && !keyFrame) {

@@ -106,6 +106,18 @@ class LostPicturesTest {
         assertEquals(List.of(KEY, "51"), browser.hex());
     }
 
+    /** No number is missing then. */
+    @Test
+    void shouldLeaveOutAFrameWhoseEndTheSenderHasDiscardedForAKeyFrame() {
+        browser.packet(1_000, 7, true, HexFormat.of().parseHex("10" + KEY));
+        browser.packet(1_001, 8, false, HexFormat.of().parseHex("1051"));
+        browser.packet(1_002, 9, true, HexFormat.of().parseHex("10" + KEY));
+        browser.finish();
+
+        assertEquals(List.of(KEY, KEY), browser.hex());
+        assertEquals(1, browser.frames.droppedPictures());
+    }
+
     @Test
     void shouldNotGrowWithAFrameThatNeverEnds() {
         byte[] payload = new byte[1_200];
