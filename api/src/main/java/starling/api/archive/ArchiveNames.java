@@ -3,9 +3,9 @@ package starling.api.archive;
 import java.util.regex.Pattern;
 
 /** What files are called that belong to a recording. Names from elsewhere are held against these before they become a path. */
-final class ArchiveNames {
+public final class ArchiveNames {
     /** A connection, and how often it had moved to another node if it had. */
-    private static final String STAY = "[0-9A-Z]{26}(?:-move[0-9]{1,9})?";
+    public static final String STAY = "[0-9A-Z]{26}(?:-move[0-9]{1,9})?";
     /** One for each of those, or for each part of what it sent. */
     private static final String ARCHIVE = "(?:archive-" + STAY + "|split-archive-" + STAY + "_[0-9]{4,9})";
     private static final Pattern RECORDING = Pattern.compile("[0-9A-Z]{26}");
@@ -17,7 +17,7 @@ final class ArchiveNames {
     private ArchiveNames() {}
 
     /** The directory is called as the recording. */
-    static boolean isRecording(String name) {
+    public static boolean isRecording(String name) {
         return RECORDING.matcher(name).matches();
     }
 
@@ -34,7 +34,7 @@ final class ArchiveNames {
         return media.substring(0, media.lastIndexOf('.')) + ".json";
     }
 
-    static String report(String recording) {
+    public static String report(String recording) {
         return "report-" + recording + ".json";
     }
 

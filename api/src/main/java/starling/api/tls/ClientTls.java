@@ -26,11 +26,18 @@ public record ClientTls(String prefix, WebhookTlsSettings settings) {
             return Optional.empty();
         }
         try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(keys(), trust(), null);
-            return Optional.of(context);
+            return Optional.of(context(keys(), trust()));
         } catch (GeneralSecurityException e) {
             throw new IOException("the files of " + prefix + " settings cannot be used together: " + e.getMessage(), e);
+        }
+    }
+
+    /** For calls in which the node shows no certificate of its own. */
+    public static SSLContext trusting(PemFile authorities) throws IOException {
+        try {
+            return context(null, KeyStores.trusted(authorities));
+        } catch (GeneralSecurityException e) {
+            throw authorities.unusable("PEM certificates");
         }
     }
 
@@ -47,6 +54,13 @@ public record ClientTls(String prefix, WebhookTlsSettings settings) {
             }
         }
         return problems;
+    }
+
+    private static SSLContext context(KeyManager @Nullable [] keys, TrustManager @Nullable [] trust)
+            throws GeneralSecurityException {
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(keys, trust, null);
+        return context;
     }
 
     private interface Part {

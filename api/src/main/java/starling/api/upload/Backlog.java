@@ -9,12 +9,11 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
-import java.util.regex.Pattern;
+import starling.api.archive.ArchiveNames;
 
 /** One look through {@code archive_dir}: how much waits, and whose turn it is. The disk is the queue; of it a few recordings are in memory. */
 final class Backlog {
     private static final int MOST = 1_000;
-    private static final Pattern RECORDING = Pattern.compile("[0-9A-Z]{26}");
     /** A directory that has changed so lately may change again and keep its time. */
     private static final long SETTLED_MILLIS = 60_000;
     private static final Comparator<Due> ORDER = Comparator.comparing(Due::tried).thenComparing(Due::changed);
@@ -40,14 +39,14 @@ final class Backlog {
     /** Returns the recordings that there is something to do for now, the oldest first. */
     List<RecordingFiles> look() throws IOException {
         RecordingFiles.eachName(archives, name -> {
-            if (RECORDING.matcher(name).matches()
+            if (ArchiveNames.isRecording(name)
                     && Files.isDirectory(archives.resolve(name), LinkOption.NOFOLLOW_LINKS)) {
                 look(new RecordingFiles(archives, name), true);
             }
         });
         RecordingFiles.eachName(archives.resolve(RecordingFiles.LEDGERS), name -> {
             String id = name.replace(RecordingFiles.LEDGER_SUFFIX, "");
-            if (RECORDING.matcher(id).matches() && Files.notExists(archives.resolve(id), LinkOption.NOFOLLOW_LINKS)) {
+            if (ArchiveNames.isRecording(id) && Files.notExists(archives.resolve(id), LinkOption.NOFOLLOW_LINKS)) {
                 look(new RecordingFiles(archives, id), false);
             }
         });

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import starling.api.archive.ArchiveNames;
 import starling.core.json.JsonText;
 
 /**
@@ -30,7 +31,7 @@ record RecordingFiles(Path archives, String id) {
     static final String LEDGERS = ".upload";
     /** Not .json, which other uploaders would take for a recording's. */
     static final String LEDGER_SUFFIX = ".jsonl";
-    private static final String STAY = "([0-9A-Z]{26}(?:-move[0-9]{1,9})?)";
+    private static final String STAY = "(" + ArchiveNames.STAY + ")";
     private static final Pattern WHOLE = Pattern.compile("archive-" + STAY + "\\.json");
     private static final Pattern PART = Pattern.compile("split-archive-" + STAY + "_([0-9]{4,9})\\.json");
     private static final Pattern END = Pattern.compile("split-archive-end-" + STAY + "\\.json");
@@ -74,7 +75,7 @@ record RecordingFiles(Path archives, String id) {
         if (end.matches()) {
             return item(name, Item.Kind.END, end.group(1), 0);
         }
-        return name.equals("report-" + id + ".json") ? item(name, Item.Kind.REPORT, "", 0) : Optional.empty();
+        return name.equals(ArchiveNames.report(id)) ? item(name, Item.Kind.REPORT, "", 0) : Optional.empty();
     }
 
     private Optional<Item> item(String name, Item.Kind kind, String stay, int index) throws IOException {

@@ -4,13 +4,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
-import starling.api.tls.KeyStores;
+import starling.api.tls.ClientTls;
 import starling.api.tls.PemFile;
 import starling.core.settings.UploadSettings;
 import starling.core.text.SavedText;
@@ -33,7 +32,7 @@ public final class UploadAccess {
         secret = key(SECRET_FILE, settings.secretAccessKey());
         tls = settings.caCertificates().isEmpty()
                 ? Optional.empty()
-                : Optional.of(trusting(settings.caCertificates().get()));
+                : Optional.of(ClientTls.trusting(new PemFile(CA_FILE, settings.caCertificates().get())));
     }
 
     /**
@@ -46,7 +45,7 @@ public final class UploadAccess {
         files.forEach((key, path) -> {
             try {
                 if (key.equals(CA_FILE)) {
-                    trusting(path);
+                    ClientTls.trusting(new PemFile(key, path));
                 } else if (key.equals(ID_FILE) || key.equals(SECRET_FILE)) {
                     read(key, path);
                 }
@@ -73,15 +72,5 @@ public final class UploadAccess {
             throw new IOException(key + " = " + path + ": has something else" + expected);
         }
         return text;
-    }
-
-    private static SSLContext trusting(String path) throws IOException {
-        try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, KeyStores.trusted(new PemFile(CA_FILE, path)), null);
-            return context;
-        } catch (GeneralSecurityException e) {
-            throw new IOException(CA_FILE + " = " + path + ": cannot be used (expected: PEM certificates)", e);
-        }
     }
 }
