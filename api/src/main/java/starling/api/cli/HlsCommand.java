@@ -9,9 +9,11 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import starling.api.operation.OperationError;
 
 /** {@code hls}: has a connection forwarded to FFmpeg on this machine, and serves what that makes of it. */
 final class HlsCommand {
@@ -19,7 +21,8 @@ final class HlsCommand {
     private static final long PATIENCE_MILLIS = 100 * POLL_MILLIS;
     private static final int NAMED_SENDERS = 10;
     /** What the node says of a forwarding that has ended with its connection. */
-    private static final List<String> ENDED = List.of("RtpForwardingNotFound", "ConnectionNotFound");
+    private static final List<String> ENDED = List.of(OperationError.RTP_FORWARDING_NOT_FOUND.text(),
+            OperationError.CONNECTION_NOT_FOUND.text());
 
     private final ApiClient api;
     private final PrintStream out;
@@ -43,23 +46,19 @@ final class HlsCommand {
         Path playlist = directory.resolve(HlsEncoder.PLAYLIST);
         try (HlsServer server = new HlsServer(options.listen(), directory)) {
             early.await();
-            String sdp = api.call("Sora_20170814.StartForwardingRtp", ids.deepCopy()
-                    .put("ip_address", here.getHostAddress()).put("audio_port", port).put("video_port", port + 2))
-                    .path("sdp").asText();
-            HlsEncoder encoder;
-            try {
+            HlsEncoder encoder = null;
+            try (Forwarding forwarding = new Forwarding(ids, here, port)) {
                 create(directory);
-                encoder = new HlsEncoder(sdp, here, options, directory);
-            } catch (CommandException e) {
-                stop(ids);
-                throw e;
-            }
-            try (encoder) {
+                encoder = new HlsEncoder(forwarding.sdp, here, options, directory);
                 out.println("Waiting for the first seconds of " + sender);
                 watch(encoder, playlist, server.url(here));
-                stop(ids);
+            } finally {
+                if (encoder != null) {
+                    encoder.close(); // after the forwarding, whose end lets FFmpeg finish its files
+                }
             }
-            conclude(encoder, playlist, here.getHostAddress() + ", UDP " + port + " to " + (port + 3));
+            conclude(Objects.requireNonNull(encoder), playlist,
+                    here.getHostAddress() + ", UDP " + port + " to " + (port + 3));
         }
     }
 
@@ -86,14 +85,28 @@ final class HlsCommand {
         }
     }
 
-    /** Fails if the node is gone, which FFmpeg takes for a good end. */
-    private void stop(ObjectNode ids) throws CommandException {
-        try {
-            api.call("Sora_20170814.StopForwardingRtp", ids);
-        } catch (CommandException e) {
-            if (!ENDED.contains(e.error())) {
-                throw new CommandException(CommandException.FAILED,
-                        "broken off, the files have what came until then: " + e.getMessage());
+    /** Lasts until it is closed. */
+    private final class Forwarding implements AutoCloseable {
+        private final ObjectNode ids;
+        private final String sdp;
+
+        Forwarding(ObjectNode ids, InetAddress here, int port) throws CommandException {
+            this.ids = ids;
+            this.sdp = api.call("Sora_20170814.StartForwardingRtp", ids.deepCopy()
+                    .put("ip_address", here.getHostAddress()).put("audio_port", port).put("video_port", port + 2))
+                    .path("sdp").asText();
+        }
+
+        /** Fails if the node is gone, which FFmpeg takes for a good end. */
+        @Override
+        public void close() throws CommandException {
+            try {
+                api.call("Sora_20170814.StopForwardingRtp", ids);
+            } catch (CommandException e) {
+                if (!ENDED.contains(e.error())) {
+                    throw new CommandException(CommandException.FAILED,
+                            "broken off, the files have what came until then: " + e.getMessage());
+                }
             }
         }
     }

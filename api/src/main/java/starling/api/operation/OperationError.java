@@ -1,7 +1,7 @@
 package starling.api.operation;
 
 /** Why an operation was refused, beside the refusals of the cluster; {@link #text()} is the {@code error_type}. */
-enum OperationError {
+public enum OperationError {
     /** Nobody is, or was a moment ago, in this channel. */
     CHANNEL_NOT_FOUND("ChannelNotFound"),
     /** Nobody in this channel has this client id. */
@@ -73,7 +73,7 @@ enum OperationError {
         this.text = text;
     }
 
-    String text() {
+    public String text() {
         return text;
     }
 }

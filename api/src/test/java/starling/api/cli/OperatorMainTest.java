@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands against an API that is a list of answers, written down here with what they ask it. */
 class OperatorMainTest {
@@ -117,10 +118,11 @@ class OperatorMainTest {
                 assertThrows(CommandException.class, () -> run("hls room")).getMessage());
     }
 
-    @Test
-    void shouldEndTheForwardingIfHlsCannotBeWritten(@TempDir Path directory) throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"200 {}", "400 {'error_type':'ClusterNodeUnreachable'}"})
+    void shouldEndTheForwardingIfHlsCannotBeWritten(String stopped, @TempDir Path directory) throws IOException {
         Files.writeString(directory.resolve("live.m3u8"), "of yesterday");
-        answers.addAll(List.of("200 {'sdp':'v=0'}", "200 {}"));
+        answers.addAll(List.of("200 {'sdp':'v=0'}", stopped));
 
         CommandException refusal = assertThrows(CommandException.class,
                 () -> run("hls room " + CONNECTION + " --address 127.0.0.1 --output " + directory));
