@@ -24,10 +24,10 @@ import starling.media.streaming.StreamingCounts;
 
 /** The audio streaming of a node ({@code docs/speech.md}). Without a gateway it has no threads, and only passes on other nodes' results. */
 public final class AudioStreams implements AudioStreamingPort {
-    /** What a packet may wait for the pump. With headers two share a write, which halves the cost. */
-    private static final Duration WITH_HEADERS = Duration.ofMillis(40);
-    /** Without them each goes alone, and those that have waited must be able to catch up, also packets of 10 ms. */
+    /** What a packet may wait for the pump. Without headers each goes alone, and also packets of 10 ms must be able to catch up. */
     private static final Duration ONE_BY_ONE = Duration.ofMillis(8);
+    /** A write over TLS costs twice as much ({@link DirectWrites}); with headers packets can share one. */
+    private static final Duration SHARED = Duration.ofMillis(30);
 
     private record Gateway(SpeakerStream.Tools tools, StreamPump pump) {}
 
@@ -50,7 +50,7 @@ public final class AudioStreams implements AudioStreamingPort {
         this.gateway = settings.url()
                 .map(url -> new Gateway(
                         new SpeakerStream.Tools(settings, new GatewayClient(url, trust, settings.timeout()), counters),
-                        new StreamPump(settings.header() ? WITH_HEADERS : ONE_BY_ONE)));
+                        new StreamPump(settings.header() && url.getScheme().equals("https") ? SHARED : ONE_BY_ONE)));
     }
 
     /** Is to be told what happens on the node. */

@@ -70,7 +70,7 @@ final class GatewayClient implements AutoCloseable {
                         .setSndBufSize(SOCKET_BYTES).build())
                 .setH2Config(H2Config.custom().setPushEnabled(false).setInitialWindowSize(WINDOW_BYTES)
                         .setMaxFrameSize(16 << 10).setMaxHeaderListSize(MAX_HEADER_BYTES).build())
-                .create();
+                .setIOSessionDecorator(secure ? null : DirectWrites::decorate).create();
         requester.start();
     }
 

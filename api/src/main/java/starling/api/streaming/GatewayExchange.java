@@ -25,7 +25,7 @@ import starling.core.json.JsonText;
 import starling.core.streaming.ResultLines;
 import starling.core.terms.CloseText;
 
-/** One request to the gateway: sound up, results down, both at once. The library's thread calls; any other may ask how it goes. */
+/** One request to the gateway: sound up, results down, both at once. The library's thread calls, the pump sends; any may ask how it goes. */
 final class GatewayExchange implements AsyncClientExchangeHandler {
     private static final int MAX_REASON_BYTES = 200;
 
@@ -55,8 +55,9 @@ final class GatewayExchange implements AsyncClientExchangeHandler {
         }, System.nanoTime());
     }
 
-    RequestSound sound() {
-        return sound;
+    /** See {@link RequestSound#send}; nothing after the end. */
+    long send(boolean last, long nowNanos) {
+        return end.get() == null ? sound.send(last, nowNanos) : nowNanos;
     }
 
     /** Whether the gateway has begun a good answer. */
@@ -81,14 +82,12 @@ final class GatewayExchange implements AsyncClientExchangeHandler {
 
     @Override
     public int available() {
-        return end.get() == null ? sound.available() : 0;
+        return sound.hasBegun() ? 0 : 1; // only to get at the channel: the pump writes
     }
 
     @Override
-    public void produce(DataStreamChannel channel) throws IOException {
-        if (end.get() == null) {
-            sound.write(channel);
-        }
+    public void produce(DataStreamChannel channel) {
+        sound.begin(channel);
     }
 
     @Override

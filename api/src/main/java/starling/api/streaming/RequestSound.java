@@ -9,16 +9,14 @@ import org.jspecify.annotations.Nullable;
 import starling.core.buffer.PacketBuffer;
 import starling.media.streaming.SoundQueue;
 
-/** The body of one request to the gateway: what a {@link SoundQueue} has, portion by portion. One thread writes, another one allows it. */
+/** The body of one request to the gateway: what a {@link SoundQueue} has, portion by portion. One thread sends, and never waits. */
 final class RequestSound {
     private final SoundQueue queue;
     private final boolean header;
     private final StreamingCounters counters;
     /** What was taken from the queue and is not written yet. */
     private final ByteBuffer pending = ByteBuffer.allocate(SoundQueue.HEADER_BYTES + PacketBuffer.MAX_DATAGRAM).flip();
-    private @Nullable DataStreamChannel channel;
-    private boolean due;
-    private boolean ending;
+    private volatile @Nullable DataStreamChannel channel;
     private boolean ended;
     /** When nothing waited, or something was written, for the last time. */
     private long flowedNanos;
@@ -30,43 +28,51 @@ final class RequestSound {
         this.flowedNanos = nowNanos;
     }
 
+    /** The request has gone out; any thread. */
+    void begin(DataStreamChannel body) {
+        channel = body;
+    }
+
+    boolean hasBegun() {
+        return channel != null;
+    }
+
     /**
-     * Lets the next portion go.
+     * Writes the next portion, as far as the gateway takes it.
      *
      * @param last whether the body ends behind what waits
      * @return since when the gateway has taken nothing of what waits
      */
-    long allow(boolean last, long nowNanos) {
-        DataStreamChannel wake;
-        long since;
-        synchronized (this) {
-            boolean waits = pending.hasRemaining() || !queue.isEmpty();
-            flowedNanos = waits ? flowedNanos : nowNanos;
-            ending = last;
-            due = !ended && (waits || last);
-            wake = due ? channel : null;
-            since = flowedNanos;
+    long send(boolean last, long nowNanos) {
+        DataStreamChannel to = channel;
+        if (!waits()) {
+            flowedNanos = nowNanos;
         }
-        if (wake != null) {
-            wake.requestOutput(); // takes the connection's lock, under which the library asks for what is available
+        if (to != null && !ended) {
+            try {
+                write(to, last, nowNanos);
+            } catch (IOException e) {
+                to.requestOutput(); // the library meets it, too, after it has read what the gateway said last
+            }
         }
-        return since;
+        return flowedNanos;
     }
 
-    /** More than 0: {@link #write} is to be called. The first call is needed to get at the channel. */
-    synchronized int available() {
-        return !ended && (channel == null || due || pending.hasRemaining()) ? 1 : 0;
+    private boolean waits() {
+        return pending.hasRemaining() || !queue.isEmpty();
     }
 
-    synchronized void write(DataStreamChannel to) throws IOException {
-        channel = to;
-        if (!pending.hasRemaining() && due) {
-            fill();
+    private void write(DataStreamChannel to, boolean last, long nowNanos) throws IOException {
+        for (boolean more = waits(); more; more = header && !pending.hasRemaining() && waits()) {
+            if (!pending.hasRemaining()) {
+                fill();
+            }
+            if (DirectWrites.write(to, pending) == 0) {
+                return;
+            }
+            flowedNanos = nowNanos;
         }
-        if (pending.hasRemaining() && to.write(pending) > 0) {
-            flowedNanos = System.nanoTime();
-        }
-        if (ending && !ended && !pending.hasRemaining() && queue.isEmpty()) {
+        if (last && !waits()) {
             ended = true;
             to.endStream();
         }
@@ -74,12 +80,11 @@ final class RequestSound {
 
     /** Without headers a gateway tells packets apart only by the pauses between them, so they go one by one. */
     private void fill() {
-        long epochNanos = ChronoUnit.NANOS.between(Instant.EPOCH, Instant.now()) - System.nanoTime();
+        long epochNanos = header ? ChronoUnit.NANOS.between(Instant.EPOCH, Instant.now()) - System.nanoTime() : 0;
         pending.clear();
         while ((header || pending.position() == 0) && queue.take(pending, header, epochNanos)) {
             counters.sent().increment();
         }
         pending.flip();
-        due = header && !queue.isEmpty();
     }
 }

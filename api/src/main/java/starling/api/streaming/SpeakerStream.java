@@ -98,7 +98,7 @@ final class SpeakerStream {
         GatewayExchange exchange = open.exchange();
         boolean last = ended;
         long timeout = tools.settings().timeout().toNanos();
-        long flowed = exchange.sound().allow(last, nowNanos);
+        long flowed = exchange.send(last, nowNanos);
         if (last && nowNanos - endedNanos > LAST_WORDS_NANOS) {
             exchange.end("the gateway has not ended its answer");
         } else if (!exchange.isAnswered() && nowNanos - attemptNanos > timeout) {
