@@ -1,5 +1,6 @@
 package starling.api.streaming;
 
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -24,10 +25,12 @@ import starling.media.streaming.StreamingCounts;
 
 /** The audio streaming of a node ({@code docs/speech.md}). Without a gateway it has no threads, and only passes on other nodes' results. */
 public final class AudioStreams implements AudioStreamingPort {
-    /** What a packet may wait for the pump. Without headers each goes alone, and also packets of 10 ms must be able to catch up. */
+    /** What a packet may wait for the pump. With headers all that have waited share a write. */
+    private static final Duration WITH_HEADERS = Duration.ofMillis(20);
+    /** Over TLS a write costs nearly twice as much ({@link DirectWrites}), so there are half as many. */
+    private static final Duration WITH_HEADERS_AND_TLS = Duration.ofMillis(40);
+    /** Without headers each goes alone, and those that have waited must be able to catch up, also packets of 10 ms. */
     private static final Duration ONE_BY_ONE = Duration.ofMillis(8);
-    /** A write over TLS costs twice as much ({@link DirectWrites}); with headers packets can share one. */
-    private static final Duration SHARED = Duration.ofMillis(30);
 
     private record Gateway(SpeakerStream.Tools tools, StreamPump pump) {}
 
@@ -50,7 +53,14 @@ public final class AudioStreams implements AudioStreamingPort {
         this.gateway = settings.url()
                 .map(url -> new Gateway(
                         new SpeakerStream.Tools(settings, new GatewayClient(url, trust, settings.timeout()), counters),
-                        new StreamPump(settings.header() && url.getScheme().equals("https") ? SHARED : ONE_BY_ONE)));
+                        new StreamPump(interval(settings.header(), url))));
+    }
+
+    private static Duration interval(boolean header, URI url) {
+        if (!header) {
+            return ONE_BY_ONE;
+        }
+        return url.getScheme().equals("https") ? WITH_HEADERS_AND_TLS : WITH_HEADERS;
     }
 
     /** Is to be told what happens on the node. */
