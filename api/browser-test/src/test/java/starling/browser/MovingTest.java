@@ -35,8 +35,6 @@ class MovingTest {
     private static final int LONGEST_PAUSE_MILLIS = Integer.getInteger("moving.pause", 5_000);
     private static final int MOVES = Integer.getInteger("moving.moves", 3);
     private static final int CALLS = Integer.getInteger("moving.calls", 1);
-    /** Chromium now and then stays with TCP after a move although UDP works; {@code -Dmoving.udp=true} fails at that. */
-    private static final boolean KEEPS_UDP = Boolean.getBoolean("moving.udp");
     private static Backend backend;
     private static Cluster cluster;
 
@@ -75,7 +73,7 @@ class MovingTest {
         System.out.println(kind + " over " + network + ": " + call);
         call.assertNothingNoticed();
         assertTrue(call.longestPause() <= LONGEST_PAUSE_MILLIS, call::toString);
-        for (Participant person : network.equals("tcp") || KEEPS_UDP ? call.people : List.<Participant>of()) {
+        for (Participant person : call.people) {
             // Who is slow to answer over UDP goes by TCP for a moment.
             cluster.node(at).await("serve over " + network,
                     () -> operate(call, "Sora_20170529.GetStatsConnection",

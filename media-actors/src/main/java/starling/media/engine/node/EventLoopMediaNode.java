@@ -106,8 +106,7 @@ public final class EventLoopMediaNode implements MediaNode {
             loops[i] = open(i, new InetSocketAddress(settings.listenAddress(), port));
         }
         this.moves = Optional.ofNullable(relay)
-                .map(exchange -> new LoopMoves(List.of(loops), homes, exchange, (connection, channel, events,
-                        first) -> open(connection, channel, events, first, offered.tcpCandidates())));
+                .map(exchange -> new LoopMoves(List.of(loops), homes, exchange, (loop, connection, channel, events, first) -> open(loop, connection, channel, events, first, offered.tcpCandidates())));
         this.tcp = listen(certificates);
         this.offered = new OfferedAddresses(settings, tcp.plainPort(), tcp.tlsPort());
         this.relayed = new RelayWatch(relay == null ? List::of : relay::stats, memory.flows);
@@ -214,7 +213,7 @@ public final class EventLoopMediaNode implements MediaNode {
 
     @Override
     public LocalTransport open(ConnectionId connection, ChannelId channel, MediaEvents events) {
-        return open(connection, channel, events, (loop, session) -> {}, List.of());
+        return open(homes.enter(connection, channel), connection, channel, events, (loop, session) -> {}, List.of());
     }
 
     @Override
@@ -228,9 +227,8 @@ public final class EventLoopMediaNode implements MediaNode {
     }
 
     /** @param first what the session does before anything of its client can come */
-    private LocalTransport open(ConnectionId connection, ChannelId channel, MediaEvents events,
+    private LocalTransport open(MediaLoop loop, ConnectionId connection, ChannelId channel, MediaEvents events,
             SessionHomes.Command first, List<InetSocketAddress> tcpCandidates) {
-        MediaLoop loop = homes.enter(connection, channel);
         IceCredentials ice = IceCredentials.random(random);
         String turnUsername = TurnUsernames.of(loop.index(), token(12));
         String turnPassword = token(18);

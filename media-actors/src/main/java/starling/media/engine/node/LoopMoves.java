@@ -30,9 +30,9 @@ final class LoopMoves implements MediaMoves {
     /** By then a channel has said where its member went, if it has members here. */
     private static final long TOLD_NANOS = 30_000_000_000L;
 
-    /** Opens a session as {@link MediaNode#open} does, with candidates for TCP, too. */
+    /** Opens a session on that loop as {@link MediaNode#open} does, with candidates for TCP, too. */
     interface Opener {
-        LocalTransport open(ConnectionId connection, ChannelId channel, MediaEvents events, SessionHomes.Command first);
+        LocalTransport open(MediaLoop loop, ConnectionId connection, ChannelId channel, MediaEvents events, SessionHomes.Command first);
     }
 
     private interface Question<T> {
@@ -64,9 +64,11 @@ final class LoopMoves implements MediaMoves {
         if (homes.loopOf(connection) != null) {
             throw new IllegalStateException("it has a media session here already");
         }
-        return opener.open(connection, channel, events,
-                (loop, session) -> session.move().expect(expected, loop.tools().nowNanos()));
-    }
+        // Chromium takes all that comes from its TURN server's port for TURN: on that loop it would stay with TCP.
+ int turnPort = relay.isOrigin(connection) ? expected.turnPort() : 0;
+ return opener.open(homes.enter(connection, channel, turnPort), connection, channel, events,
+ (loop, session) -> session.move().expect(expected, loop.tools().nowNanos()));
+ }
 
     @Override
     public CompletionStage<TransportKind> reach(ConnectionId connection, IceCredentials client) {

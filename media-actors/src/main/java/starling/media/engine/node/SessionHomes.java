@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
@@ -36,7 +37,13 @@ final class SessionHomes {
 
     /** Finds a loop for a newcomer: one that the channel has already, if it has room. */
     MediaLoop enter(ConnectionId connection, ChannelId channel) {
-        MediaLoop loop = loops[channelLoops.enter(channel)];
+ return enter(connection, channel, 0);
+ }
+
+ /** The same, but not the one with this UDP port unless there is no other. */
+ MediaLoop enter(ConnectionId connection, ChannelId channel, int avoidedPort) {
+ int avoided = IntStream.range(0, loops.length).filter(i -> loops[i].sessions().flows().port() == avoidedPort).findFirst().orElse(-1);
+ MediaLoop loop = loops[channelLoops.enter(channel, avoided)];
         homes.put(connection, new Home(loop, channel));
         return loop;
     }

@@ -78,6 +78,11 @@ public final class RelayNode {
         return whereabouts.nodeOf(connection);
     }
 
+    /** Whether the connection has begun on this node. */
+    public boolean isOrigin(ConnectionId connection) {
+        return connection.nodeKey() == settings.nodeKey();
+    }
+
     /** Whether the connection lives on another node. */
     public boolean isRemote(ConnectionId connection) {
         return nodeOf(connection) != settings.nodeKey();

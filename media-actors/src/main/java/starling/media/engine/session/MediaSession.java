@@ -458,6 +458,11 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
         }
 
         @Override
+        public int port() {
+            return table.flows().port();
+        }
+
+        @Override
         public @Nullable SessionMedia media() {
             return media;
         }

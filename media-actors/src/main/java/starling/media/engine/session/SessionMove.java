@@ -28,6 +28,9 @@ public final class SessionMove {
     interface Session {
         RemoteTransport remote();
 
+        /** By which clients come to this loop over UDP. */
+        int port();
+
         /** Null while it is not up. */
         @Nullable
         SessionMedia media();
@@ -59,6 +62,8 @@ public final class SessionMove {
     private @Nullable SessionArrival arrival;
     /** What other nodes have counted. */
     private MediaStats before = MediaStats.EMPTY;
+    /** As in {@link ExpectedMedia}; null: it has begun here. */
+    private @Nullable Integer turnPort;
     private boolean frozen;
     /** The path that the session had when it froze. */
     private @Nullable MediaPath former;
@@ -84,13 +89,14 @@ public final class SessionMove {
             return Optional.empty();
         }
         channels.prepareToLeave(nowNanos);
-        return Optional
-                .of(new ExpectedMedia(session.remote(), channels.offers(), channels.messaging(), media.pictures()));
+        return Optional.of(new ExpectedMedia(session.remote(), channels.offers(), channels.messaging(),
+ media.pictures(), turnPort == null ? session.port() : turnPort));
     }
 
     /** For a session that has just been opened: see {@link MediaMoves#expect}. */
     public void expect(ExpectedMedia expected, long nowNanos) {
         ice.withholdAnswers();
+ turnPort = expected.turnPort();
         SessionDataChannels channels = session.open(expected);
         channels.expect(nowNanos);
         arrival = new SessionArrival(sources, expected.pictures(), channels, nowNanos);

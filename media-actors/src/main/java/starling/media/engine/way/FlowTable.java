@@ -81,6 +81,11 @@ public final class FlowTable implements TimerWheel.Expiry {
         this.directStreams = new DirectStreams(byUfrag, counters);
     }
 
+    /** The number of all sockets that clients come by. */
+    public int port() {
+        return port;
+    }
+
     /** Clients are told that address from now on. */
     public void moveTo(InetAddress advertised) {
         turn.moveTo(new InetSocketAddress(advertised, port));

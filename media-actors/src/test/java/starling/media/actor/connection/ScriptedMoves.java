@@ -25,7 +25,7 @@ import starling.media.move.RecordedMoves;
 final class ScriptedMoves implements MediaMoves {
     private static final ExpectedMedia EXPECTED = new ExpectedMedia(
             new RemoteTransport("ufrag", "password", "sha-256", "AB", 5000, DataChannels.MAX_MESSAGE_BYTES), List.of(),
-            Optional.empty(), List.of());
+            Optional.empty(), List.of(), 0);
     private static final MediaState STATE = RecordedMoves.handover().media();
 
     CompletableFuture<Optional<ExpectedMedia>> announced = CompletableFuture.completedFuture(Optional.of(EXPECTED));

@@ -3,7 +3,10 @@ package starling.media.engine.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import starling.core.id.ChannelId;
 
 class ChannelLoopsTest {
@@ -35,6 +38,24 @@ class ChannelLoopsTest {
         for (int count : members) {
             assertEquals(300, count, ChannelLoops.ROOM);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void shouldKeepThoseTogetherWhoAvoidTheLoopOfTheirRoom(int home) {
+        ChannelId room = new ChannelId("room");
+        IntStream.range(0, home).forEach(other -> loops.enter(new ChannelId("other" + other)));
+        assertEquals(home, loops.enter(room));
+
+        int instead = loops.enter(room, home);
+
+        assertNotEquals(home, instead);
+        assertEquals(instead, loops.enter(room, home));
+    }
+
+    @Test
+    void shouldNotAvoidTheOnlyLoop() {
+        assertEquals(0, new ChannelLoops(1).enter(new ChannelId("room"), 0));
     }
 
     @Test

@@ -44,8 +44,7 @@ final class MovingNode {
         };
     }
 
-    private LocalTransport open(ConnectionId id, ChannelId channel, MediaEvents events, SessionHomes.Command first) {
-        MediaLoop loop = homes.enter(id, channel);
+    private LocalTransport open(MediaLoop loop, ConnectionId id, ChannelId channel, MediaEvents events, SessionHomes.Command first) {
         IceCredentials ice = IceCredentials.random(random);
         MediaSession session = new MediaSession(id, channel, ice, id.value(), node.certificate(), loop.sessions(),
                 events);
