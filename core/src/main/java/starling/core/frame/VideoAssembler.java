@@ -38,9 +38,9 @@ final class VideoAssembler implements PacketOrder.Output {
     @Override
     public void onPacket(long packetTimestamp, boolean marker, byte[] b, int off, int len, long packetArrivalNanos) {
         if (timestamp >= 0 && timestamp != packetTimestamp) {
- // With a key frame to send, browsers discard the packets that wait, which have no numbers yet.
- finish(marks && payloads.beginsKeyFrame(b, off, len));
- atBegin = true;
+            // With a key frame to send, browsers discard the packets that wait, which have no numbers yet.
+            finish(marks && payloads.beginsKeyFrame(b, off, len));
+            atBegin = true;
         }
         timestamp = packetTimestamp;
         if (!open && (atBegin || canBegin(b, off, len))) {
@@ -55,8 +55,8 @@ final class VideoAssembler implements PacketOrder.Output {
         }
         atBegin = marker;
         if (marker) {
- marks = true;
- finish(false);
+            marks = true;
+            finish(false);
         }
     }
 

@@ -21,12 +21,12 @@ final class ChannelLoops {
 
     /** Chooses a loop and counts the session there. */
     int enter(ChannelId channel) {
- return enter(channel, -1);
- }
+        return enter(channel, -1);
+    }
 
- /** @param avoided a loop that is chosen only if it is the only one */
- synchronized int enter(ChannelId channel, int avoided) {
- int first = avoided == 0 && sessions.length > 1 ? 1 : 0;
+    /** @param avoided a loop that is chosen only if it is the only one */
+    synchronized int enter(ChannelId channel, int avoided) {
+        int first = avoided == 0 && sessions.length > 1 ? 1 : 0;
         int[] members = byChannel.computeIfAbsent(channel, c -> new int[sessions.length]);
         int loop = fullest(members, first, avoided);
         if (members[loop] == 0 || members[loop] >= ROOM) {
@@ -51,8 +51,8 @@ final class ChannelLoops {
 
     /** The loop with most members that still has room, or any full one. */
     private static int fullest(int[] members, int first, int avoided) {
- int best = first;
- for (int i = first + 1; i < members.length; i++) {
+        int best = first;
+        for (int i = first + 1; i < members.length; i++) {
             boolean room = members[i] < ROOM;
             boolean bestRoom = members[best] < ROOM;
             if (i != avoided && room && (!bestRoom || members[i] > members[best])) {
@@ -63,8 +63,8 @@ final class ChannelLoops {
     }
 
     private int leastBusy(int first, int avoided) {
- int best = first;
- for (int i = first + 1; i < sessions.length; i++) {
+        int best = first;
+        for (int i = first + 1; i < sessions.length; i++) {
             if (i != avoided && sessions[i] < sessions[best]) {
                 best = i;
             }

@@ -106,7 +106,8 @@ public final class EventLoopMediaNode implements MediaNode {
             loops[i] = open(i, new InetSocketAddress(settings.listenAddress(), port));
         }
         this.moves = Optional.ofNullable(relay)
-                .map(exchange -> new LoopMoves(List.of(loops), homes, exchange, (loop, connection, channel, events, first) -> open(loop, connection, channel, events, first, offered.tcpCandidates())));
+                .map(exchange -> new LoopMoves(List.of(loops), homes, exchange, (loop, connection, channel, events,
+                        first) -> open(loop, connection, channel, events, first, offered.tcpCandidates())));
         this.tcp = listen(certificates);
         this.offered = new OfferedAddresses(settings, tcp.plainPort(), tcp.tlsPort());
         this.relayed = new RelayWatch(relay == null ? List::of : relay::stats, memory.flows);

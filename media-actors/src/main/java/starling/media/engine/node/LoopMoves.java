@@ -32,7 +32,8 @@ final class LoopMoves implements MediaMoves {
 
     /** Opens a session on that loop as {@link MediaNode#open} does, with candidates for TCP, too. */
     interface Opener {
-        LocalTransport open(MediaLoop loop, ConnectionId connection, ChannelId channel, MediaEvents events, SessionHomes.Command first);
+        LocalTransport open(MediaLoop loop, ConnectionId connection, ChannelId channel, MediaEvents events,
+                SessionHomes.Command first);
     }
 
     private interface Question<T> {
@@ -65,10 +66,10 @@ final class LoopMoves implements MediaMoves {
             throw new IllegalStateException("it has a media session here already");
         }
         // Chromium takes all that comes from its TURN server's port for TURN: on that loop it would stay with TCP.
- int turnPort = relay.isOrigin(connection) ? expected.turnPort() : 0;
- return opener.open(homes.enter(connection, channel, turnPort), connection, channel, events,
- (loop, session) -> session.move().expect(expected, loop.tools().nowNanos()));
- }
+        int turnPort = relay.isOrigin(connection) ? expected.turnPort() : 0;
+        return opener.open(homes.enter(connection, channel, turnPort), connection, channel, events,
+                (loop, session) -> session.move().expect(expected, loop.tools().nowNanos()));
+    }
 
     @Override
     public CompletionStage<TransportKind> reach(ConnectionId connection, IceCredentials client) {

@@ -37,13 +37,14 @@ final class SessionHomes {
 
     /** Finds a loop for a newcomer: one that the channel has already, if it has room. */
     MediaLoop enter(ConnectionId connection, ChannelId channel) {
- return enter(connection, channel, 0);
- }
+        return enter(connection, channel, 0);
+    }
 
- /** The same, but not the one with this UDP port unless there is no other. */
- MediaLoop enter(ConnectionId connection, ChannelId channel, int avoidedPort) {
- int avoided = IntStream.range(0, loops.length).filter(i -> loops[i].sessions().flows().port() == avoidedPort).findFirst().orElse(-1);
- MediaLoop loop = loops[channelLoops.enter(channel, avoided)];
+    /** The same, but not the one with this UDP port unless there is no other. */
+    MediaLoop enter(ConnectionId connection, ChannelId channel, int avoidedPort) {
+        int avoided = IntStream.range(0, loops.length).filter(i -> loops[i].sessions().flows().port() == avoidedPort)
+                .findFirst().orElse(-1);
+        MediaLoop loop = loops[channelLoops.enter(channel, avoided)];
         homes.put(connection, new Home(loop, channel));
         return loop;
     }

@@ -90,13 +90,13 @@ public final class SessionMove {
         }
         channels.prepareToLeave(nowNanos);
         return Optional.of(new ExpectedMedia(session.remote(), channels.offers(), channels.messaging(),
- media.pictures(), turnPort == null ? session.port() : turnPort));
+                media.pictures(), turnPort == null ? session.port() : turnPort));
     }
 
     /** For a session that has just been opened: see {@link MediaMoves#expect}. */
     public void expect(ExpectedMedia expected, long nowNanos) {
         ice.withholdAnswers();
- turnPort = expected.turnPort();
+        turnPort = expected.turnPort();
         SessionDataChannels channels = session.open(expected);
         channels.expect(nowNanos);
         arrival = new SessionArrival(sources, expected.pictures(), channels, nowNanos);

@@ -44,7 +44,8 @@ final class MovingNode {
         };
     }
 
-    private LocalTransport open(MediaLoop loop, ConnectionId id, ChannelId channel, MediaEvents events, SessionHomes.Command first) {
+    private LocalTransport open(MediaLoop loop, ConnectionId id, ChannelId channel, MediaEvents events,
+            SessionHomes.Command first) {
         IceCredentials ice = IceCredentials.random(random);
         MediaSession session = new MediaSession(id, channel, ice, id.value(), node.certificate(), loop.sessions(),
                 events);
