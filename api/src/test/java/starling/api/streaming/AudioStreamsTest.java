@@ -169,4 +169,23 @@ class AudioStreamsTest {
         speakUntil("results again", 3, () -> !speaker.results.isEmpty());
         assertEquals(1, speaker.failures.size(), speaker.failures.toString());
     }
+
+    @Test
+    void shouldGoOnInTheSameRequestWithAGatewayThatHasStalled() throws Exception {
+        begin("en-US", gateway(OURS) + "audio_streaming_header = true\naudio_streaming_timeout = 60 s");
+        speakUntil("a result", 80, () -> !speaker.results.isEmpty());
+
+        signal("STOP");
+        speakUntil("dropped sound", 1_000, () -> streams.counts().droppedPackets() > 0);
+        speaker.results.clear();
+        signal("CONT");
+
+        // More than was on its way: the gateway counts seconds by whole packets.
+        speakUntil("results again", 80, () -> speaker.results.size() > 4);
+        assertEquals(List.of(), speaker.failures);
+    }
+
+    private void signal(String name) throws Exception {
+        assertEquals(0, new ProcessBuilder("sh", "-c", "kill -" + name + " " + gateway.pid()).start().waitFor());
+    }
 }

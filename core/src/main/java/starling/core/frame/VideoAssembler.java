@@ -114,8 +114,8 @@ final class VideoAssembler implements PacketOrder.Output {
         if (whole && queue.bytes.length() == 0) {
             return; // parameter sets alone
         }
-        whole &= !cut;
         needsKeyFrame |= !whole && keyFramesOnRequest;
+        whole &= !cut; // a key frame is on its way
         boolean keyFrame = payloads.keyFrameSize != 0;
         if (!whole || needsKeyFrame && !keyFrame) {
             dropped++;

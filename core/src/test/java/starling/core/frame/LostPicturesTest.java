@@ -111,10 +111,14 @@ class LostPicturesTest {
     void shouldLeaveOutAFrameWhoseEndTheSenderHasDiscardedForAKeyFrame() {
         browser.packet(1_000, 7, true, HexFormat.of().parseHex("10" + KEY));
         browser.packet(1_001, 8, false, HexFormat.of().parseHex("1051"));
-        browser.packet(1_002, 9, true, HexFormat.of().parseHex("10" + KEY));
+        int asked = browser.keyFramesAskedFor;
+        browser.pass(2_000_000_000L);
+        browser.packet(1_002, 9, false, HexFormat.of().parseHex("10" + KEY));
+        browser.packet(1_003, 9, true, HexFormat.of().parseHex("0077"));
         browser.finish();
 
-        assertEquals(List.of(KEY, KEY), browser.hex());
+        assertEquals(List.of(KEY, KEY + "77"), browser.hex());
+        assertEquals(asked, browser.keyFramesAskedFor);
         assertEquals(1, browser.frames.droppedPictures());
     }
 
