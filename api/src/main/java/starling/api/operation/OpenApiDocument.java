@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import starling.api.request.DispatchError;
 import starling.cluster.node.ClusterError;
 
 /**

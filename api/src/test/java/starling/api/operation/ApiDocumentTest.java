@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import starling.api.request.DispatchError;
 import starling.cluster.node.ClusterError;
 
 /** {@code docs/api.md} names every operation with every member it takes, every error, and nothing else. */

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import starling.api.request.ApiTarget;
 
 /** For the fuzzer ({@code docs/testing.md}): a call of the API: which operation, a line, and the body behind it. */
 public final class RequestFuzz {

@@ -21,6 +21,7 @@ import starling.media.actor.command.FilterRequest;
 import starling.media.actor.command.MemberMove;
 import starling.media.actor.command.NodeCommand;
 import starling.media.actor.command.StreamChange;
+import starling.media.actor.elsewhere.Onward;
 import starling.media.channel.HubNews;
 import starling.media.port.ConnectionEnd;
 import starling.media.port.NodeContext;

@@ -9,6 +9,8 @@ import java.util.function.Consumer;
 import starling.core.id.ConnectionId;
 import starling.core.member.ChannelCounts;
 import starling.media.actor.command.BranchCommand;
+import starling.media.actor.elsewhere.MissingMembers;
+import starling.media.actor.elsewhere.RemoteMembers;
 import starling.media.channel.HubNews;
 import starling.media.channel.NodeLife;
 

@@ -4,6 +4,7 @@ import java.time.Duration;
 import starling.core.id.ConnectionId;
 import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.MemberMove;
+import starling.media.actor.elsewhere.Onward;
 
 /**
  * Members that move between this branch and those of other nodes. For a while after each step the bookkeeping is asked every second: what it or the

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import starling.core.id.ConnectionId;
 import starling.core.media.TransportKind;
 import starling.media.actor.command.MemberMove;
+import starling.media.actor.elsewhere.Onward;
 import starling.media.channel.NodeLife;
 import starling.media.move.Belonging;
 import starling.media.move.ChannelTies;

@@ -8,6 +8,8 @@ import starling.core.id.SessionId;
 import starling.core.member.MemberFacts;
 import starling.core.member.MemberNames;
 import starling.core.member.NotifyMetadata;
+import starling.media.actor.elsewhere.Onward;
+import starling.media.actor.elsewhere.RemoteMembers;
 import starling.media.channel.Arrived;
 import starling.media.channel.Audience;
 import starling.media.channel.NodeLife;

@@ -1,4 +1,4 @@
-package starling.api.operation;
+package starling.api.request;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
@@ -13,7 +13,7 @@ import starling.core.json.ForeignJson;
 import starling.core.text.SavedText;
 
 /** The JSON of a request, with the bounds that hostile input needs. Numbers that are passed on keep every digit. */
-final class RequestBody {
+public final class RequestBody {
     private static final int MAX_DEPTH = 64;
     private static final int MAX_NUMBER_LENGTH = 100;
     private static final int MAX_NAME_LENGTH = 1000;
@@ -29,7 +29,7 @@ final class RequestBody {
     private RequestBody() {}
 
     /** Why {@link #parse} finds none, for who has sent it. */
-    static String problem(byte[] body) {
+    public static String problem(byte[] body) {
         try {
             MAPPER.readTree(SavedText.of(body));
             return "no value";
@@ -41,7 +41,7 @@ final class RequestBody {
     }
 
     /** Empty: no JSON, no text, a name twice in one object, or beyond a bound. */
-    static Optional<JsonNode> parse(byte[] body) {
+    public static Optional<JsonNode> parse(byte[] body) {
         try {
             JsonNode json = MAPPER.readTree(SavedText.of(body));
             return json == null || json.isMissingNode() ? Optional.empty() : Optional.of(json);

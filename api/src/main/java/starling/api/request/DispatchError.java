@@ -1,7 +1,7 @@
-package starling.api.operation;
+package starling.api.request;
 
 /** What can be wrong with a call before its operation runs, and how that is answered ({@code docs/api.md}, "Errors"). */
-enum DispatchError {
+public enum DispatchError {
     UNAUTHORIZED(401, "error_type", "Unauthorized"), //
     FOREIGN_ORIGIN(403, "error_type", "ForeignOrigin"), //
     FOREIGN_HOST(403, "error_type", "ForeignHost"), //
@@ -27,16 +27,16 @@ enum DispatchError {
         this.text = text;
     }
 
-    int status() {
+    public int status() {
         return status;
     }
 
     /** The member of the body that holds {@link #text()}; two of the original's errors use another one. */
-    String key() {
+    public String key() {
         return key;
     }
 
-    String text() {
+    public String text() {
         return text;
     }
 }

@@ -1,4 +1,4 @@
-package starling.media.actor.branch;
+package starling.media.actor.elsewhere;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ import starling.media.move.LatestMoves;
  * Which members of a channel are on which other node, by what the channel's bookkeeping has told. Turns its messages, whole
  * lists among them, into who is new and who is gone, each said once. One who moves is new on the next node, and never gone. Pure; not thread safe.
  */
-final class RemoteMembers {
+public final class RemoteMembers {
     /** Lives of nodes that are known to be over; more than a cluster loses while old news may be on its way. */
     private static final int MAX_GONE = 256;
 
@@ -32,7 +32,7 @@ final class RemoteMembers {
      *
      * @param metadata JSON text, of members that have other metadata now
      */
-    record Difference(List<MemberFacts> joined, List<ConnectionId> left, Map<ConnectionId, String> metadata) {
+    public record Difference(List<MemberFacts> joined, List<ConnectionId> left, Map<ConnectionId, String> metadata) {
         static final Difference NONE = new Difference(List.of(), List.of());
 
         Difference(List<MemberFacts> joined, List<ConnectionId> left) {
@@ -68,67 +68,67 @@ final class RemoteMembers {
     private final Set<String> doubted = new HashSet<>();
 
     /** @param life of the branch */
-    RemoteMembers(long life) {
+    public RemoteMembers(long life) {
         this.life = life;
     }
 
     /** Whether other nodes have members, as far as is known. */
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return nodes.isEmpty() && audience().counts().connections() == 0;
     }
 
     /** Members elsewhere that are in no list. */
-    Audience audience() {
+    public Audience audience() {
         return audience.audience();
     }
 
     /** Who of them came or went last; told once. */
-    Optional<Audience.Passage> takeLatest() {
+    public Optional<Audience.Passage> takeLatest() {
         return audience.takeLatest();
     }
 
     /** Whether there are other branches, even if without members. One that ends says only that it has none: attaching again tells. */
-    boolean hasBranches() {
+    public boolean hasBranches() {
         return !branches.isEmpty() || !isEmpty();
     }
 
     /** Whether all that was there at the attachment has been told. */
-    boolean isComplete() {
+    public boolean isComplete() {
         return attached && expected.isEmpty();
     }
 
     /** Whether that was of all nodes, and nothing has been lost since: who is not known then is nowhere. */
-    boolean knowsAll() {
+    public boolean knowsAll() {
         return isComplete() && !pending;
     }
 
     /** The node of this name, in the life in which it has a branch. */
-    Optional<NodeLife> branchOn(String node) {
+    public Optional<NodeLife> branchOn(String node) {
         return branches.stream().filter(each -> each.node().equals(node)).findAny();
     }
 
     /** To be told of the members that this branch knows more of than the bookkeeping has said. */
-    LatestMoves moves() {
+    public LatestMoves moves() {
         return moves;
     }
 
     /** How many there were in the audience of branches that are no more, of which the bookkeeping has never heard. */
-    long forgotten() {
+    public long forgotten() {
         return audience.forgotten();
     }
 
     /** At least so many. */
-    void forgotten(long total) {
+    public void forgotten(long total) {
         audience.forgotten(total);
     }
 
     /** See {@link Audience#away}. */
-    void away(ChannelCounts counts) {
+    public void away(ChannelCounts counts) {
         audience.away(counts);
     }
 
     /** Whether the branch should attach once more, because a node was not named that has members as far as was known. */
-    boolean isInDoubt() {
+    public boolean isInDoubt() {
         return !doubted.isEmpty();
     }
 
@@ -136,7 +136,7 @@ final class RemoteMembers {
      * Begins the new stream. Those on nodes that have no branch, the second time in a row, are gone: a bookkeeping that has
      * just begun may not know of every node yet. Empty: not for this branch.
      */
-    Optional<Difference> attached(HubNews.Attached news) {
+    public Optional<Difference> attached(HubNews.Attached news) {
         if (news.life() != life) {
             return Optional.empty();
         }
@@ -169,7 +169,7 @@ final class RemoteMembers {
     }
 
     /** Empty: something was lost, the branch must attach again. Of another stream: nothing. */
-    Optional<Difference> listing(HubNews.Listing news) {
+    public Optional<Difference> listing(HubNews.Listing news) {
         if (isForeign(news.stream())) {
             return Optional.of(Difference.NONE);
         }
@@ -212,7 +212,7 @@ final class RemoteMembers {
     }
 
     /** As {@link #listing}. */
-    Optional<Difference> changed(HubNews.Change news) {
+    public Optional<Difference> changed(HubNews.Change news) {
         if (isForeign(news.stream())) {
             return Optional.of(Difference.NONE);
         }
@@ -232,7 +232,7 @@ final class RemoteMembers {
     }
 
     /** As {@link #listing}. */
-    Optional<Difference> metadata(HubNews.Metadata news) {
+    public Optional<Difference> metadata(HubNews.Metadata news) {
         if (isForeign(news.stream())) {
             return Optional.of(Difference.NONE);
         }
@@ -247,7 +247,7 @@ final class RemoteMembers {
     }
 
     /** Whether all has arrived and agrees; false: the branch must attach again. */
-    boolean checked(HubNews.Checked news) {
+    public boolean checked(HubNews.Checked news) {
         if (isForeign(news.stream())) {
             return true;
         }
@@ -259,12 +259,12 @@ final class RemoteMembers {
     }
 
     /** Whether the beginning of this stream has arrived, and that of no other since. */
-    boolean hasBegun(long ofStream) {
+    public boolean hasBegun(long ofStream) {
         return ofStream == stream;
     }
 
     /** A node's life is over: whatever is still said of it is old. */
-    List<ConnectionId> nodeGone(NodeLife life) {
+    public List<ConnectionId> nodeGone(NodeLife life) {
         if (gone.size() == MAX_GONE) {
             gone.removeFirst();
         }

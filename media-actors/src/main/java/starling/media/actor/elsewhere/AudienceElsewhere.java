@@ -1,4 +1,4 @@
-package starling.media.actor.branch;
+package starling.media.actor.elsewhere;
 
 import java.util.Optional;
 import starling.core.member.ChannelCounts;

@@ -1,4 +1,4 @@
-package starling.media.actor.branch;
+package starling.media.actor.elsewhere;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -13,19 +13,19 @@ import starling.media.channel.NodeLife;
  * Members who are no longer on their node while a branch does not know all other nodes: they may have moved to one that is still to be heard of.
  * Pure; not thread safe.
  */
-final class MissingMembers {
+public final class MissingMembers {
     /** With the node that is gone, if that is why. */
     private final Map<ConnectionId, Optional<NodeLife>> missing = new LinkedHashMap<>();
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return missing.isEmpty();
     }
 
-    void add(List<ConnectionId> members, Optional<NodeLife> lostWith) {
+    public void add(List<ConnectionId> members, Optional<NodeLife> lostWith) {
         members.forEach(id -> missing.put(id, lostWith));
     }
 
-    void found(ConnectionId id) {
+    public void found(ConnectionId id) {
         missing.remove(id);
     }
 
@@ -34,7 +34,7 @@ final class MissingMembers {
      *
      * @param lost told who of them was on which node that is gone
      */
-    List<ConnectionId> take(BiConsumer<NodeLife, List<ConnectionId>> lost) {
+    public List<ConnectionId> take(BiConsumer<NodeLife, List<ConnectionId>> lost) {
         Map<NodeLife, List<ConnectionId>> byNode = new LinkedHashMap<>();
         missing.forEach(
                 (id, with) -> with.ifPresent(node -> byNode.computeIfAbsent(node, key -> new ArrayList<>()).add(id)));

@@ -1,4 +1,4 @@
-package starling.media.actor.branch;
+package starling.media.actor.elsewhere;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
