@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import starling.cluster.ChannelOperations;
 import starling.cluster.FilterOperations;
+import starling.cluster.ModerationOperations;
 import starling.cluster.RecordingOperations;
 import starling.cluster.channel.StreamingChanged;
 import starling.cluster.members.AllMembers;
@@ -30,6 +31,8 @@ import starling.core.media.MediaKind;
 import starling.core.member.RecordingChange;
 import starling.core.member.RecordingTerms;
 import starling.core.member.Role;
+import starling.core.rights.Moderation;
+import starling.core.rights.ModerationChange;
 import starling.core.spotlight.SpotlightChange;
 import starling.media.engine.MediaStats;
 import starling.media.members.ConnectionHistory;
@@ -88,6 +91,7 @@ public final class FakeChannels implements ChannelOperations {
     /** Of its members. */
     public final FakeCaptures captures = new FakeCaptures();
     private String recording = "";
+    private Moderation moderation = Moderation.NONE;
     private final FilterOperations filters = new FakeFilters();
     private final AllMembers members = new AllMembers("node-01@192.0.2.1", new FakeMembers(this), Optional::empty,
             TestInbox.<Object>create().getRef());
@@ -100,6 +104,20 @@ public final class FakeChannels implements ChannelOperations {
     @Override
     public FilterOperations filters() {
         return filters;
+    }
+
+    /** Only the room's sender is there to be sent away. */
+    @Override
+    public ModerationOperations moderation() {
+        return (channel, change, removal) -> {
+            if (!channel.equals(ROOM)) {
+                return done(Optional.empty());
+            }
+            ModerationChange.Outcome outcome = change.applyTo(moderation, List.of(CLIENT));
+            moderation = outcome.moderation();
+            int removed = removal.filter(gone -> gone.client().equals(CLIENT)).isPresent() ? 1 : 0;
+            return done(Optional.of(new ModerationOperations.Done(outcome, removed)));
+        };
     }
 
     /** The room is not streamed. */

@@ -46,6 +46,9 @@ public interface ChannelOperations {
     /** The forwarding filters of channels and connections. */
     FilterOperations filters();
 
+    /** Rights, mutes and locks. */
+    ModerationOperations moderation();
+
     /** The recordings of channels. */
     RecordingOperations recordings();
 }

@@ -24,7 +24,8 @@ import starling.media.members.MemberSelection;
  * @param spotlight and {@code streaming}: ask a channel's bookkeeping
  * @param moves empty while this node is in no cluster, not even one of its own
  */
-record ClusterChannels(AllMembers members, FilterOperations filters, RecordingOperations recordings,
+record ClusterChannels(AllMembers members, FilterOperations filters, ModerationOperations moderation,
+        RecordingOperations recordings,
         BiFunction<ChannelId, SpotlightChange, CompletionStage<SpotlightChanged>> spotlight,
         BiFunction<ChannelId, Boolean, CompletionStage<StreamingChanged>> streaming,
         Supplier<Optional<ClusterMoves>> moves) implements ChannelOperations {

@@ -101,7 +101,7 @@ final class RunningNode implements StarlingNode {
         Supplier<Optional<MemberCalls>> others = () -> cluster.get().map(ClusterSystem::memberCalls);
         AllMembers members = new AllMembers(node.facts().name().value(), node.registry(), others, system.ignoreRef());
         this.channels = new ClusterChannels(members, new ClusterFilters(node.registry().filters(), members, cluster),
-                new ClusterRecordings(recording, cluster),
+                new ClusterModeration(members, cluster), new ClusterRecordings(recording, cluster),
                 (channel, change) -> ClusterSystem.change(cluster.get(), channel,
                         (self, replyTo) -> new ChannelActor.ChangeSpotlight(self, change, replyTo)),
                 (channel, on) -> ClusterSystem.change(cluster.get(), channel,

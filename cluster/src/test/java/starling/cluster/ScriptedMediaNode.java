@@ -25,6 +25,7 @@ import starling.core.media.TrackKey;
 import starling.core.media.TransportKind;
 import starling.core.media.WantedEncodings;
 import starling.core.messaging.MessagingTerms;
+import starling.core.rights.Sending;
 import starling.core.rtp.RtpHeader;
 import starling.media.engine.DatagramTap;
 import starling.media.engine.MediaCloseReason;
@@ -49,6 +50,9 @@ final class ScriptedMediaNode implements MediaNode {
     private volatile List<RelayEndpoint> peers = List.of();
     private volatile boolean closed;
     final List<ConnectionId> keyFrameRequests = new CopyOnWriteArrayList<>();
+
+    /** What goes on of those of whom that was said. */
+    final Map<ConnectionId, Sending> restrictions = new ConcurrentHashMap<>();
 
     /** The keys of the nodes where senders that have moved were said to be. */
     final Map<ConnectionId, Integer> located = new ConcurrentHashMap<>();
@@ -146,6 +150,12 @@ final class ScriptedMediaNode implements MediaNode {
     @Override
     public boolean limitVideo(ConnectionId connection, int kbps) {
         videoLimits.put(connection, kbps);
+        return true;
+    }
+
+    @Override
+    public boolean restrict(ConnectionId connection, Sending sending) {
+        restrictions.put(connection, sending);
         return true;
     }
 

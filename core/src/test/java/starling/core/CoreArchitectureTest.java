@@ -62,7 +62,8 @@ class CoreArchitectureTest {
 
     @Test
     void shouldKeepJacksonWhereTextIsJson() {
-        onlyIn("com.fasterxml.jackson..", "starling.core.json..", "starling.core.member..", "starling.core.terms..",
+        onlyIn("com.fasterxml.jackson..", "starling.core.json..", "starling.core.rights..", "starling.core.member..",
+                "starling.core.terms..",
                 "starling.core.signaling..");
     }
 

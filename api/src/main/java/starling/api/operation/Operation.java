@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import starling.core.member.Member;
 
 /**
  * One operation of the HTTP API.
@@ -24,6 +25,11 @@ record Operation(String target, boolean reads, Parameters parameters, Call call)
          * @param caller where the call has come from, in words
          */
         CompletionStage<JsonNode> answer(ObjectNode parameters, String caller);
+
+        /** The same for a client that calls by data channel. */
+        default CompletionStage<JsonNode> answer(ObjectNode parameters, Member client) {
+            return answer(parameters, "");
+        }
     }
 
     static Operation reading(String target, Parameters parameters,

@@ -56,6 +56,12 @@ public enum OperationError {
     SPOTLIGHT_DISABLED("SpotlightDisabled"),
     /** What is wanted of spotlight cannot be; the message names the member. */
     INVALID_SPOTLIGHT("InvalidSpotlight"),
+    /** What is wanted of a client's rights or mutes cannot be; the message names the member. */
+    INVALID_MODERATION("InvalidModeration"),
+    /** As much was decided about the clients of a session as it can keep. */
+    MODERATION_TOO_LARGE("ModerationTooLarge"),
+    /** A client has called for what it may not; the API is never told so. */
+    NOT_PERMITTED("NotPermitted"),
     /** The message would be too long. */
     PUSH_TOO_LARGE("PushTooLarge"),
     /** The reason would be too long. */

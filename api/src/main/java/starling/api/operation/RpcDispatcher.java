@@ -40,7 +40,7 @@ public final class RpcDispatcher implements RpcPort {
         if (refusal.isPresent()) {
             return CompletableFuture.completedStage(refusal.get());
         }
-        return TargetDispatcher.run(operation, own).thenApply(RpcDispatcher::result);
+        return TargetDispatcher.run(operation, own, caller).thenApply(RpcDispatcher::result);
     }
 
     /** What an application may ask for is not always open to its clients. */

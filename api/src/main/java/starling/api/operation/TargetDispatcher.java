@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -25,6 +26,7 @@ import starling.cluster.ClusterOperations;
 import starling.cluster.NodeControl;
 import starling.cluster.members.AllMembers;
 import starling.cluster.node.ClusterException;
+import starling.core.member.Member;
 
 /**
  * Finds and calls the operation that a request names. Knows no HTTP server: in come the method, the header and the body, out go
@@ -65,7 +67,7 @@ public final class TargetDispatcher {
                 new ForwardingCalls(owner, node.forwarding()).all(), new CaptureCalls(members).all(),
                 new AudioStreamingCalls(owner, channels, node.streams()).all(),
                 new StatisticsCalls(owner, members, node, clock).all(), new RtcStatsCalls(owner, members, node).all(),
-                new DiagnosisCalls(members, clock).all(),
+                new DiagnosisCalls(members, clock).all(), new ModerationCalls(channels.moderation()).all(),
                 List.of(new MoveCalls(channels).operation(), new StatsReport(cluster, node, webhooks).operation()))
                 .flatMap(List::stream).toList();
     }
@@ -147,10 +149,19 @@ public final class TargetDispatcher {
         return run(operation, parameters, "");
     }
 
+    /** The same for a client. */
+    static CompletionStage<ApiAnswer> run(Operation operation, ObjectNode parameters, Member client) {
+        return run(operation, () -> operation.call().answer(parameters, client));
+    }
+
     private static CompletionStage<ApiAnswer> run(Operation operation, ObjectNode parameters, String caller) {
+        return run(operation, () -> operation.call().answer(parameters, caller));
+    }
+
+    private static CompletionStage<ApiAnswer> run(Operation operation, Supplier<CompletionStage<JsonNode>> call) {
         CompletionStage<JsonNode> result;
         try {
-            result = operation.call().answer(parameters, caller);
+            result = call.get();
         } catch (RuntimeException e) {
             result = CompletableFuture.failedFuture(e);
         }

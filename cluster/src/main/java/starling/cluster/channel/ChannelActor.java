@@ -26,6 +26,7 @@ import starling.core.member.ChannelCounts;
 import starling.core.member.CloseReason;
 import starling.core.member.FilterChange;
 import starling.core.member.RecordingChange;
+import starling.core.rights.ModerationChange;
 import starling.core.spotlight.SpotlightChange;
 import starling.media.channel.BranchNews;
 import starling.media.channel.HubNews;
@@ -88,6 +89,9 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
     public record ChangeStreaming(NodeRef contacted, boolean on,
             ActorRef<StreamingChanged> replyTo) implements Change {}
 
+    /** Decides something about the session's clients, or asks what was. */
+    public record ChangeModeration(ModerationChange change, ActorRef<ModerationChanged> replyTo) implements Change {}
+
     /** Changes who has the focus, or how many may. */
     public record ChangeSpotlight(NodeRef contacted, SpotlightChange change,
             ActorRef<SpotlightChanged> replyTo) implements Change {}
@@ -149,7 +153,7 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
         this.nanoClock = nanoClock;
         this.streams = new BranchStreams(book, mail::tell, view::relays);
         this.audience = new AudienceDesk(streams, book.moving(), nanoClock);
-        this.desk = new SessionDesk(mail::tell);
+        this.desk = new SessionDesk(this::tellOfSession);
         this.shared = new SharedValues(book, mail::tell, desk, here.focusDelay().toNanos(), nanoClock);
         this.home = new ChannelHome(book, view, nanoClock);
         this.roll = new RollCall(view);
@@ -275,6 +279,10 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
         }
     }
 
+    private void tellOfSession(NodeRef node, HubNews news) {
+        mail.tell(node, shared.moderation().stamped(news));
+    }
+
     private void settle() {
         home.session().ifPresent(session -> desk.settle(!roll.isOpen(), session));
     }
@@ -302,6 +310,8 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
             recording.replyTo().tell(shared.recording().change(recording.change()));
         } else if (message instanceof ChangeStreaming streaming) {
             streaming.replyTo().tell(shared.streaming().change(streaming.on()));
+        } else if (message instanceof ChangeModeration moderation) {
+            moderation.replyTo().tell(shared.moderation().change(moderation.change(), home.session()));
         } else if (message instanceof ChangeSpotlight spotlight) {
             spotlight.replyTo().tell(new SpotlightChanged(shared.spotlight().change(spotlight.change())));
             settle(); // the session's terms may be others

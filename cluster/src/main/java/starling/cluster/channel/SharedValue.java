@@ -43,6 +43,11 @@ abstract class SharedValue<V> {
         return value;
     }
 
+    /** Of the value; 0: it was never put. */
+    final long revision() {
+        return revision;
+    }
+
     /** From now on it is this. */
     final void put(V changed) {
         put(changed, revision + 1);

@@ -7,12 +7,13 @@ import starling.cluster.membership.NodeRef;
 import starling.media.channel.BranchNews;
 import starling.media.channel.HubNews;
 
-/** All that holds for a whole channel beside its session: its forwarding filters, its recording, its audio streaming, and who has the focus. Not thread safe. */
+/** All that holds for a whole channel beside its session: its forwarding filters, its recording, its audio streaming, its moderation, and who has the focus. Not thread safe. */
 final class SharedValues {
     private final FilterDesk filters;
     private final RecordingDesk recording;
     private final SpotlightDesk spotlight;
     private final StreamingDesk streaming;
+    private final ModerationDesk moderation;
     private final List<SharedValue<?>> all;
 
     SharedValues(ChannelBook book, BiConsumer<NodeRef, HubNews> send, SessionDesk session, long focusDelayNanos,
@@ -21,11 +22,16 @@ final class SharedValues {
         recording = new RecordingDesk(book, send);
         spotlight = new SpotlightDesk(book, send, session, focusDelayNanos, nanoClock);
         streaming = new StreamingDesk(book, send);
-        all = List.of(filters, recording, spotlight, streaming);
+        moderation = new ModerationDesk(book, send);
+        all = List.of(moderation, filters, recording, spotlight, streaming);
     }
 
     FilterDesk filters() {
         return filters;
+    }
+
+    ModerationDesk moderation() {
+        return moderation;
     }
 
     RecordingDesk recording() {
@@ -48,6 +54,8 @@ final class SharedValues {
     void heard(NodeRef node, BranchNews news, boolean known) {
         if (news instanceof BranchNews.Filters told) {
             filters.heard(node, told);
+        } else if (news instanceof BranchNews.Moderation told) {
+            moderation.heard(node, told);
         } else if (news instanceof BranchNews.Recording told) {
             recording.heard(node, told);
         } else if (news instanceof BranchNews.Streaming told) {

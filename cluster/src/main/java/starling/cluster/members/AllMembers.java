@@ -37,6 +37,7 @@ import starling.media.members.ListedSession;
 import starling.media.members.MemberMetadata;
 import starling.media.members.MemberPort;
 import starling.media.members.MemberSelection;
+import starling.media.members.ModerationOrder;
 import starling.media.members.SpotlightWish;
 import starling.media.port.ResourceAnswer;
 import starling.media.port.ResourceRequest;
@@ -95,6 +96,29 @@ public final class AllMembers {
             return new MembersActor.Reached(found, reached.members() + answers.stream().filter(AllMembers::found)
                     .mapToInt(answer -> answer.value().orElseThrow().members()).sum());
         }));
+    }
+
+    /**
+     * Has an order put in force on the nodes of these names, as far as they are in the cluster.
+     *
+     * @return how many connections it has sent away; a {@link ClusterException} unless all have answered
+     */
+    public CompletionStage<Integer> moderate(ModerationOrder order, List<String> nodes) {
+        CompletionStage<Integer> removed = here.filters().moderate(order);
+        Optional<MemberCalls> calls = cluster.get();
+        for (MemberNode node : calls.map(MemberCalls::others).orElse(List.of())) {
+            if (nodes.contains(node.name().value())) {
+                removed = removed.thenCombine(calls.orElseThrow()
+                        .ask(node, MembersActor.Reached.class, to -> new MembersActor.Moderate(order, to))
+                        .exceptionally(silent -> {
+                            throw new ClusterException(ClusterError.NODE_UNREACHABLE, "it is decided, but "
+                                    + node.name()
+                                    + " has members of the channel and has not confirmed it (expected: a node that"
+                                    + " answers, of a version with moderation; call again to be sure)");
+                        }), (some, there) -> some + there.members());
+            }
+        }
+        return removed;
     }
 
     /**

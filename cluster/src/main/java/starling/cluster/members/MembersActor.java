@@ -30,6 +30,7 @@ import starling.media.members.ListedSession;
 import starling.media.members.MemberMetadata;
 import starling.media.members.MemberPort;
 import starling.media.members.MemberSelection;
+import starling.media.members.ModerationOrder;
 import starling.media.members.RtcStatsPage;
 import starling.media.members.SpotlightWish;
 import starling.media.port.ResourceAnswer;
@@ -136,6 +137,14 @@ public final class MembersActor {
         public CompletionStage<Reached> answer(MemberPort here) {
             int count = here.count(selection());
             return done(new Reached(here.endSession(channel, session), count));
+        }
+    }
+
+    /** Puts what was decided about a session's clients in force on that node; the members of the answer are those who were sent away. */
+    public record Moderate(ModerationOrder order, ActorRef<Reached> replyTo) implements Question<Reached> {
+        @Override
+        public CompletionStage<Reached> answer(MemberPort here) {
+            return here.filters().moderate(order).thenApply(removed -> new Reached(true, removed));
         }
     }
 

@@ -37,6 +37,8 @@ public enum CloseReason {
     BLOCKED_NEW_CONNECTION(4490),
     /** This node does not see the majority of its cluster, or belongs to none yet. */
     CLUSTER_NO_MAJORITY(4490),
+    /** The channel takes no newcomers. */
+    CHANNEL_LOCKED(4490),
     /** The channel cannot be reached at this moment. */
     CHANNEL_UNAVAILABLE(4490),
     /** The authentication webhook refused; the client is told the webhook's reason instead of this text. */

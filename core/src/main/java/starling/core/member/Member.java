@@ -2,6 +2,7 @@ package starling.core.member;
 
 import static java.util.Objects.requireNonNull;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +13,9 @@ import starling.core.id.ConnectionId;
 import starling.core.json.JsonText;
 import starling.core.media.MediaKind;
 import starling.core.media.TrackKey;
+import starling.core.rights.Moderation;
+import starling.core.rights.Rights;
+import starling.core.rights.Standing;
 import starling.core.sdp.CodecFormat;
 
 /**
@@ -24,10 +28,11 @@ import starling.core.sdp.CodecFormat;
  * @param soraClient {@code sora_client} of its {@code connect}, empty if it gave none
  * @param details what only its own node knows; empty for a member of another one
  * @param names how operators are told its name
+ * @param given the rights that it has entered with; empty: its application knows of none
  */
 public record Member(Ids ids, Role role, boolean audio, boolean video, List<CodecFormat> formats, Metadata metadata,
-        String soraClient, Optional<Details> details, MemberNames names) {
-
+        String soraClient, Optional<Details> details, MemberNames names,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Rights> given) {
     /** Who it is, and where. */
     public record Ids(ConnectionId connection, ClientId client, BundleId bundle, ChannelId channel) {
         public Ids {
@@ -103,12 +108,23 @@ public record Member(Ids ids, Role role, boolean audio, boolean video, List<Code
         requireNonNull(soraClient, "soraClient");
         requireNonNull(details, "details");
         requireNonNull(names, "names");
+        given = given == null ? Optional.empty() : given; // from a node that knows no rights yet
     }
 
-    /** With the usual names. */
+    /** With the usual names and rights. */
     public Member(Ids ids, Role role, boolean audio, boolean video, List<CodecFormat> formats, Metadata metadata,
             String soraClient, Optional<Details> details) {
-        this(ids, role, audio, video, formats, metadata, soraClient, details, MemberNames.USUAL);
+        this(ids, role, audio, video, formats, metadata, soraClient, details, MemberNames.USUAL, Optional.empty());
+    }
+
+    /** Those that it has entered with; a moderator may have changed them since. */
+    public Rights rights() {
+        return given.orElse(Rights.USUAL);
+    }
+
+    /** What holds for it in a session in which this was decided. */
+    public Standing standing(Moderation moderation) {
+        return moderation.standing(clientId(), rights());
     }
 
     /** For operators, beside its ids; empty if the application gave it none. What was said last counts. Made anew each time. */
@@ -175,16 +191,16 @@ public record Member(Ids ids, Role role, boolean audio, boolean video, List<Code
         return new Member(ids, role, audio, video, formats, metadata, soraClient,
                 details.map(now -> new Details(now.media(), now.capabilities(), now.simulcast(), now.spotlight(),
                         now.eventMetadata(), now.notified(), filters)),
-                names);
+                names, given);
     }
 
     /** The same member on a node whose operators are told names like this. */
     public Member named(MemberNames how) {
-        return new Member(ids, role, audio, video, formats, metadata, soraClient, details, how);
+        return new Member(ids, role, audio, video, formats, metadata, soraClient, details, how, given);
     }
 
     private Member with(Metadata other) {
-        return new Member(ids, role, audio, video, formats, other, soraClient, details, names);
+        return new Member(ids, role, audio, video, formats, other, soraClient, details, names, given);
     }
 
     /** What the connection has; of one on another node nothing is known. */
@@ -220,5 +236,10 @@ public record Member(Ids ids, Role role, boolean audio, boolean video, List<Code
     /** Whether this member may receive that one's media and notify events: another connection of another bundle. */
     public boolean meets(Member other) {
         return !connectionId().equals(other.connectionId()) && !bundleId().equals(other.bundleId());
+    }
+
+    /** Whether it is told of that one. */
+    public boolean knows(Member other) {
+        return meets(other) && !other.rights().hidden();
     }
 }

@@ -12,6 +12,7 @@ import starling.core.id.ClientId;
 import starling.core.id.ConnectionId;
 import starling.core.json.JsonText;
 import starling.core.media.TransportKind;
+import starling.core.rights.Rights;
 import starling.core.sdp.CodecFormat;
 
 /**
@@ -23,12 +24,14 @@ import starling.core.sdp.CodecFormat;
  * @param metadataExt {@link Member.Metadata#ext()} likewise
  * @param ageMillis how long ago it was announced when this was written; clocks of nodes need not agree
  * @param moves how often it had gone on to another node when it came to this one: of two nodes that list it, that with the higher number has it
+ * @param rights {@link Member#given()}
  */
 public record MemberFacts(ConnectionId connectionId, ClientId clientId, BundleId bundleId, Role role, boolean audio,
         boolean video, List<CodecFormat> formats, String metadata, String authzMetadata, String metadataExt,
-        TransportKind transport, long ageMillis, @JsonInclude(JsonInclude.Include.NON_DEFAULT) int moves) {
+        TransportKind transport, long ageMillis, @JsonInclude(JsonInclude.Include.NON_DEFAULT) int moves,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Rights> rights) {
     /** Roughly what a member takes between nodes, in bytes, without its metadata. */
-    private static final int BASE_WEIGHT = 900;
+    private static final int BASE_WEIGHT = 1_000;
     /** Of metadata that is told again and again. */
     private static final int MAX_BRIEF_WEIGHT = 6 << 10;
 
@@ -42,14 +45,15 @@ public record MemberFacts(ConnectionId connectionId, ClientId clientId, BundleId
         requireNonNull(authzMetadata, "authzMetadata");
         requireNonNull(metadataExt, "metadataExt");
         requireNonNull(transport, "transport");
+        rights = rights == null ? Optional.empty() : rights; // from a node that knows none yet
     }
 
-    /** Of one that has never moved. */
+    /** Of one with the usual rights that has never moved. */
     public MemberFacts(ConnectionId connectionId, ClientId clientId, BundleId bundleId, Role role, boolean audio,
             boolean video, List<CodecFormat> formats, String metadata, String authzMetadata, String metadataExt,
             TransportKind transport, long ageMillis) {
         this(connectionId, clientId, bundleId, role, audio, video, formats, metadata, authzMetadata, metadataExt,
-                transport, ageMillis, 0);
+                transport, ageMillis, 0, Optional.empty());
     }
 
     /** @param ageNanos since its announcement */
@@ -57,7 +61,7 @@ public record MemberFacts(ConnectionId connectionId, ClientId clientId, BundleId
         return new MemberFacts(member.connectionId(), member.clientId(), member.bundleId(), member.role(),
                 member.audio(), member.video(), member.formats(), text(member.metadata().signalingNotify()),
                 text(member.metadata().authz()), text(member.metadata().ext()), transport,
-                TimeUnit.NANOSECONDS.toMillis(ageNanos));
+                TimeUnit.NANOSECONDS.toMillis(ageNanos), 0, member.given());
     }
 
     /**
@@ -68,25 +72,25 @@ public record MemberFacts(ConnectionId connectionId, ClientId clientId, BundleId
     public Member member(ChannelId channel, MemberNames names) {
         return new Member(new Member.Ids(connectionId, clientId, bundleId, channel), role, audio, video, formats,
                 new Member.Metadata(json(metadata), json(authzMetadata), json(metadataExt)), "", Optional.empty(),
-                names);
+                names, rights);
     }
 
     /** The same member at another time. */
     public MemberFacts aged(long newAgeMillis) {
         return new MemberFacts(connectionId, clientId, bundleId, role, audio, video, formats, metadata, authzMetadata,
-                metadataExt, transport, newAgeMillis, moves);
+                metadataExt, transport, newAgeMillis, moves, rights);
     }
 
     /** The same member after the application has put this, JSON text. */
     public MemberFacts withMetadataExt(String newMetadata) {
         return new MemberFacts(connectionId, clientId, bundleId, role, audio, video, formats, metadata, authzMetadata,
-                newMetadata, transport, ageMillis, moves);
+                newMetadata, transport, ageMillis, moves, rights);
     }
 
     /** The same member after so many moves. */
     public MemberFacts moved(int newMoves) {
         return new MemberFacts(connectionId, clientId, bundleId, role, audio, video, formats, metadata, authzMetadata,
-                metadataExt, transport, ageMillis, newMoves);
+                metadataExt, transport, ageMillis, newMoves, rights);
     }
 
     /** The same, without metadata if that is long: for what is told often. */
@@ -94,7 +98,7 @@ public record MemberFacts(ConnectionId connectionId, ClientId clientId, BundleId
         return weight() - BASE_WEIGHT <= MAX_BRIEF_WEIGHT
                 ? this
                 : new MemberFacts(connectionId, clientId, bundleId, role, audio, video, formats, "", "", "", transport,
-                        ageMillis, moves);
+                        ageMillis, moves, rights);
     }
 
     /** An upper estimate of its size between nodes, bytes. */

@@ -41,7 +41,7 @@ public final class Notify {
     public static String createdForNewcomer(Member newcomer, SessionId session, TransportKind transport,
             ChannelCounts counts, List<Member> others, Instant now) {
         ObjectNode event = createdEvent(newcomer, session, transport, counts, now);
-        Attendance.putInto(event.putArray("data"), others.stream().filter(newcomer::meets).toList(),
+        Attendance.putInto(event.putArray("data"), others.stream().filter(newcomer::knows).toList(),
                 newcomer.capabilities().dataChannelSignaling()
                         ? Attendance.MAX_DATA_CHANNEL_BYTES
                         : Attendance.MAX_BYTES);
@@ -143,7 +143,7 @@ public final class Notify {
         return event;
     }
 
-    private static ObjectNode event(String type, Instant now) {
+    static ObjectNode event(String type, Instant now) {
         return Json.object().put("type", "notify").put("event_type", type).put("timestamp", timestamp(now));
     }
 }

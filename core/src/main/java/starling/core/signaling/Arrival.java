@@ -9,6 +9,7 @@ import starling.core.member.ChannelCounts;
 import starling.core.member.CloseReason;
 import starling.core.member.MediaTerms;
 import starling.core.member.Member;
+import starling.core.rights.Rights;
 import starling.core.terms.AuthAnswer;
 import starling.core.terms.AuthQuestion;
 import starling.core.terms.AuthVerdict;
@@ -141,6 +142,9 @@ final class Arrival {
         MediaTerms media = request.media();
         if (!media.audio() && !media.video() && !request.capabilities().dataChannelSignaling()) {
             return List.of(Effect.Close.of(CloseReason.AUTH_WEBHOOK_ERROR, "audio"));
+        }
+        if (terms.overrides().rights().filter(Rights::hidden).isPresent() && request.role().sends()) {
+            return List.of(Effect.Close.of(CloseReason.INVALID_CONNECT, "role: expected recvonly of who is hidden"));
         }
         member = request.member(id, terms.overrides(), settings.names());
         terms.overrides().service().lifetimeSeconds()

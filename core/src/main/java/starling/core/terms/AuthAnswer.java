@@ -16,6 +16,7 @@ import starling.core.member.FilterReader;
 import starling.core.member.SpeechTerms;
 import starling.core.member.SpotlightTerms;
 import starling.core.member.VideoParameters;
+import starling.core.rights.Rights;
 import starling.core.sdp.OpusParameters;
 
 /**
@@ -44,7 +45,7 @@ public record AuthAnswer(AuthVerdict verdict, String problem, List<String> ignor
             "signaling_notify_ice_connection_state", "simulcast", "simulcast_encodings", "simulcast_rid",
             "simulcast_request_rid", "simulcast_rpc_rids", "spotlight", SpotlightTerms.NUMBER, SpotlightTerms.FOCUS_RID,
             SpotlightTerms.UNFOCUS_RID, "spotlight_encodings", INCOMING_LOSS, OUTGOING_LOSS,
-            "recording_block", "audio_streaming", SpeechTerms.LANGUAGE);
+            "recording_block", "audio_streaming", SpeechTerms.LANGUAGE, Rights.KEY);
     /** Switches of what this version does not have: to switch it off is no news. */
     private static final Set<String> OFF_ANYWAY = Set.of("simulcast_multicodec", "stats_exporter");
 
@@ -108,7 +109,7 @@ public record AuthAnswer(AuthVerdict verdict, String problem, List<String> ignor
                         answer.flag("cluster_affinity"), seconds(answer), percent(answer, INCOMING_LOSS),
                         percent(answer, OUTGOING_LOSS), answer.flag("recording_block"),
                         streaming(answer), Optional.ofNullable(answer.any(SpeechTerms.LANGUAGE).textValue())),
-                FilterReader.read(answer));
+                FilterReader.read(answer), Rights.read(answer));
     }
 
     private static MediaOverrides media(Fields answer) {
@@ -139,6 +140,9 @@ public record AuthAnswer(AuthVerdict verdict, String problem, List<String> ignor
             } else if (RpcMethod.of(method.textValue()).isPresent() && !methods.contains(method.textValue())) {
                 methods.add(method.textValue());
             }
+        }
+        if (answer.has(Rights.KEY)) {
+            RpcMethod.withRights().filter(name -> !methods.contains(name)).forEach(methods::add);
         }
         return methods;
     }

@@ -64,6 +64,6 @@ public record ConnectRequest(Role role, ChannelId channelId, ClientId clientId, 
                 soraClient.raw(),
                 Optional.of(new Member.Details(media, capabilities, simulcast, spotlight, given.events(),
                         overrides.service().notifies(), filters)),
-                names);
+                names, overrides.rights());
     }
 }

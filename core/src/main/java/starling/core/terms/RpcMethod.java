@@ -2,6 +2,7 @@ package starling.core.terms;
 
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a client may call the server for by data channel, if its authentication allows it. Each method is an operation of the HTTP
@@ -14,7 +15,14 @@ public enum RpcMethod {
     REQUEST_SIMULCAST_RID("2025.2.0/RequestSimulcastRid", "Sora_20251217.RequestSimulcastRid",
             "receiver_connection_id"), //
     REQUEST_SPOTLIGHT_RID("2025.2.0/RequestSpotlightRid", "Sora_20211215.RequestSpotlightRid", "recv_connection_id"), //
-    RESET_SPOTLIGHT_RID("2025.2.0/ResetSpotlightRid", "Sora_20211215.ResetSpotlightRid", "recv_connection_id");
+    RESET_SPOTLIGHT_RID("2025.2.0/ResetSpotlightRid", "Sora_20211215.ResetSpotlightRid", "recv_connection_id"), //
+    MUTE("starling/Mute", "Starling_20261226.Mute"), //
+    UNMUTE("starling/Unmute", "Starling_20261226.Unmute"), //
+    SET_RIGHTS("starling/SetRights", "Starling_20261226.SetRights"), //
+    RESET_RIGHTS("starling/ResetRights", "Starling_20261226.ResetRights"), //
+    REMOVE_CLIENT("starling/RemoveClient", "Starling_20261226.RemoveClient"), //
+    LOCK_CHANNEL("starling/LockChannel", "Starling_20261226.LockChannel"), //
+    GET_MODERATION("starling/GetModeration", "Starling_20261226.GetModeration");
 
     private final String name;
     private final String target;
@@ -44,6 +52,11 @@ public enum RpcMethod {
     /** Whether clients ask by it for larger or smaller pictures of others. */
     boolean choosesPictures() {
         return this == REQUEST_SIMULCAST_RID || this == REQUEST_SPOTLIGHT_RID;
+    }
+
+    /** The names of those that the original has not: who is given rights may call them, as far as these go. */
+    static Stream<String> withRights() {
+        return Arrays.stream(values()).map(method -> method.name).filter(name -> name.startsWith("starling/"));
     }
 
     /** By either name. */

@@ -101,7 +101,7 @@ class MemberNamesTest {
 
     private static Member member(Member.Metadata metadata, String client, MemberNames names) {
         return new Member(new Member.Ids(CONNECTION, new ClientId(client), new BundleId("b"), new ChannelId("room")),
-                Role.SENDRECV, true, true, List.of(), metadata, "", Optional.empty(), names);
+                Role.SENDRECV, true, true, List.of(), metadata, "", Optional.empty(), names, Optional.empty());
     }
 
     private static JsonText json(String text) {

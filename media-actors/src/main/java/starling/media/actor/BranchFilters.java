@@ -11,6 +11,7 @@ import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.FilterRequest;
 import starling.media.channel.HubNews;
 import starling.media.members.FilterPort;
+import starling.media.members.ModerationOrder;
 
 /** Passes what operations want of filters on to the branches of this node. Thread safe. */
 final class BranchFilters implements FilterPort {
@@ -50,11 +51,17 @@ final class BranchFilters implements FilterPort {
     }
 
     @Override
+    public CompletionStage<Integer> moderate(ModerationOrder order) {
+        CompletableFuture<Integer> reply = new CompletableFuture<>();
+        return ask(order.channel(), new BranchCommand.Moderate(order, reply), reply, 0);
+    }
+
+    @Override
     public void channelFilters(ChannelId channel, HubNews.Filters filters) {
         branches.tell(channel, new BranchCommand.HubSaid(filters));
     }
 
-    private <T> CompletionStage<T> ask(ChannelId channel, FilterRequest request, CompletableFuture<T> reply,
+    private <T> CompletionStage<T> ask(ChannelId channel, BranchCommand request, CompletableFuture<T> reply,
             T nobody) {
         if (!branches.tell(channel, request)) {
             return CompletableFuture.completedFuture(nobody);

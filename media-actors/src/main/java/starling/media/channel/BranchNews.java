@@ -33,6 +33,7 @@ import starling.core.spotlight.HeardSpeaker;
         @JsonSubTypes.Type(value = BranchNews.Filters.class, name = "filters"),
         @JsonSubTypes.Type(value = BranchNews.Recording.class, name = "recording"),
         @JsonSubTypes.Type(value = BranchNews.Streaming.class, name = "streaming"),
+        @JsonSubTypes.Type(value = BranchNews.Moderation.class, name = "moderation"),
         @JsonSubTypes.Type(value = BranchNews.ToListeners.class, name = "to-listeners"),
         @JsonSubTypes.Type(value = BranchNews.Heard.class, name = "heard"),
         @JsonSubTypes.Type(value = BranchNews.Speaking.class, name = "speaking"),
@@ -179,6 +180,14 @@ public sealed interface BranchNews {
     record Streaming(ChannelId channel, long life, long revision, boolean on) implements BranchNews {
         public Streaming {
             requireNonNull(channel, "channel");
+        }
+    }
+
+    /** What was decided about the session's clients, as the branch knows it; comes before a summary or check if anything ever was. */
+    record Moderation(ChannelId channel, long life, Moderated moderated) implements BranchNews {
+        public Moderation {
+            requireNonNull(channel, "channel");
+            requireNonNull(moderated, "moderated");
         }
     }
 

@@ -29,6 +29,7 @@ import starling.core.spotlight.HeardSpeaker;
         @JsonSubTypes.Type(value = HubNews.Filters.class, name = "filters"),
         @JsonSubTypes.Type(value = HubNews.Recording.class, name = "recording"),
         @JsonSubTypes.Type(value = HubNews.Streaming.class, name = "streaming"),
+        @JsonSubTypes.Type(value = HubNews.Moderation.class, name = "moderation"),
         @JsonSubTypes.Type(value = HubNews.ToListeners.class, name = "to-listeners"),
         @JsonSubTypes.Type(value = HubNews.Heard.class, name = "heard"),
         @JsonSubTypes.Type(value = HubNews.Focus.class, name = "focus"),
@@ -169,6 +170,13 @@ public sealed interface HubNews {
      */
     record Streaming(long life, long revision, boolean on) implements HubNews {}
 
+    /** What was decided about the session's clients; outside the numbered stream, too. */
+    record Moderation(long life, Moderated moderated) implements HubNews {
+        public Moderation {
+            requireNonNull(moderated, "moderated");
+        }
+    }
+
     /** What another branch has said by {@link BranchNews.ToListeners}; not said again if it is lost. */
     record ToListeners(String json, boolean push) implements HubNews {
         public ToListeners {
@@ -223,11 +231,21 @@ public sealed interface HubNews {
         }
     }
 
-    /** The session has begun on these terms. */
-    record SessionOpen(long life, SessionId session, SessionTerms terms) implements OfSession {
+    /**
+     * The session has begun on these terms.
+     *
+     * @param moderated the revision of its {@link Moderation}, without which nobody is to be let in
+     */
+    record SessionOpen(long life, SessionId session, SessionTerms terms,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) long moderated) implements OfSession {
         public SessionOpen {
             requireNonNull(session, "session");
             requireNonNull(terms, "terms");
+        }
+
+        /** Where nothing was ever decided. */
+        public SessionOpen(long life, SessionId session, SessionTerms terms) {
+            this(life, session, terms, 0);
         }
     }
 

@@ -39,6 +39,7 @@ public enum LoopCounter {
     RTP_DUPLICATE("RTP packets received twice or too late, dropped"), //
     RTP_PADDING_ONLY("RTP packets without payload (bandwidth probes)"), //
     SOUND_UNHEARD("packets of sound that nobody was to hear, in channels with spotlight"), //
+    RTP_WITHHELD("RTP packets of senders who are muted or may not send them, dropped"), //
     RTX_RECEIVED("packets recovered by RTX"), //
     RTX_SENT("packets sent again on request"), //
     SENT_PACKETS_EVICTED("times a source's sent packets were forgotten early because the node's memory for them was"

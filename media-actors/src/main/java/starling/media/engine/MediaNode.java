@@ -24,6 +24,7 @@ import starling.core.media.RtpLoss;
 import starling.core.media.TrackKey;
 import starling.core.media.WantedEncodings;
 import starling.core.messaging.MessagingTerms;
+import starling.core.rights.Sending;
 
 /**
  * The media half of a node as the control plane sees it: opens and closes sessions on the event loops and hands them
@@ -121,6 +122,9 @@ public interface MediaNode extends AutoCloseable {
      * @param kbps headers included; 0 = no limit but that of its section
      */
     boolean limitVideo(ConnectionId connection, int kbps);
+
+    /** Of what the client sends only this goes on to anybody; all, until that is said. */
+    boolean restrict(ConnectionId connection, Sending sending);
 
     /** Drops so many of the client's RTP packets from now on, and of those for it. */
     default boolean lose(ConnectionId connection, RtpLoss loss) {

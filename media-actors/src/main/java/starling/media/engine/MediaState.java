@@ -12,6 +12,7 @@ import starling.core.media.NegotiatedMedia;
 import starling.core.media.SentEncodings;
 import starling.core.media.TrackKey;
 import starling.core.media.WantedEncodings;
+import starling.core.rights.Sending;
 import starling.core.srtp.SrtpState;
 import starling.core.stream.ReceiveState;
 import starling.core.stream.SendState;
@@ -25,7 +26,12 @@ import starling.core.stream.SenderCap;
 public record MediaState(DtlsState dtls, SrtpState srtp, DataChannelsState dataChannels, Orders orders, Tracks tracks,
         Map<String, Long> counted) {
     /** What {@link MediaNode} was told last. */
-    public record Orders(NegotiatedMedia tracks, Set<TrackKey> blocked, WantedEncodings wanted, int videoKbps) {}
+    public record Orders(NegotiatedMedia tracks, Set<TrackKey> blocked, WantedEncodings wanted, int videoKbps,
+            Sending sending) {
+        public Orders {
+            sending = sending == null ? Sending.ALL : sending; // from a node that knows no rights yet
+        }
+    }
 
     /** @param line empty: nobody asks what it carries */
     public record Tracks(List<Incoming> incoming, List<Outgoing> outgoing, Optional<Line> line) {

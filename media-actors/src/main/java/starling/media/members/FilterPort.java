@@ -79,6 +79,9 @@ public interface FilterPort {
      */
     CompletionStage<Page> filters(ChannelId channel, boolean blocked, Optional<ConnectionId> after);
 
+    /** Puts what was decided about a session's clients in force; answers with how many connections here that sends away. */
+    CompletionStage<Integer> moderate(ModerationOrder order);
+
     /** The bookkeeping's word on the channel's filters, for the branch here, if there is one. */
     void channelFilters(ChannelId channel, HubNews.Filters filters);
 }

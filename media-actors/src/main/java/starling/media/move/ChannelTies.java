@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import starling.core.id.ConnectionId;
 import starling.core.media.TrackKey;
+import starling.media.channel.Moderated;
 
 /**
  * What a branch keeps of a member, and of the session, that the next branch cannot hear from the channel's bookkeeping. Crosses nodes as JSON.
@@ -15,9 +16,13 @@ import starling.core.media.TrackKey;
  * @param past empty: another branch, or another member, takes care of that
  */
 public record ChannelTies(boolean counted, String created, List<ConnectionId> senders, Withheld withheld, Share share,
-        long forgotten, Optional<SessionPast> past) {
+        long forgotten, Optional<SessionPast> past, Moderated moderation) {
     public static final ChannelTies NONE = new ChannelTies(false, "", List.of(),
-            new Withheld(List.of(), List.of(), 0, ""), Share.ONE, 0, Optional.empty());
+            new Withheld(List.of(), List.of(), 0, ""), Share.ONE, 0, Optional.empty(), Moderated.NONE);
+
+    public ChannelTies {
+        moderation = moderation == null ? Moderated.NONE : moderation; // from a node that knows no rights yet
+    }
 
     /**
      * What it does not get, beside what its own filters say.

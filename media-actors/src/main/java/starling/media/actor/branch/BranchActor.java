@@ -48,6 +48,7 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
     private final BranchBook book;
     private final BranchVoice voice;
     private final ChannelFilters filters;
+    private final BranchModeration moderation;
     private final BranchSession session;
     private final BranchHearing hearing;
     private final SharedBitRate bitRate;
@@ -70,7 +71,8 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
         this.filters = new ChannelFilters(id, branch.life(), members);
         this.bitRate = new SharedBitRate(branch, members,
                 node.settings().signaling().defaults().sharesVideoBitRate());
-        this.session = new BranchSession(branch, register, parent, known, members, filters, this::enter);
+        this.moderation = new BranchModeration(branch, members, new ModerationEvents(node, members, events));
+        this.session = new BranchSession(branch, register, parent, known, members, filters, moderation, this::enter);
         this.recording = session.recording();
         this.spotlight = session.spotlight();
         this.voice = new BranchVoice(branch, members, book, filters, session);
@@ -78,7 +80,7 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
         Onward onward = new Onward();
         this.hearing = new BranchHearing(branch, session, voice,
                 new RemoteArrivals(id, node.settings().signaling().names(), members, events, session.reports(),
-                        recording, places, onward),
+                        recording, places, onward, moderation),
                 this::changed, this::announce);
         this.moves = new BranchMoves(branch,
                 new BranchParts(members, book, filters, events, places, bitRate, session, voice, hearing), onward);
@@ -114,6 +116,7 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
                 .onMessage(BranchCommand.NodeGone.class, this::onNodeGone)
                 .onMessage(BranchCommand.Stop.class, this::onStop)
                 .onMessage(FilterRequest.class, this::onFilterRequest)
+                .onMessage(BranchCommand.Moderate.class, this::onModerate)
                 .onMessage(BranchCommand.Explain.class, this::onExplain)
                 .onMessage(Flush.class, this::onFlush)
                 .onMessage(UpdateDue.class, this::onUpdateDue)
@@ -141,7 +144,9 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
 
     private void enter(BranchCommand.Join message) {
         filters.joined(message.member());
-        members.add(new ChannelMembers.Entry(message.member(), message.connection(), message.meter()));
+        ChannelMembers.Entry entry = new ChannelMembers.Entry(message.member(), message.connection(), message.meter());
+        members.add(entry);
+        moderation.entered(entry);
         session.register();
         message.connection().tell(new ConnectionCommand.Joined(getContext().getSelf(), session.session()));
         flushLater();
@@ -162,6 +167,7 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
         }
         tracksChanged |= !entry.member.tracks().isEmpty();
         events.createdHere(entry, session.session(), now);
+        moderation.announced(entry);
         session.reports().createdHere(entry, now);
         recording.announced(entry);
         spotlight.announced(entry);
@@ -233,7 +239,15 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
     }
 
     private Behavior<BranchCommand> onHubSaid(BranchCommand.HubSaid message) {
-        if (message.news() instanceof HubNews.Filters now) {
+        if (message.news() instanceof HubNews.SessionOpen open
+                && open.moderated() > moderation.moderated().revision()) {
+            voice.attach(); // it was lost on the way, and may keep somebody out
+            return this;
+        }
+        if (message.news() instanceof HubNews.Moderation now && now.life() == branch.life()) {
+            moderation.adopt(now.moderated());
+            flushLater();
+        } else if (message.news() instanceof HubNews.Filters now) {
             filters.adopt(now);
             flushLater();
         } else if (message.news() instanceof HubNews.Recording now) {
@@ -250,6 +264,13 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
 
     private Behavior<BranchCommand> onFilterRequest(FilterRequest request) {
         filters.handle(request);
+        flushLater();
+        return this;
+    }
+
+    private Behavior<BranchCommand> onModerate(BranchCommand.Moderate message) {
+        message.reply().complete(
+                message.order().session().equals(session.session()) ? moderation.execute(message.order()) : 0);
         flushLater();
         return this;
     }
@@ -271,6 +292,7 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
     private Behavior<BranchCommand> onFlush(Flush message) {
         moves.going().settle();
         flushing = false;
+        filters.withhold(moderation.withheld());
         filters.takeChanged()
                 .forEach((entry, blocked) -> entry.actor.tell(new StreamChange.Blocked(blocked)));
         if (tracksChanged) {

@@ -9,8 +9,10 @@ import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
 import starling.core.member.FilterReader;
 import starling.core.member.ForwardingFilters;
+import starling.core.member.Member;
 import starling.core.member.SessionTerms;
 import starling.media.actor.command.BranchCommand;
+import starling.media.actor.command.ConnectionCommand;
 import starling.media.actor.command.NodeCommand;
 import starling.media.port.Branch;
 import starling.media.port.NodeContext;
@@ -37,6 +39,7 @@ final class BranchSession implements SessionGate.Door {
     private final ChannelId channel;
     private final ChannelMembers members;
     private final ChannelFilters filters;
+    private final BranchModeration moderation;
     private final ChannelReports reports;
     private final BranchRecording recording;
     private final BranchSpotlight spotlight;
@@ -58,7 +61,7 @@ final class BranchSession implements SessionGate.Door {
      * @param enter takes a member in
      */
     BranchSession(BranchContext branch, BranchRegister register, ActorRef<NodeCommand> parent,
-            Optional<SessionId> known, ChannelMembers members, ChannelFilters filters,
+            Optional<SessionId> known, ChannelMembers members, ChannelFilters filters, BranchModeration moderation,
             Consumer<BranchCommand.Join> enter) {
         this.branch = branch;
         this.node = branch.node();
@@ -67,6 +70,7 @@ final class BranchSession implements SessionGate.Door {
         this.channel = branch.channel();
         this.members = members;
         this.filters = filters;
+        this.moderation = moderation;
         this.enter = enter;
         this.shared = known.isPresent();
         this.reports = new ChannelReports(node, channel, known.orElseGet(() -> SessionId.random(node.random())),
@@ -87,6 +91,10 @@ final class BranchSession implements SessionGate.Door {
 
     ChannelReports reports() {
         return reports;
+    }
+
+    BranchModeration moderation() {
+        return moderation;
     }
 
     BranchRecording recording() {
@@ -239,6 +247,11 @@ final class BranchSession implements SessionGate.Door {
     /** Whether the session is over with this branch, which tells of it; parameters as with {@link #over}. */
     boolean endsWith(SessionEnd end, boolean alone) {
         return ending.isDecided() ? ending.isLast() : reports.isTeller() && (end == SessionEnd.TERMINATED_API || alone);
+    }
+
+    @Override
+    public Optional<ConnectionCommand> refusal(Member member) {
+        return moderation.refusal(member);
     }
 
     @Override

@@ -51,6 +51,7 @@ final class BranchVoice {
     void summary() {
         nextAttachNanos = branch.now() + BranchContext.ATTACH_DISTANCE.toNanos();
         filters.news().ifPresent(node.cluster()::tell);
+        session.moderation().news().ifPresent(node.cluster()::tell);
         session.recording().news().ifPresent(node.cluster()::tell);
         session.spotlight().news().ifPresent(node.cluster()::tell);
         session.streaming().beforeSummary();
@@ -92,6 +93,7 @@ final class BranchVoice {
     /** @param alone whether no other node has members */
     void check(boolean alone) {
         changes();
+        session.moderation().news().ifPresent(node.cluster()::tell);
         node.cluster().tell(book.check(members.size(), members.countsHere(), false, branch.now()));
         armCheck(alone);
     }

@@ -37,7 +37,7 @@ final class ChannelEvents {
     static final Duration AUDIENCE_INTERVAL = Duration.ofSeconds(1);
 
     /** @param json written when it is sent: it may be long, and there may be many */
-    private record Welcome(ConnectionId newcomer, Supplier<String> json) {}
+    private record Welcome(ConnectionId newcomer, Supplier<List<String>> json) {}
 
     private final NodeContext node;
     private final ChannelMembers members;
@@ -72,7 +72,7 @@ final class ChannelEvents {
         List<Member> others = told.stream().map(other -> other.member).toList();
         Instant now = node.clocks().instant();
         welcomes.add(new Welcome(member.connectionId(),
-                () -> Notify.createdForNewcomer(member, session, transport, counts, others, now)));
+                () -> List.of(Notify.createdForNewcomer(member, session, transport, counts, others, now))));
         add(member, Notify.created(allowance.pass(member, nowNanos), session, transport, counts, now), nowNanos);
     }
 
@@ -102,6 +102,20 @@ final class ChannelEvents {
         }
     }
 
+    /** For one member here, behind its welcome. */
+    void toOne(ChannelMembers.Entry entry, List<String> told) {
+        if (!told.isEmpty() && !isSilent()) {
+            welcomes.add(new Welcome(entry.member.connectionId(), () -> told));
+        }
+    }
+
+    /** @param withRightsOnly whether it is only for those who were given rights */
+    void toOthers(Member about, String json, boolean withRightsOnly) {
+        if (!isSilent()) {
+            add(new EventRound.Event(about, members.announcements(), json, withRightsOnly), node.clocks().nanos());
+        }
+    }
+
     /** Tells of those who have been there for another minute. */
     void update(SessionId session, long nowNanos) {
         boolean shared = members.announcedSize() <= MAX_MEMBERS_FOR_SHARED_UPDATES;
@@ -111,7 +125,8 @@ final class ChannelEvents {
 
     /** There are more or fewer members, and no event tells of whom: one about somebody here has the new counts. */
     void recounted(SessionId session, long nowNanos) {
-        Collection<ChannelMembers.Entry> here = members.announcedHere();
+        Collection<ChannelMembers.Entry> here = members.announcedHere().stream()
+                .filter(entry -> !entry.member.rights().hidden()).toList();
         here.stream().filter(entry -> !entry.member.role().sends()).findFirst().or(() -> here.stream().findFirst())
                 .ifPresent(entry -> updated(entry, true, session, nowNanos));
     }
@@ -155,10 +170,17 @@ final class ChannelEvents {
     }
 
     private void add(Member about, String json, long nowNanos) {
+        add(new EventRound.Event(about, members.announcements(), json, false), nowNanos);
+    }
+
+    private void add(EventRound.Event event, long nowNanos) {
+        if (event.about().rights().hidden()) {
+            return;
+        }
         if (round.isEmpty()) {
             waitingSinceNanos = nowNanos;
         }
-        round.add(new EventRound.Event(about, members.announcements(), json));
+        round.add(event);
     }
 
     /** @param shared whether others are told, too */

@@ -57,6 +57,8 @@ final class ChannelFilters {
     private final Set<ConnectionId> described = new HashSet<>();
     private ForwardingFilters channel = ForwardingFilters.NONE;
     private long revision;
+    /** Kept back from everybody, as their senders are muted or may not send them. */
+    private Set<TrackKey> withheld = Set.of();
 
     private final ChannelId id;
     private final long life;
@@ -77,12 +79,12 @@ final class ChannelFilters {
     }
 
     /** A member has moved here. */
-    void arrived(Member member, ChannelTies.Withheld withheld) {
+    void arrived(Member member, ChannelTies.Withheld there) {
         ConnectionId receiver = member.connectionId();
-        adopt(new HubNews.Filters(life, withheld.revision(), withheld.channelFilters()));
+        adopt(new HubNews.Filters(life, there.revision(), there.channelFilters()));
         joined(member);
-        own(receiver).paused.addAll(withheld.paused());
-        own(receiver).unknown.addAll(withheld.blocked());
+        own(receiver).paused.addAll(there.paused());
+        own(receiver).unknown.addAll(there.blocked());
         own(receiver).unknown.removeIf(source -> members.announced(source.connection()) != null);
         dropIfNothing(receiver);
         arrived.add(receiver);
@@ -92,7 +94,7 @@ final class ChannelFilters {
     ChannelTies.Withheld describe(ConnectionId receiver) {
         described.add(receiver);
         Own own = receivers.getOrDefault(receiver, new Own());
-        Set<TrackKey> blocked = channel.isEmpty() && own.isNothing() ? Set.of() : blocked(own);
+        Set<TrackKey> blocked = channel.isEmpty() && withheld.isEmpty() && own.isNothing() ? Set.of() : blocked(own);
         return new ChannelTies.Withheld(List.copyOf(own.paused), List.copyOf(blocked), revision, channel.text());
     }
 
@@ -116,6 +118,11 @@ final class ChannelFilters {
                 channel = filters;
             });
         }
+    }
+
+    /** Nobody gets these from now on. */
+    void withhold(Set<TrackKey> tracks) {
+        withheld = tracks;
     }
 
     /** The session begins with these, on all nodes alike. */
@@ -191,7 +198,7 @@ final class ChannelFilters {
 
     /** Those whose media is to be told anew what it may not get, with all of that; marks them as told. */
     Map<ChannelMembers.Entry, Set<TrackKey>> takeChanged() {
-        if (channel.isEmpty() && receivers.isEmpty() && told.isEmpty() && arrived.isEmpty()) {
+        if (channel.isEmpty() && withheld.isEmpty() && receivers.isEmpty() && told.isEmpty() && arrived.isEmpty()) {
             return Map.of();
         }
         Set<TrackKey> common = blocked(ForwardingFilters.NONE, Set.of());
@@ -221,7 +228,7 @@ final class ChannelFilters {
     }
 
     private Set<TrackKey> blocked(ForwardingFilters own, Set<ConnectionId> paused) {
-        Set<TrackKey> blocked = new HashSet<>();
+        Set<TrackKey> blocked = new HashSet<>(withheld);
         for (ChannelMembers.Known sender : members.announced()) {
             for (RemoteTrack track : sender.member.tracks()) {
                 TrackKey source = track.source();

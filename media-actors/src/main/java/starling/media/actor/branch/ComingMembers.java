@@ -112,8 +112,10 @@ final class ComingMembers {
         }
         if (listed && !known) {
             parts.events().createdElsewhere(entry, session.session(), now);
+            session.moderation().announced(entry);
         }
         parts.events().arrived(entry, now);
+        session.moderation().arrived(entry, ties.moderation());
         session.register();
         arrived.add(entry);
         entry.actor.tell(new ConnectionCommand.Joined(branch.self(), session.session()));

@@ -16,14 +16,18 @@ final class EventRound {
     /** Of what happens in an audience at the same moment anybody hears so many events at most, the latest. */
     static final int MAX_OF_AUDIENCE = 500;
 
-    /** @param number of announcements when it happened: members who came later are not told */
-    record Event(Member about, long number, String json) {
+    /**
+     * @param number of announcements when it happened: members who came later are not told
+     * @param withRightsOnly whether it is only for those who were given rights
+     */
+    record Event(Member about, long number, String json, boolean withRightsOnly) {
         boolean isOfAudience() {
             return !about.role().sends();
         }
 
         private boolean concerns(ChannelMembers.Entry entry) {
-            return entry.number() <= number && entry.member.meets(about);
+            return entry.number() <= number && entry.member.meets(about)
+                    && (!withRightsOnly || entry.member.given().isPresent());
         }
     }
 

@@ -32,10 +32,11 @@ final class RemoteArrivals {
     private final BranchRecording recording;
     private final SenderPlaces places;
     private final Onward onward;
+    private final BranchModeration moderation;
 
     RemoteArrivals(ChannelId channel, MemberNames names, ChannelMembers members, ChannelEvents events,
             ChannelReports reports,
-            BranchRecording recording, SenderPlaces places, Onward onward) {
+            BranchRecording recording, SenderPlaces places, Onward onward, BranchModeration moderation) {
         this.channel = channel;
         this.names = names;
         this.members = members;
@@ -44,6 +45,7 @@ final class RemoteArrivals {
         this.recording = recording;
         this.places = places;
         this.onward = onward;
+        this.moderation = moderation;
     }
 
     /** @param node whose members have changed */
@@ -67,6 +69,7 @@ final class RemoteArrivals {
             if (known != null) {
                 places.locate(known);
                 events.createdElsewhere(known, session, nowNanos);
+                moderation.announced(known);
                 reports.createdElsewhere(known, nowNanos);
                 recording.announcedElsewhere(known);
                 somebody = true;

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletionStage;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
 import starling.core.member.CloseReason;
+import starling.core.member.Member;
 import starling.core.member.SessionSpotlight;
 import starling.core.member.SessionTerms;
 import starling.media.actor.command.BranchCommand;
@@ -33,6 +34,9 @@ final class SessionGate {
 
     /** Behind the gate. */
     interface Door {
+        /** What ends the connection of one who may not enter; empty: he may. */
+        Optional<ConnectionCommand> refusal(Member member);
+
         void enter(BranchCommand.Join join);
 
         /** The channel's session is this one. */
@@ -138,9 +142,10 @@ final class SessionGate {
 
     /** Whether the member may be in the session at all; it is refused if not. */
     private boolean fits(BranchCommand.Join join) {
-        Optional<CloseReason> conflict = terms.conflict(join.member());
-        conflict.ifPresent(reason -> refuse(join.member().connectionId(), reason));
-        return conflict.isEmpty();
+        Optional<ConnectionCommand> refusal = door.refusal(join.member())
+                .or(() -> terms.conflict(join.member()).map(ConnectionCommand.Ended::new));
+        refusal.ifPresent(how -> refuse(join.member().connectionId(), how));
+        return refusal.isEmpty();
     }
 
     /** A connection is gone. */
@@ -343,10 +348,14 @@ final class SessionGate {
     }
 
     private void refuse(ConnectionId id, CloseReason reason) {
+        refuse(id, new ConnectionCommand.Ended(reason));
+    }
+
+    private void refuse(ConnectionId id, ConnectionCommand how) {
         BranchCommand.Join join = waiting.get(id);
         if (join != null) {
             left(id);
-            join.connection().tell(new ConnectionCommand.Ended(reason));
+            join.connection().tell(how);
         }
     }
 

@@ -8,6 +8,7 @@ import starling.core.media.TransportKind;
 import starling.core.member.Member;
 import starling.media.channel.HubNews;
 import starling.media.channel.NodeLife;
+import starling.media.members.ModerationOrder;
 import starling.media.port.ConnectionEnd;
 import starling.media.port.MediaMeter;
 
@@ -34,6 +35,9 @@ public interface BranchCommand {
 
     /** A node is no longer in the cluster. */
     record NodeGone(NodeLife node) implements BranchCommand {}
+
+    /** Answered, when it is in force, with how many were sent away. */
+    record Moderate(ModerationOrder order, CompletableFuture<Integer> reply) implements BranchCommand {}
 
     /** What are the members here to get? */
     record Explain(CompletableFuture<ExpectedTracks> reply) implements BranchCommand {}

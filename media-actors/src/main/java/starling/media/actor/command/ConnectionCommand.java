@@ -35,6 +35,9 @@ public interface ConnectionCommand {
     /** An API call ends the connection; {@code reason} is the call's, {@link JsonText#NONE} if it gave none. */
     record Disconnect(JsonText reason) implements ConnectionCommand {}
 
+    /** The application or a moderator sends the client away, or has done so before; {@code reason} is for it, and may be empty. */
+    record Removed(String reason) implements ConnectionCommand {}
+
     /** The server ends the connection by itself, for example because the channel does not take the member in. */
     record Ended(CloseReason reason) implements ConnectionCommand {}
 

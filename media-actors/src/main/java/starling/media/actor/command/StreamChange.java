@@ -4,6 +4,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import starling.core.id.ConnectionId;
 import starling.core.media.TrackKey;
+import starling.core.rights.Sending;
 import starling.media.engine.EncodingSwitch;
 import starling.media.members.EncodingWish;
 import starling.media.members.PictureWish;
@@ -16,6 +17,9 @@ public sealed interface StreamChange extends ConnectionCommand {
 
     /** What the client may send as video, kbit/s; 0 = no limit but its own. */
     record Limited(int videoKbps) implements StreamChange {}
+
+    /** Of what the client sends only this goes on from now on. */
+    record Restricted(Sending sending) implements StreamChange {}
 
     /** These have the focus from now on. */
     record Focused(Set<ConnectionId> speakers) implements StreamChange {}

@@ -12,6 +12,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import starling.core.id.ConnectionId;
+import starling.core.json.Json;
+import starling.core.json.JsonText;
 import starling.core.media.LocalTransport;
 import starling.core.member.CloseReason;
 import starling.core.member.Notify;
@@ -125,6 +127,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
                 .on(ConnectionCommand.Pushed.class, ConnectionActor::onPushed)
                 .on(ConnectionCommand.AskStats.class, ConnectionActor::onAskStats)
                 .on(ConnectionCommand.Disconnect.class, ConnectionActor::onDisconnect)
+                .on(ConnectionCommand.Removed.class, ConnectionActor::onRemoved)
                 .on(ConnectionCommand.Ended.class, ConnectionActor::onEnded)
                 .on(ConnectionCommand.ShutDown.class, ConnectionActor::onShutDown)
                 .on(ConnectionCommand.Move.class, ConnectionActor::onMove)
@@ -312,6 +315,12 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         effects.disconnected(message.reason());
         return run(protocol.onDisconnectRequested(CloseReason.DISCONNECTED_API.code(),
                 CloseReason.DISCONNECTED_API.text(), now()));
+    }
+
+    private Behavior<ConnectionCommand> onRemoved(ConnectionCommand.Removed message) {
+        effects.disconnected(JsonText.of(Json.object().put("removed", message.reason())));
+        return run(protocol.onDisconnectRequested(CloseReason.DISCONNECTED_API.code(),
+                ("REMOVED " + message.reason()).strip(), now()));
     }
 
     private Behavior<ConnectionCommand> onEnded(ConnectionCommand.Ended message) {

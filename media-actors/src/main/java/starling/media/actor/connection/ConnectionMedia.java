@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import starling.core.datachannel.DataChannels;
 import starling.core.health.FlowHistory;
 import starling.core.id.ChannelId;
@@ -22,6 +23,7 @@ import starling.core.media.RtpLoss;
 import starling.core.media.TrackKey;
 import starling.core.media.TransportKind;
 import starling.core.media.WantedEncodings;
+import starling.core.rights.Sending;
 import starling.core.signaling.Effect;
 import starling.core.signaling.Label;
 import starling.media.actor.command.ConnectionCommand;
@@ -89,6 +91,7 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
     private Set<TrackKey> block;
     private WantedEncodings want;
     private Integer limitVideo;
+    private @Nullable Sending restrict;
     private NegotiatedMedia negotiate;
     private boolean close;
     private long blockedSinceNanos = Long.MAX_VALUE;
@@ -202,6 +205,11 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
         limitVideo = kbps;
     }
 
+    /** What of all that the client sends goes on, also if its media is not open yet. */
+    void restrict(Sending sending) {
+        restrict = sending;
+    }
+
     void close() {
         if (open && last.isEmpty()) {
             last = Optional.of(now());
@@ -226,13 +234,15 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
         block = null;
         want = null;
         limitVideo = null;
+        restrict = null;
         negotiate = null;
     }
 
     /** Hands over what waits; false if some of it still does. */
     boolean flush(long nowNanos) {
         if (open) {
-            connect = connect != null && begin(connect) ? null : connect;
+            restrict = restrict != null && media.restrict(id, restrict) ? null : restrict;
+            connect = restrict == null && connect != null && begin(connect) ? null : connect;
             restart = restart != null && media.restart(id, restart.own(), restart.client()) ? null : restart;
             lose = lose != null && media.lose(id, lose) ? null : lose;
             block = block != null && media.block(id, block) ? null : block;
@@ -257,7 +267,7 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
 
     private boolean isHandedOver() {
         return connect == null && restart == null && lose == null && block == null && want == null && limitVideo == null
-                && negotiate == null && messages.isEmpty() && !close;
+                && restrict == null && negotiate == null && messages.isEmpty() && !close;
     }
 
     private boolean begin(Effect.Connect answered) {

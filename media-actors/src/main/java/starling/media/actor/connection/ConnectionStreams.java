@@ -76,6 +76,8 @@ final class ConnectionStreams {
             media.block(blocked.sources());
         } else if (change instanceof StreamChange.Limited limited) {
             media.limitVideo(limited.videoKbps());
+        } else if (change instanceof StreamChange.Restricted restricted) {
+            media.restrict(restricted.sending());
         } else if (change instanceof StreamChange.Focused focused) {
             pictures.focus(focused.speakers());
             tellMedia(senders());

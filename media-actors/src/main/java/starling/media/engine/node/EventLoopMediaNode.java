@@ -36,6 +36,7 @@ import starling.core.media.TrackKey;
 import starling.core.media.WantedEncodings;
 import starling.core.messaging.MessagingTerms;
 import starling.core.relay.RelayTopology;
+import starling.core.rights.Sending;
 import starling.core.settings.IpLiteral;
 import starling.core.settings.MediaIpv6;
 import starling.media.engine.DatagramTap;
@@ -332,6 +333,11 @@ public final class EventLoopMediaNode implements MediaNode {
     @Override
     public boolean limitVideo(ConnectionId connection, int kbps) {
         return homes.command(connection, (loop, session) -> session.orders().limitVideo(kbps, loop.tools().nowNanos()));
+    }
+
+    @Override
+    public boolean restrict(ConnectionId connection, Sending sending) {
+        return homes.command(connection, (loop, session) -> session.orders().restrict(sending));
     }
 
     @Override

@@ -18,6 +18,7 @@ import starling.core.media.RemoteTransport;
 import starling.core.media.RtpLoss;
 import starling.core.media.TrackKey;
 import starling.core.messaging.MessagingTerms;
+import starling.core.rights.Sending;
 import starling.core.srtp.SrtpMasterKeys;
 import starling.core.srtp.SrtpReceiver;
 import starling.core.stun.StunHeader;
@@ -123,6 +124,11 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
     @Override
     public boolean isClosed() {
         return closed;
+    }
+
+    @Override
+    public Sending sending() {
+        return orders.sending();
     }
 
     @Override

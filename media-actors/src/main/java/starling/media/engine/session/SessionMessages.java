@@ -84,7 +84,7 @@ final class SessionMessages {
             return false;
         }
         one.counts.received(message);
-        if (one.channel.sends()) {
+        if (one.channel.sends() && session.session().sending().messages()) {
             loop.send(sender, one.label, one.channel.compressed(), message);
         } else {
             tools.counters().increment(LoopCounter.MESSAGES_NOT_FORWARDED);

@@ -51,6 +51,10 @@ final class IncomingEncoding implements Upstream {
     private boolean reported;
     /** The clock of a sender whom nobody hears, so that nobody is told of it; null: there is nothing to tell. */
     private SenderClock untold;
+    /** Whether nothing goes on to the source. */
+    private boolean withheld;
+    /** Whether that ends with the next packet, by a numbering of its own: nobody misses what was withheld, and pictures begin with a key frame. */
+    private boolean resumes;
 
     IncomingEncoding(IncomingTrack track, SourceKey key, SourceTable sources, SessionTools session) {
         this.track = track;
@@ -116,13 +120,19 @@ final class IncomingEncoding implements Upstream {
         return packetSsrc == ssrc || packetSsrc == rtxSsrc;
     }
 
+    /** Whether nobody is to get anything of it from now on. It is received and reported on all the same. */
+    void withhold(boolean all) {
+        resumes = withheld && !all;
+        withheld |= all;
+    }
+
     /** Takes a decrypted packet; true if the buffer is kept. */
     boolean onRtp(PacketBuffer packet, long nowNanos) {
         long packetSsrc = RtpHeader.ssrc(packet.bytes, packet.offset);
         if (RtpHeader.payloadType(packet.bytes, packet.offset) != track.track().media().payloadType()) {
             return onRtx(packet, packetSsrc, nowNanos);
         }
-        if (packetSsrc != ssrc && !adopt(packetSsrc, nowNanos)) {
+        if ((packetSsrc != ssrc || resumes) && !adopt(packetSsrc, nowNanos)) {
             return drop(LoopCounter.RTP_UNKNOWN_STREAM);
         }
         latestNanos = nowNanos;
@@ -159,12 +169,18 @@ final class IncomingEncoding implements Upstream {
             track.pulse().onSound(
                     RtpExtensions.unsigned(packet.bytes, packet.offset, HeaderExtension.AUDIO_LEVEL.id()));
         }
-        if (voice != null && !isHeard(packet, nowNanos)) {
+        if (voice != null && !withheld && !isHeard(packet, nowNanos)) {
             return drop(media ? LoopCounter.SOUND_UNHEARD : LoopCounter.RTP_PADDING_ONLY);
         }
         boolean endsPicture = media && RtpHeader.marker(packet.bytes, packet.offset);
         if (media && packet.keyFrame) {
             track.onKeyFrame(key.encoding(), packet, nowNanos);
+        }
+        if (withheld) {
+            if (media) {
+                track.onMedia(key.encoding(), endsPicture, nowNanos);
+            }
+            return drop(LoopCounter.RTP_WITHHELD);
         }
         if (media) {
             RtpExtensions.retain(packet, FORWARDED);
@@ -209,11 +225,15 @@ final class IncomingEncoding implements Upstream {
     }
 
     private boolean adopt(long packetSsrc, long nowNanos) {
-        if (stream != null && nowNanos - latestNanos < SILENCE_NANOS) {
-            return false;
+        if (packetSsrc != ssrc) {
+            if (stream != null && nowNanos - latestNanos < SILENCE_NANOS) {
+                return false;
+            }
+            ssrc = packetSsrc;
+            rtxSsrc = track.track().rtx().ssrc();
         }
-        ssrc = packetSsrc;
-        rtxSsrc = track.track().rtx().ssrc();
+        withheld &= !resumes;
+        resumes = false;
         boolean restarted = stream != null;
         stream = new ReceiveStream(track.track(), packetSsrc);
         boolean told = track.track().parameterSets().exist() && !track.isSimulcast();

@@ -6,6 +6,7 @@ import starling.core.media.MediaKind;
 import starling.core.media.NegotiatedMedia;
 import starling.core.media.TrackKey;
 import starling.core.media.WantedEncodings;
+import starling.core.rights.Sending;
 import starling.media.engine.MediaState;
 import starling.media.engine.way.SessionTools;
 
@@ -21,6 +22,7 @@ public final class MediaOrders {
     private Set<TrackKey> blocked = Set.of();
     private WantedEncodings wanted = WantedEncodings.BEST;
     private int videoKbps;
+    private Sending sending = Sending.ALL;
 
     public MediaOrders(SessionTools session) {
         this.session = session;
@@ -37,12 +39,13 @@ public final class MediaOrders {
         blocked = state.orders().blocked();
         wanted = state.orders().wanted();
         videoKbps = state.orders().videoKbps();
+        sending = state.orders().sending();
         media = begun;
         media.resume(tracks, state.tracks(), nowNanos);
     }
 
     public MediaState.Orders state() {
-        return new MediaState.Orders(tracks, blocked, wanted, videoKbps);
+        return new MediaState.Orders(tracks, blocked, wanted, videoKbps, sending);
     }
 
     public void end() {
@@ -81,6 +84,18 @@ public final class MediaOrders {
         if (media != null) {
             media.onVideoNeeds(nowNanos);
         }
+    }
+
+    /** Of what the client sends only this goes on to anybody. */
+    public void restrict(Sending allowed) {
+        sending = allowed;
+        if (media != null) {
+            media.onRestricted();
+        }
+    }
+
+    public Sending sending() {
+        return sending;
     }
 
     /** Somebody will want this encoding of the client's video soon. */

@@ -132,9 +132,17 @@ public final class SessionMedia implements IncomingTrack.Feedback {
         onTap();
         session.out().extensionIds(ours ? null : media.extensions().toTheirs());
         incoming.negotiate(media.receives(), before.incoming());
+        onRestricted();
         outgoing.negotiate(media.sends(), before, nowNanos);
         rtcp.onNegotiated(nowNanos);
         capVideo(nowNanos);
+    }
+
+    /** See {@link MediaOrders#sending}. */
+    void onRestricted() {
+        for (IncomingEncoding in : incoming.encodings()) {
+            in.withhold(!orders.sending().passes(in.track().track().kind()));
+        }
     }
 
     /** What the receiver gets has changed: see {@link MediaOrders#wanted}. */

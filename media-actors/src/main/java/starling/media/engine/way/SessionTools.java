@@ -2,6 +2,7 @@ package starling.media.engine.way;
 
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
+import starling.core.rights.Sending;
 import starling.core.settings.AddressRange;
 import starling.core.settings.SenderLimits;
 import starling.media.engine.MediaEvents;
@@ -28,6 +29,9 @@ public record SessionTools(ConnectionId id, ChannelId channel, SenderLimits limi
         long roundTripNanos();
 
         boolean isClosed();
+
+        /** What of all that the client sends goes on to anybody. */
+        Sending sending();
     }
 
     /** Where the client's packets come from, without the port; its id while nothing has come. */

@@ -48,6 +48,7 @@ import starling.media.actor.command.StreamChange;
 import starling.media.channel.Audience;
 import starling.media.channel.BranchNews;
 import starling.media.channel.HubNews;
+import starling.media.channel.Moderated;
 import starling.media.channel.NewsPage;
 import starling.media.channel.NodeLife;
 import starling.media.members.FilterPort;
@@ -406,7 +407,8 @@ class BranchMovesTest {
     }
 
     private static ChannelTies ties(List<ConnectionId> senders, ChannelTies.Withheld withheld) {
-        return new ChannelTies(false, "", senders, withheld, ChannelTies.Share.ONE, 0, Optional.empty());
+        return new ChannelTies(false, "", senders, withheld, ChannelTies.Share.ONE, 0, Optional.empty(),
+                Moderated.NONE);
     }
 
     private static MemberFacts facts(Member member, int moves) {

@@ -28,6 +28,7 @@ import starling.core.media.TrackKey;
 import starling.core.media.WantedEncodings;
 import starling.core.messaging.MessagingChannel;
 import starling.core.messaging.MessagingTerms;
+import starling.core.rights.Sending;
 import starling.media.engine.MediaEvents;
 import starling.media.engine.MediaMoves;
 import starling.media.engine.MediaNode;
@@ -138,6 +139,11 @@ public final class ScriptedMediaNode implements MediaNode {
     @Override
     public boolean limitVideo(ConnectionId connection, int kbps) {
         return accept("limit " + kbps);
+    }
+
+    @Override
+    public boolean restrict(ConnectionId connection, Sending sending) {
+        return accept("restrict " + sending);
     }
 
     @Override

@@ -22,6 +22,7 @@ import starling.core.limit.SharedBudget;
 import starling.core.media.RemoteTransport;
 import starling.core.messaging.MessagingChannel;
 import starling.core.messaging.MessagingTerms;
+import starling.core.rights.Sending;
 import starling.core.sctp.SctpEnd;
 import starling.core.settings.SenderLimits;
 import starling.media.engine.ConnectionCounter;
@@ -179,5 +180,10 @@ public final class WanderingClient implements ClientChannels.Output, SessionTool
     @Override
     public boolean isClosed() {
         return false;
+    }
+
+    @Override
+    public Sending sending() {
+        return Sending.ALL;
     }
 }

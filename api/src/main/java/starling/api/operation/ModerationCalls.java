@@ -1,0 +1,112 @@
+package starling.api.operation;
+
+import static starling.api.operation.ModerationParameters.KIND;
+import static starling.api.operation.ModerationParameters.LOCKED;
+import static starling.api.operation.ModerationParameters.MAY_RETURN;
+import static starling.api.operation.ModerationParameters.MAY_UNMUTE;
+import static starling.api.operation.ModerationParameters.REASON;
+import static starling.api.operation.ModerationParameters.RIGHTS;
+import static starling.api.operation.ModerationParameters.flag;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import starling.cluster.ModerationOperations;
+import starling.core.id.ChannelId;
+import starling.core.id.ClientId;
+import starling.core.member.Member;
+import starling.core.rights.Moderation;
+import starling.core.rights.ModerationChange;
+import starling.core.rights.ModerationChange.Kind;
+import starling.core.rights.Ruling;
+import starling.media.members.ModerationOrder;
+
+/** Mutes, rights, removals and the lock, for the application and for moderators ({@code docs/rights.md}). Any node answers. */
+record ModerationCalls(ModerationOperations moderation) {
+    private static final String SERVICE = "Starling_20261226.";
+
+    /** @param removal the reason, if the client is sent away */
+    private record Wanted(Kind kind, Ruling ruling, Optional<String> removal) {
+        Wanted(Kind kind, Ruling ruling) {
+            this(kind, ruling, Optional.empty());
+        }
+    }
+
+    List<Operation> all() {
+        return List.of(
+                operation("Mute", Parameters.of(Ids.CHANNEL, Ids.CLIENT, KIND, MAY_UNMUTE),
+                        body -> new Wanted(Kind.RULE, ModerationParameters.mute(body))),
+                operation("Unmute", Parameters.of(Ids.CHANNEL, Ids.CLIENT, KIND),
+                        body -> new Wanted(Kind.UNMUTE, ModerationParameters.mute(body))),
+                operation("SetRights", Parameters.of(Ids.CHANNEL, Ids.CLIENT, RIGHTS),
+                        body -> new Wanted(Kind.RULE, ModerationParameters.rights(body))),
+                operation("ResetRights", Parameters.of(Ids.CHANNEL, Ids.CLIENT),
+                        body -> new Wanted(Kind.RESET, Ruling.NONE)),
+                operation("RemoveClient", Parameters.of(Ids.CHANNEL, Ids.CLIENT, REASON, MAY_RETURN),
+                        ModerationCalls::removal),
+                operation("LockChannel", Parameters.of(Ids.CHANNEL, LOCKED),
+                        body -> new Wanted(flag(LOCKED, body) ? Kind.LOCK : Kind.UNLOCK, Ruling.NONE)),
+                new Operation(SERVICE + "GetModeration", true, Ids.OF_CHANNEL,
+                        call(Ids.OF_CHANNEL, body -> new Wanted(Kind.READ, Ruling.NONE))));
+    }
+
+    private static Wanted removal(ObjectNode body) {
+        String reason = ModerationParameters.reason(body);
+        return new Wanted(Kind.RULE, flag(MAY_RETURN, body) ? Ruling.NONE : Ruling.bar(reason), Optional.of(reason));
+    }
+
+    private Operation operation(String name, Parameters parameters, Function<ObjectNode, Wanted> read) {
+        return new Operation(SERVICE + name, false, parameters, call(parameters, read));
+    }
+
+    private Operation.Call call(Parameters parameters, Function<ObjectNode, Wanted> read) {
+        return new Operation.Call() {
+            @Override
+            public CompletionStage<JsonNode> answer(ObjectNode body, String caller) {
+                return change(parameters.echo(body), read.apply(body), Optional.empty());
+            }
+
+            @Override
+            public CompletionStage<JsonNode> answer(ObjectNode body, Member client) {
+                return change(parameters.echo(body), read.apply(body),
+                        Optional.of(new ModerationChange.Caller(client.clientId(), client.rights())));
+            }
+        };
+    }
+
+    /** Answers with what it was called with; who reads, with all that was decided. */
+    private CompletionStage<JsonNode> change(ObjectNode body, Wanted wanted, Optional<ModerationChange.Caller> by) {
+        ChannelId channel = Ids.channel(body);
+        Optional<ClientId> client = body.has(Ids.CLIENT_ID) ? Optional.of(Ids.client(body)) : Optional.empty();
+        Optional<ModerationOrder.Removal> removal = wanted.removal()
+                .map(reason -> new ModerationOrder.Removal(client.orElseThrow(), reason));
+        return moderation.change(channel, new ModerationChange(wanted.kind(), client, wanted.ruling(), by), removal)
+                .thenApply(found -> {
+                    ModerationOperations.Done done = found.orElseThrow(() -> Ids.noChannel(channel.value()));
+                    done.outcome().problem().ifPresent(problem -> {
+                        throw refusal(problem);
+                    });
+                    if (removal.isPresent() && done.removed() == 0 && !wanted.ruling().bars()) {
+                        throw Ids.noClient(client.orElseThrow().value(), body);
+                    }
+                    return wanted.kind() == Kind.READ ? body.setAll(done.outcome().moderation().json()) : body;
+                });
+    }
+
+    private static OperationException refusal(ModerationChange.Problem problem) {
+        return switch (problem) {
+            case NO_MODERATOR -> new OperationException(OperationError.NOT_PERMITTED,
+                    "this client is no moderator (expected: the right moderate, from its application or a moderator)");
+            case NOT_HIMSELF -> new OperationException(OperationError.NOT_PERMITTED,
+                    "client_id: another one that is muted (expected: the caller's own; Mute with may_unmute lets another one unmute itself)");
+            case MAY_NOT_UNMUTE -> new OperationException(OperationError.NOT_PERMITTED,
+                    "this client is muted for good (expected: a mute with may_unmute; ask a moderator)");
+            case TOO_LARGE -> new OperationException(OperationError.MODERATION_TOO_LARGE,
+                    "all that was decided in this session (expected: <= " + Moderation.MAX_BYTES
+                            + " bytes as JSON; ResetRights of clients that have gone makes room)");
+        };
+    }
+}

@@ -1,0 +1,85 @@
+package starling.core.rights;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import starling.core.id.ClientId;
+import starling.core.json.Json;
+
+/**
+ * All that was decided in a session about its clients ({@code docs/rights.md}). It goes by their names, so it holds for each of their connections,
+ * and when they come back.
+ *
+ * @param locked whether newcomers are refused
+ */
+public record Moderation(boolean locked, Map<ClientId, Ruling> rulings) {
+    public static final Moderation NONE = new Moderation(false, Map.of());
+    /** Of its text, which fits a message between nodes also if each character is escaped there: a thousand clients. */
+    public static final int MAX_BYTES = 96 << 10;
+
+    public Moderation {
+        rulings = Map.copyOf(rulings);
+    }
+
+    public Ruling of(ClientId client) {
+        return rulings.getOrDefault(client, Ruling.NONE);
+    }
+
+    /** @param given the rights that the connection has entered with */
+    public Standing standing(ClientId client, Rights given) {
+        Ruling ruling = of(client);
+        return new Standing(given.with(right -> ruling.rights().getOrDefault(right.text(), given.has(right))),
+                ruling.mutes());
+    }
+
+    /** Whether the lock keeps a connection out. Moderators have to get in to open it, and who is hidden disturbs nobody. */
+    public boolean locksOut(ClientId client, Rights given) {
+        return locked && !of(client).invites() && !given.hidden() && !standing(client, given).rights().moderate();
+    }
+
+    /** The same with another ruling for each of these. */
+    Moderation with(Collection<ClientId> clients, UnaryOperator<Ruling> change) {
+        Map<ClientId, Ruling> all = new HashMap<>(rulings);
+        clients.forEach(client -> all.put(client, change.apply(of(client))));
+        all.values().removeIf(Ruling.NONE::equals);
+        return new Moderation(locked, all);
+    }
+
+    public ObjectNode json() {
+        ObjectNode json = Json.object().put("locked", locked);
+        ArrayNode clients = json.putArray("clients");
+        rulings.keySet().stream().sorted(Comparator.comparing(ClientId::value))
+                .forEach(client -> of(client).putInto(clients.addObject().put("client_id", client.value())));
+        return json;
+    }
+
+    /** As it crosses nodes. */
+    public String text() {
+        return Json.writeText(json());
+    }
+
+    int bytes() {
+        return text().getBytes(StandardCharsets.UTF_8).length;
+    }
+
+    /** Empty: it is no {@link #text}. */
+    public static Optional<Moderation> parse(String text) {
+        return Json.readObject(text).map(json -> {
+            Map<ClientId, Ruling> rulings = new HashMap<>();
+            for (JsonNode client : json.path("clients")) {
+                String name = client.path("client_id").asText();
+                if (ClientId.isValid(name)) {
+                    rulings.put(new ClientId(name), Ruling.read(client));
+                }
+            }
+            return new Moderation(json.path("locked").booleanValue(), rulings);
+        });
+    }
+}
