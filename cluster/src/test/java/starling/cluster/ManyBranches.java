@@ -222,7 +222,10 @@ final class ManyBranches {
         if (news instanceof HubNews.Filters filters) {
             return filters.life();
         }
-        if (news instanceof HubNews.Recording recording) {
+        if (news instanceof HubNews.Moderation moderation) {
+ return moderation.life();
+ }
+ if (news instanceof HubNews.Recording recording) {
             return recording.life();
         }
         if (news instanceof HubNews.Listing listing) {

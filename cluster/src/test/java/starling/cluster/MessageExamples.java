@@ -13,6 +13,7 @@ import java.util.Set;
 import starling.cluster.channel.BranchesActor;
 import starling.cluster.channel.ChannelActor;
 import starling.cluster.channel.FiltersChanged;
+import starling.cluster.channel.ModerationChanged;
 import starling.cluster.channel.RecordingChanged;
 import starling.cluster.channel.SpotlightChanged;
 import starling.cluster.channel.StreamingChanged;
@@ -55,6 +56,9 @@ import starling.core.member.RecordingChange;
 import starling.core.member.Role;
 import starling.core.member.SessionSpotlight;
 import starling.core.member.SessionTerms;
+import starling.core.rights.ModerationChange;
+import starling.core.rights.Rights;
+import starling.core.rights.Ruling;
 import starling.core.sdp.CodecFormat;
 import starling.core.spotlight.FocusCandidate;
 import starling.core.spotlight.FocusState;
@@ -64,6 +68,7 @@ import starling.media.channel.Arrived;
 import starling.media.channel.Audience;
 import starling.media.channel.BranchNews;
 import starling.media.channel.HubNews;
+import starling.media.channel.Moderated;
 import starling.media.channel.NewsPage;
 import starling.media.channel.NodeLife;
 import starling.media.channel.RecordingPart;
@@ -79,6 +84,7 @@ import starling.media.members.ListedConnection;
 import starling.media.members.ListedSession;
 import starling.media.members.MemberMetadata;
 import starling.media.members.MemberSelection;
+import starling.media.members.ModerationOrder;
 import starling.media.members.PackedText;
 import starling.media.members.RtcStatsPage;
 import starling.media.members.SpotlightWish;
@@ -109,6 +115,8 @@ final class MessageExamples {
             List.of(new CodecFormat(Codec.OPUS, "minptime=10")), "{\"name\":\"x\"}", "[1]", "{}",
             TransportKind.TURN_UDP,
             1234);
+    private static final Rights RIGHTS = new Rights(true, true, true, true, true);
+    private static final Moderated MODERATED = new Moderated(6, "{\"locked\":true,\"clients\":[]}");
     private static final Arrived ARRIVED = new Arrived(MEMBER.connectionId(), 2, LIFE.node());
     private static final Audience AUDIENCE = new Audience(new ChannelCounts(0, 1, 1_000_000), 1L << 40,
             Optional.of(new Audience.Passage(MEMBER, true)));
@@ -240,7 +248,14 @@ final class MessageExamples {
                 new BranchesActor.ToBranch(BRANCH.channel(), new HubNews.ToListeners("{}", true)),
                 new BranchesActor.ToBranch(BRANCH.channel(),
                         new HubNews.SessionOpen(5, BRANCH.session(), SessionTerms.NONE.streamed(true))),
-                new ChannelActor.ChangeStreaming(NODE, true, asker()), new StreamingChanged(true, true),
+                new ChannelActor.BranchSays(NODE, new BranchNews.Moderation(BRANCH.channel(), 5, MODERATED)),
+ new BranchesActor.ToBranch(BRANCH.channel(), new HubNews.Moderation(5, MODERATED)),
+ new BranchesActor.ToBranch(BRANCH.channel(), new HubNews.SessionOpen(5, BRANCH.session(), SessionTerms.NONE, 6)),
+ new BranchesActor.ToBranch(BRANCH.channel(), new HubNews.Change(5, 6, LIFE, List.of(new MemberFacts(MEMBER.connectionId(), MEMBER.clientId(), MEMBER.bundleId(), Role.RECVONLY, true, true, List.of(), "", "", "", TransportKind.TURN_UDP, 1, 0, Optional.of(RIGHTS))), List.of())),
+ new ChannelActor.ChangeModeration(new ModerationChange(ModerationChange.Kind.RULE, Optional.of(MEMBER.clientId()), new Ruling(Map.of("moderate", true), Map.of(MediaKind.AUDIO, true), "why"), Optional.of(new ModerationChange.Caller(MEMBER.clientId(), RIGHTS))), asker()),
+ new ModerationChanged(Optional.of(BRANCH.session()), Optional.of(ModerationChange.Problem.NO_MODERATOR), MODERATED, List.of(LIFE.node())),
+ new MembersActor.Moderate(new ModerationOrder(BRANCH.channel(), BRANCH.session(), MODERATED, Optional.of(new ModerationOrder.Removal(MEMBER.clientId(), "why"))), asker()),
+ new ChannelActor.ChangeStreaming(NODE, true, asker()), new StreamingChanged(true, true),
                 new MembersActor.ListSubscriptions(BRANCH.channel(),
                         Optional.of(new ConnectionId(BRANCH.session().value())), asker()),
                 new MembersActor.Subscriptions(

@@ -6,6 +6,7 @@ import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,9 +25,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import starling.cluster.channel.BranchesActor;
 import starling.cluster.channel.ChannelActor;
 import starling.cluster.channel.ChannelsHere;
+import starling.cluster.channel.ModerationChanged;
 import starling.cluster.membership.NodeRef;
 import starling.cluster.membership.PlannedView;
 import starling.cluster.node.NodeMode;
@@ -38,7 +41,11 @@ import starling.core.id.SessionId;
 import starling.core.member.ConnectRules;
 import starling.core.member.MemberNames;
 import starling.core.member.SessionTerms;
+import starling.core.rights.ModerationChange;
 import starling.core.signaling.Placement;
+import starling.core.terms.AuthAnswer;
+import starling.core.terms.AuthQuestion;
+import starling.core.terms.AuthVerdict;
 import starling.core.terms.ClientDefaults;
 import starling.core.terms.KeepAliveSettings;
 import starling.core.terms.SignalingLimits;
@@ -49,8 +56,8 @@ import starling.media.actor.command.NodeCommand;
 import starling.media.channel.BranchNews;
 import starling.media.channel.HubNews;
 import starling.media.channel.NodeLife;
+import starling.media.members.ModerationOrder;
 import starling.media.port.Approval;
-import starling.media.port.AuthPort;
 import starling.media.port.ChannelReport;
 import starling.media.port.Clocks;
 import starling.media.port.ClusterPort;
@@ -89,6 +96,8 @@ final class MovingNodes implements AutoCloseable {
         final ScriptedMediaNode media = new ScriptedMediaNode();
         final ActorRef<NodeCommand> actor;
         private boolean cut;
+        /** What the next client that connects is answered. */
+        CompletableFuture<Placement> placement = new CompletableFuture<>();
 
         private Node(int number) {
             this.number = number;
@@ -96,7 +105,7 @@ final class MovingNodes implements AutoCloseable {
             actor = kit.spawn(NodeActor.create(new NodeContext(
                     new NodeContext.Settings(key(), signaling, SESSION_IDLE, ReportIntervals.STANDARD),
                     new Clocks(time::nanos, MovingNodes.this::now), random, media, this, new ConnectionLimit(1000),
-                    NodeEvents.all(registry, this), new Approval(AuthPort.OPEN, application),
+                    NodeEvents.all(registry, this), new Approval(MovingNodes::authorize, application),
                     (caller, method, params) -> new CompletableFuture<>(), RecorderPort.NONE), registry))
                     .unsafeUpcast();
             cluster.node(ref, 0, NodeMode.NORMAL, true);
@@ -113,12 +122,12 @@ final class MovingNodes implements AutoCloseable {
 
         @Override
         public CompletionStage<Placement> find(ChannelId channel, boolean redirected) {
-            return new CompletableFuture<>();
+ return placement;
         }
 
         @Override
         public CompletionStage<Placement> place(ChannelId channel, boolean redirected, boolean gathered) {
-            return new CompletableFuture<>();
+ return placement;
         }
 
         @Override
@@ -156,6 +165,7 @@ final class MovingNodes implements AutoCloseable {
     double loss;
     /** And what always does. */
     Predicate<BranchNews> losing = news -> false;
+    Predicate<HubNews> losingOfHub = news -> false;
     private final ActorTestKit kit;
     private final VirtualTime time;
     private final SignalingSettings signaling;
@@ -203,6 +213,27 @@ final class MovingNodes implements AutoCloseable {
         }
         startHub(node(random.nextInt(NODES)));
         pass(Duration.ofSeconds(1));
+    }
+
+    /** A client's {@code metadata} is the application's answer. */
+    private static CompletionStage<AuthVerdict> authorize(AuthQuestion question, InetAddress client) {
+        return CompletableFuture.completedStage(AuthAnswer.read(question.fields().path("metadata").toString()).verdict());
+    }
+
+    /** As an operation does it, asked at that node. Completes when all nodes have it, with how many were sent away; fails if it is refused. */
+    CompletableFuture<Integer> moderate(Node asked, ModerationChange change, Optional<ModerationOrder.Removal> removal) {
+        ModerationChanged changed = ask(reply -> new ChannelActor.ChangeModeration(change, reply));
+        if (changed.problem().isPresent()) {
+            return CompletableFuture.failedFuture(new IllegalStateException(changed.problem().toString()));
+        }
+        ModerationOrder order = new ModerationOrder(ROOM, changed.session().orElseThrow(), changed.moderated(), removal);
+        CompletableFuture<Integer> removed = CompletableFuture.completedFuture(0);
+        for (Node node : Stream.of(nodes).filter(each -> changed.nodes().contains(each.ref.name())).toList()) {
+            CompletableFuture<Integer> there = new CompletableFuture<>();
+            send(asked, node, () -> node.registry.filters().moderate(order).thenAccept(there::complete));
+            removed = removed.thenCombine(there, Integer::sum);
+        }
+        return removed;
     }
 
     Node node(int number) {
@@ -318,8 +349,8 @@ final class MovingNodes implements AutoCloseable {
                 addressees.put(attached.stream(), addressees.get(attached.life()));
             }
             Node to = addressees.get(ManyBranches.life(told.news()));
-            if (random.nextDouble() >= loss) {
-                send(hubNode, to, () -> to.registry.tell(ROOM, told.news()));
+            if (random.nextDouble() >= loss && !losingOfHub.test(told.news())) {
+ send(hubNode, to, () -> to.registry.tell(ROOM, told.news()));
             }
         } else if (askedNanos != time.nanos()) { // all are asked at once, by messages that do not name them
             askedNanos = time.nanos();

@@ -3,6 +3,7 @@ package starling.cluster;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import starling.core.buffer.PacketBuffer;
 import starling.core.datachannel.ChannelOffer;
 import starling.core.id.ChannelId;
@@ -21,6 +23,7 @@ import starling.core.media.LocalTransport;
 import starling.core.media.MediaKind;
 import starling.core.media.NegotiatedMedia;
 import starling.core.media.RemoteTransport;
+import starling.core.media.SendTrack;
 import starling.core.media.TrackKey;
 import starling.core.media.TransportKind;
 import starling.core.media.WantedEncodings;
@@ -44,7 +47,8 @@ final class ScriptedMediaNode implements MediaNode {
 
     private final Map<ConnectionId, MediaEvents> sessions = new ConcurrentHashMap<>();
     private final Map<ConnectionId, Set<TrackKey>> blocked = new ConcurrentHashMap<>();
-    private final Map<ConnectionId, WantedEncodings> wanted = new ConcurrentHashMap<>();
+    private final Map<ConnectionId, Set<TrackKey>> offered = new ConcurrentHashMap<>();
+ private final Map<ConnectionId, WantedEncodings> wanted = new ConcurrentHashMap<>();
     private final Map<ConnectionId, Integer> videoLimits = new ConcurrentHashMap<>();
     private final Optional<RelayEndpoint> endpoint;
     private volatile List<RelayEndpoint> peers = List.of();
@@ -117,8 +121,16 @@ final class ScriptedMediaNode implements MediaNode {
 
     @Override
     public boolean negotiate(ConnectionId connection, NegotiatedMedia media) {
-        return true;
-    }
+ offered.put(connection, media.sends().stream().map(SendTrack::source).collect(Collectors.toSet()));
+ return true;
+ }
+
+ /** The tracks that would be sent to a client. */
+ Set<TrackKey> forwarded(ConnectionId connection) {
+ Set<TrackKey> tracks = new HashSet<>(offered.getOrDefault(connection, Set.of()));
+ tracks.removeAll(blocked(connection));
+ return tracks;
+ }
 
     /** What each client is to get nothing of, as it was said last. */
     Set<TrackKey> blocked(ConnectionId connection) {

@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import starling.core.json.JsonText;
 import starling.media.port.SignalingInput;
 import starling.media.port.SignalingSocket;
 
@@ -26,8 +28,13 @@ final class SignalingClient implements SignalingSocket {
     private final SignalingInput input;
 
     SignalingClient(StarlingNode node) {
-        input = node.accept(this);
-    }
+        this(node::accept);
+ }
+
+ /** @param node takes a socket */
+ SignalingClient(Function<SignalingSocket, SignalingInput> node) {
+ input = node.apply(this);
+ }
 
     @Override
     public InetAddress client() {
@@ -89,7 +96,20 @@ final class SignalingClient implements SignalingSocket {
         }
     }
 
-    /** {@code offer}, which is answered, or the close's reason. */
+    /** All that has come, without waiting; offers are answered. */
+ List<JsonNode> take() {
+ List<JsonNode> messages = new ArrayList<>();
+ for (String frame = frames.poll(); frame != null; frame = frames.poll()) {
+ JsonNode message = JsonText.parse(frame).orElseThrow().tree();
+ if (message.path("sdp").isTextual()) {
+ input.text(answer(message));
+ }
+ messages.add(message);
+ }
+ return messages;
+ }
+
+ /** {@code offer}, which is answered, or the close's reason. */
     String awaitOutcome() throws Exception {
         String frame = frames.poll(30, TimeUnit.SECONDS);
         assertTrue(frame != null, "neither offer nor close within 30 s");

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import starling.core.datachannel.ChannelOffer;
 import starling.core.messaging.MessagingChannel;
+import starling.core.rights.Sending;
 import starling.core.settings.SenderLimits;
 import starling.media.engine.ConnectionCounter;
 import starling.media.engine.LabelCounter;
@@ -161,6 +162,21 @@ class MessagingTest {
         assertEquals(1, counted(wrong, ConnectionCounter.REFUSED_MESSAGE));
         int bytes = "may not".length() + "not compressed".length() + packed("compressed").length;
         assertEquals("#chat 3 2 3 " + bytes + " 2 20 2 0", labels());
+    }
+
+    @Test
+    void shouldForwardNothingOfWhoMayNotSendMessages() {
+        MessagingClient forbidden = join(CHAT);
+        MessagingClient reader = join(CHAT);
+        forbidden.transport.client.session().orders().restrict(new Sending(true, true, false));
+
+        forbidden.say(0, "may not");
+        MessagingClient.await("refusal", () -> counted(LoopCounter.MESSAGES_NOT_FORWARDED) == 1, forbidden, reader);
+        forbidden.transport.client.session().orders().restrict(Sending.ALL);
+        forbidden.say(0, "may");
+        MessagingClient.await("message", () -> !reader.heard.isEmpty(), forbidden, reader);
+
+        assertEquals(List.of("may"), reader.texts());
     }
 
     /** The name of the sender would make it longer than anything may be. */
