@@ -37,7 +37,9 @@ class ApiAcrossNodesTest {
 
     /** What any node can answer for all. */
     private static final Set<String> ANYWHERE = Set.of("Starling_20261222.GetDiagnosis",
-            "Starling_20261225.MoveChannel", "Starling_20261226.Mute", "Starling_20261226.Unmute", "Starling_20261226.SetRights", "Starling_20261226.ResetRights", "Starling_20261226.RemoveClient", "Starling_20261226.LockChannel", "Starling_20261226.GetModeration");
+            "Starling_20261225.MoveChannel", "Starling_20261226.Mute", "Starling_20261226.Unmute",
+            "Starling_20261226.SetRights", "Starling_20261226.ResetRights", "Starling_20261226.RemoveClient",
+            "Starling_20261226.LockChannel", "Starling_20261226.GetModeration");
 
     @TempDir
     private static Path dir;

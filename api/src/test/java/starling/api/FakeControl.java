@@ -209,4 +209,9 @@ public final class FakeControl implements NodeControl {
                 new NodeOverview.LedgerShare("leader", 3, 12, "node-01@127.0.0.1"),
                 List.of(new NodeOverview.RelayEdge("node-02@127.0.0.2", 1, 2, 3, 4, 5, 6, 7)))));
     }
+
+    @Override
+    public boolean isHidden(ConnectionId connection) {
+        return false;
+    }
 }

@@ -54,6 +54,11 @@ record LocalControl(ThisNode node, Supplier<NodeStatistics> count, VanishedSessi
     }
 
     @Override
+    public boolean isHidden(ConnectionId connection) {
+        return node.registry().isHidden(connection);
+    }
+
+    @Override
     public NotifyMetadata.Outcome editNotifyMetadata(ChannelId channel, ConnectionId connection,
             NotifyMetadata.Edit edit) {
         return node.registry().editMetadata(channel, connection, edit);

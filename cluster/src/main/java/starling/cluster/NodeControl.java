@@ -47,6 +47,9 @@ public interface NodeControl {
     /** What notify events tell as {@code metadata} of an established connection of this node; empty if it is not here. */
     Optional<JsonText> notifyMetadata(ChannelId channel, ConnectionId connection);
 
+    /** Whether this is a connection of this node that other clients are not to know of. */
+    boolean isHidden(ConnectionId connection);
+
     /** Changes that. */
     NotifyMetadata.Outcome editNotifyMetadata(ChannelId channel, ConnectionId connection, NotifyMetadata.Edit edit);
 

@@ -87,7 +87,8 @@ final class Attendee {
     /** The latest event of this type about that one that is so. */
     Optional<JsonNode> latest(String type, Attendee about, Predicate<JsonNode> so) {
         return events.stream().filter(event -> event.path("event_type").asText().equals(type)
-                && event.path("connection_id").asText().equals(about.id.value()) && so.test(event)).reduce((first, next) -> next);
+                && event.path("connection_id").asText().equals(about.id.value()) && so.test(event))
+                .reduce((first, next) -> next);
     }
 
     @Override

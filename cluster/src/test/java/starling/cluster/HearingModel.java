@@ -3,7 +3,9 @@ package starling.cluster;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import starling.core.media.MediaKind;
+import starling.core.rights.Sending;
 
 /** Who may hear whom, as {@code docs/rights.md} says it, in the plainest way and without the code that does it. */
 final class HearingModel {
@@ -49,9 +51,15 @@ final class HearingModel {
         return locked && !one.isHidden() && !has(one, "moderate") ? "CHANNEL-LOCKED" : "";
     }
 
+    Sending sending(Attendee one) {
+        Predicate<MediaKind> passes = kind -> has(one, "send_" + kind.text())
+                && !mutes.containsKey(Map.entry(one.name, kind));
+        return new Sending(passes.test(MediaKind.AUDIO), passes.test(MediaKind.VIDEO), has(one, "send_messages"));
+    }
+
     boolean mayGet(Attendee receiver, Attendee sender, MediaKind kind) {
-        return !receiver.equals(sender) && receiver.role.receives() && sender.role.sends() && has(sender, "send_" + kind.text())
-                && !mutes.containsKey(Map.entry(sender.name, kind)) && !filtered.equals(sender.name)
+        return !receiver.equals(sender) && receiver.role.receives() && sender.role.sends()
+                && sending(sender).passes(kind) && !filtered.equals(sender.name)
                 && !sender.name.equals(filteredFor.get(receiver));
     }
 }

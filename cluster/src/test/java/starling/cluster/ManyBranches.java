@@ -223,9 +223,9 @@ final class ManyBranches {
             return filters.life();
         }
         if (news instanceof HubNews.Moderation moderation) {
- return moderation.life();
- }
- if (news instanceof HubNews.Recording recording) {
+            return moderation.life();
+        }
+        if (news instanceof HubNews.Recording recording) {
             return recording.life();
         }
         if (news instanceof HubNews.Listing listing) {

@@ -30,6 +30,7 @@ import starling.core.member.RemoteTrack;
 import starling.core.member.Role;
 import starling.core.member.SimulcastTerms;
 import starling.core.member.VideoParameters;
+import starling.core.rights.Sending;
 import starling.core.sdp.CodecFormat;
 import starling.core.sdp.OpusParameters;
 import starling.media.actor.command.BranchCommand;
@@ -53,6 +54,8 @@ final class MovingClient {
     final List<CloseReason> refusals = new ArrayList<>();
     MovingNodes.Node node;
     Member described;
+    /** What its media goes on with: nothing that it is told between being described and arriving. */
+    Sending sending = Sending.ALL;
     Set<ConnectionId> focused = Set.of();
     boolean inside;
     int moves;
@@ -63,6 +66,7 @@ final class MovingClient {
     private List<RemoteTrack> lastTracks = List.of();
     private Set<TrackKey> lastBlocked = Set.of();
     private SessionId session;
+    private boolean frozen;
     private Consumer<MemberMove.Described> whenDescribed;
 
     /** Enters on that node. */
@@ -120,10 +124,12 @@ final class MovingClient {
     private void handOver(MemberMove.Described told, MovingNodes.Node from, MovingNodes.Node to,
             ActorRef<ConnectionCommand> next, Runnable arrived) {
         described = told.member();
+        frozen = true;
         MovedConnection moved = new MovedConnection(described, crossed(told.belonging()), to.ref.name(),
                 TransportKind.DIRECT_UDP);
         nodes.send(from, to, () -> {
             node = to;
+            frozen = false;
             moves++;
             to.actor.tell(new MemberMove.Arrive(moved, next, MediaMeter.NONE));
             nodes.send(to, from, () -> from.actor.tell(new MemberMove.Depart(moved)));
@@ -166,6 +172,8 @@ final class MovingClient {
         } else if (command instanceof StreamChange.Blocked now && !now.sources().equals(lastBlocked)) {
             lastBlocked = now.sources();
             blocked.add(lastBlocked);
+        } else if (command instanceof StreamChange.Restricted now && !frozen) {
+            sending = now.sending();
         } else if (command instanceof StreamChange.Focused now) {
             focused = now.speakers();
         } else if (command instanceof MemberMove.Described told) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -34,8 +35,11 @@ import starling.core.member.FilterChange;
 import starling.core.member.FilterReader;
 import starling.core.member.Role;
 import starling.core.member.SessionTerms;
+import starling.core.rights.ModerationChange;
+import starling.core.rights.Ruling;
 import starling.core.spotlight.SpotlightChange;
 import starling.media.channel.BranchNews;
+import starling.media.channel.HubNews;
 import starling.media.members.FilterPort;
 import starling.media.port.ChannelReport;
 import starling.media.port.ConnectionFacts;
@@ -304,6 +308,32 @@ class MovingMembersTest {
         assertEquals(List.of(List.of()), stays.tracks);
         assertEquals(Set.of(mover.id), nodes.lost);
         expectLocated();
+    }
+
+    @Test
+    void shouldConfirmAMuteOnlyWhenItHoldsWhereItsSenderHasGone() {
+        for (int seed = 0; seed < 3 * SEEDS; seed++) {
+            begin(seed, EVERYBODY, SessionTerms.NONE);
+            MovingClient sender = enter(0, Role.SENDRECV);
+            enter(1, Role.SENDRECV);
+            rest();
+            nodes.losingOfHub = HubNews.Moderation.class::isInstance;
+
+            sender.move(nodes.node(1), () -> {});
+            nodes.pass(Duration.ofMillis(nodes.random.nextInt(20)));
+            CompletableFuture<Integer> muted = nodes.moderate(nodes.node(2),
+                    new ModerationChange(ModerationChange.Kind.RULE,
+                            Optional.of(sender.member.clientId()), Ruling.mute(MediaKind.AUDIO, false),
+                            Optional.empty()),
+                    Optional.empty());
+
+            for (int millis = 0; millis < 100; millis++) {
+                nodes.pass(Duration.ofMillis(1));
+                assertFalse(muted.isDone() && sender.sending.audio(), scene);
+            }
+            assertTrue(muted.isDone() && sender.moves == 1, scene);
+            stopNodes();
+        }
     }
 
     private void begin(int seed, int mostListed, SessionTerms terms) {

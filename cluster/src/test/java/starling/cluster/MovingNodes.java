@@ -122,12 +122,12 @@ final class MovingNodes implements AutoCloseable {
 
         @Override
         public CompletionStage<Placement> find(ChannelId channel, boolean redirected) {
- return placement;
+            return placement;
         }
 
         @Override
         public CompletionStage<Placement> place(ChannelId channel, boolean redirected, boolean gathered) {
- return placement;
+            return placement;
         }
 
         @Override
@@ -217,16 +217,19 @@ final class MovingNodes implements AutoCloseable {
 
     /** A client's {@code metadata} is the application's answer. */
     private static CompletionStage<AuthVerdict> authorize(AuthQuestion question, InetAddress client) {
-        return CompletableFuture.completedStage(AuthAnswer.read(question.fields().path("metadata").toString()).verdict());
+        return CompletableFuture
+                .completedStage(AuthAnswer.read(question.fields().path("metadata").toString()).verdict());
     }
 
     /** As an operation does it, asked at that node. Completes when all nodes have it, with how many were sent away; fails if it is refused. */
-    CompletableFuture<Integer> moderate(Node asked, ModerationChange change, Optional<ModerationOrder.Removal> removal) {
+    CompletableFuture<Integer> moderate(Node asked, ModerationChange change,
+            Optional<ModerationOrder.Removal> removal) {
         ModerationChanged changed = ask(reply -> new ChannelActor.ChangeModeration(change, reply));
         if (changed.problem().isPresent()) {
             return CompletableFuture.failedFuture(new IllegalStateException(changed.problem().toString()));
         }
-        ModerationOrder order = new ModerationOrder(ROOM, changed.session().orElseThrow(), changed.moderated(), removal);
+        ModerationOrder order = new ModerationOrder(ROOM, changed.session().orElseThrow(), changed.moderated(),
+                removal);
         CompletableFuture<Integer> removed = CompletableFuture.completedFuture(0);
         for (Node node : Stream.of(nodes).filter(each -> changed.nodes().contains(each.ref.name())).toList()) {
             CompletableFuture<Integer> there = new CompletableFuture<>();
@@ -350,7 +353,7 @@ final class MovingNodes implements AutoCloseable {
             }
             Node to = addressees.get(ManyBranches.life(told.news()));
             if (random.nextDouble() >= loss && !losingOfHub.test(told.news())) {
- send(hubNode, to, () -> to.registry.tell(ROOM, told.news()));
+                send(hubNode, to, () -> to.registry.tell(ROOM, told.news()));
             }
         } else if (askedNanos != time.nanos()) { // all are asked at once, by messages that do not name them
             askedNanos = time.nanos();

@@ -48,7 +48,7 @@ final class ScriptedMediaNode implements MediaNode {
     private final Map<ConnectionId, MediaEvents> sessions = new ConcurrentHashMap<>();
     private final Map<ConnectionId, Set<TrackKey>> blocked = new ConcurrentHashMap<>();
     private final Map<ConnectionId, Set<TrackKey>> offered = new ConcurrentHashMap<>();
- private final Map<ConnectionId, WantedEncodings> wanted = new ConcurrentHashMap<>();
+    private final Map<ConnectionId, WantedEncodings> wanted = new ConcurrentHashMap<>();
     private final Map<ConnectionId, Integer> videoLimits = new ConcurrentHashMap<>();
     private final Optional<RelayEndpoint> endpoint;
     private volatile List<RelayEndpoint> peers = List.of();
@@ -121,16 +121,16 @@ final class ScriptedMediaNode implements MediaNode {
 
     @Override
     public boolean negotiate(ConnectionId connection, NegotiatedMedia media) {
- offered.put(connection, media.sends().stream().map(SendTrack::source).collect(Collectors.toSet()));
- return true;
- }
+        offered.put(connection, media.sends().stream().map(SendTrack::source).collect(Collectors.toSet()));
+        return true;
+    }
 
- /** The tracks that would be sent to a client. */
- Set<TrackKey> forwarded(ConnectionId connection) {
- Set<TrackKey> tracks = new HashSet<>(offered.getOrDefault(connection, Set.of()));
- tracks.removeAll(blocked(connection));
- return tracks;
- }
+    /** The tracks that would be sent to a client. */
+    Set<TrackKey> forwarded(ConnectionId connection) {
+        Set<TrackKey> tracks = new HashSet<>(offered.getOrDefault(connection, Set.of()));
+        tracks.removeAll(blocked(connection));
+        return tracks;
+    }
 
     /** What each client is to get nothing of, as it was said last. */
     Set<TrackKey> blocked(ConnectionId connection) {

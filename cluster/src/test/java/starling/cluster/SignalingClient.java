@@ -29,12 +29,12 @@ final class SignalingClient implements SignalingSocket {
 
     SignalingClient(StarlingNode node) {
         this(node::accept);
- }
+    }
 
- /** @param node takes a socket */
- SignalingClient(Function<SignalingSocket, SignalingInput> node) {
- input = node.apply(this);
- }
+    /** @param node takes a socket */
+    SignalingClient(Function<SignalingSocket, SignalingInput> node) {
+        input = node.apply(this);
+    }
 
     @Override
     public InetAddress client() {
@@ -97,19 +97,19 @@ final class SignalingClient implements SignalingSocket {
     }
 
     /** All that has come, without waiting; offers are answered. */
- List<JsonNode> take() {
- List<JsonNode> messages = new ArrayList<>();
- for (String frame = frames.poll(); frame != null; frame = frames.poll()) {
- JsonNode message = JsonText.parse(frame).orElseThrow().tree();
- if (message.path("sdp").isTextual()) {
- input.text(answer(message));
- }
- messages.add(message);
- }
- return messages;
- }
+    List<JsonNode> take() {
+        List<JsonNode> messages = new ArrayList<>();
+        for (String frame = frames.poll(); frame != null; frame = frames.poll()) {
+            JsonNode message = JsonText.parse(frame).orElseThrow().tree();
+            if (message.path("sdp").isTextual()) {
+                input.text(answer(message));
+            }
+            messages.add(message);
+        }
+        return messages;
+    }
 
- /** {@code offer}, which is answered, or the close's reason. */
+    /** {@code offer}, which is answered, or the close's reason. */
     String awaitOutcome() throws Exception {
         String frame = frames.poll(30, TimeUnit.SECONDS);
         assertTrue(frame != null, "neither offer nor close within 30 s");

@@ -35,6 +35,7 @@ import starling.core.rights.ModerationChange;
 import starling.core.rights.ModerationChange.Kind;
 import starling.core.rights.Right;
 import starling.core.rights.Ruling;
+import starling.media.channel.BranchNews;
 import starling.media.channel.HubNews;
 import starling.media.members.ModerationOrder;
 
@@ -103,8 +104,10 @@ class WhoHearsWhomTest {
                 present.remove(one);
                 pass(50);
             });
-            case 6, 7 -> decide(Kind.RULE, name, Ruling.mute(kind, yes), () -> model.mutes.put(Map.entry(name, kind), yes));
-            case 8 -> decide(Kind.UNMUTE, name, Ruling.mute(kind, true), () -> model.mutes.remove(Map.entry(name, kind)));
+            case 6, 7 ->
+                decide(Kind.RULE, name, Ruling.mute(kind, yes), () -> model.mutes.put(Map.entry(name, kind), yes));
+            case 8 ->
+                decide(Kind.UNMUTE, name, Ruling.mute(kind, true), () -> model.mutes.remove(Map.entry(name, kind)));
             case 9, 10 -> {
                 String right = any(Right.texts());
                 decide(Kind.RULE, name, Ruling.of(Map.of(right, yes)), () -> model.rightsOf(name).put(right, yes));
@@ -122,14 +125,14 @@ class WhoHearsWhomTest {
         }
     }
 
-    private void choose(Attendee receiver) {
-    }
+    private void choose(Attendee receiver) {}
 
     private Attendee newcomer(String name) {
         MovingNodes.Node node = nodes.node(random.nextInt(MovingNodes.NODES));
         return switch (random.nextInt(5)) {
             case 0 -> new Attendee(nodes, node, name, Role.RECVONLY, Map.of("hidden", true));
-            case 1, 2 -> new Attendee(nodes, node, name, any(List.of(Role.values())), Map.of(any(Right.texts()), random.nextBoolean()));
+            case 1, 2 -> new Attendee(nodes, node, name, any(List.of(Role.values())),
+                    Map.of(any(Right.texts()), random.nextBoolean()));
             default -> new Attendee(nodes, node, name, any(List.of(Role.values())), null);
         };
     }
@@ -138,13 +141,15 @@ class WhoHearsWhomTest {
         present.add(newcomer);
         ever.add(newcomer);
         until(() -> newcomer.closed != null || !newcomer.events.isEmpty());
-        assertEquals(model.refusal(newcomer), newcomer.closed == null ? "" : newcomer.closed.split(" ", -1)[0], scene + ": " + newcomer);
+        assertEquals(model.refusal(newcomer), newcomer.closed == null ? "" : newcomer.closed.split(" ", -1)[0],
+                scene + ": " + newcomer);
         present.removeIf(one -> one.closed != null);
         pass(20); // a lock lets those come back whom the bookkeeping has heard of
     }
 
     /** Half of the time the bookkeeping's own word of it is lost. */
-    private int decide(Kind kind, String name, Ruling ruling, Optional<ModerationOrder.Removal> removal, Runnable inModel) {
+    private int decide(Kind kind, String name, Ruling ruling, Optional<ModerationOrder.Removal> removal,
+            Runnable inModel) {
         nodes.losingOfHub = random.nextBoolean() ? HubNews.Moderation.class::isInstance : news -> false;
         CompletableFuture<Integer> done = nodes.moderate(nodes.node(random.nextInt(MovingNodes.NODES)),
                 new ModerationChange(kind, Optional.of(new ClientId(name)), ruling, Optional.empty()), removal);
@@ -164,10 +169,12 @@ class WhoHearsWhomTest {
     }
 
     private void remove(String name, boolean bars) {
-        List<Attendee> removed = present.stream().filter(one -> one.name.equals(name)).toList();
+        boolean byModerator = !bars && random.nextBoolean();
+        List<Attendee> removed = present.stream()
+                .filter(one -> one.name.equals(name) && !(byModerator && one.isHidden())).toList();
         present.removeAll(removed);
         int count = decide(Kind.RULE, name, bars ? Ruling.bar("why") : Ruling.NONE,
-                Optional.of(new ModerationOrder.Removal(new ClientId(name), "why")),
+                Optional.of(new ModerationOrder.Removal(new ClientId(name), "why", byModerator)),
                 () -> model.rightsOf(name).putAll(bars ? Map.of("enter", false) : Map.of()));
         assertTrue(bars || count == removed.size(), scene);
         for (Attendee one : removed) {
@@ -179,20 +186,25 @@ class WhoHearsWhomTest {
 
     private static List<FilterChange> instead(String name) {
         return Stream.concat(Stream.of(FilterChange.delete("default")), Stream.of(name).filter(some -> !some.isEmpty())
-                .map(some -> FilterChange.create(FilterReader.parse("[{\"rules\":[[{\"field\":\"client_id\",\"operator\":\"is_in\",\"values\":[\""
-                        + some + "\"]}]]}]").orElseThrow().filters().get(0)))).toList();
+                .map(some -> FilterChange.create(FilterReader
+                        .parse("[{\"rules\":[[{\"field\":\"client_id\",\"operator\":\"is_in\",\"values\":[\""
+                                + some + "\"]}]]}]")
+                        .orElseThrow().filters().get(0))))
+                .toList();
     }
 
     /** The channel's filters are in force when the bookkeeping's word has arrived. */
     private void filter(String name) {
         model.filtered = "";
-        instead(name).forEach(change -> nodes.<FiltersChanged>ask(reply -> new ChannelActor.ChangeFilters(nodes.node(0).ref, change, reply)));
+        instead(name).forEach(change -> nodes
+                .<FiltersChanged>ask(reply -> new ChannelActor.ChangeFilters(nodes.node(0).ref, change, reply)));
         pass(10);
         model.filtered = name;
     }
 
     private void filter(Attendee receiver, String name) {
-        instead(name).forEach(change -> receiver.node.registry.filters().changeFilters(MovingNodes.ROOM, receiver.id, change));
+        instead(name).forEach(
+                change -> receiver.node.registry.filters().changeFilters(MovingNodes.ROOM, receiver.id, change));
         model.filteredFor.put(receiver, name);
     }
 
@@ -202,6 +214,8 @@ class WhoHearsWhomTest {
             present.removeIf(one -> one.node.number == number);
             nodes.restart(number, true);
         } else {
+            AtomicBoolean once = new AtomicBoolean(true);
+            nodes.losing = news -> news instanceof BranchNews.Moderation && once.getAndSet(false);
             nodes.replaceHub();
         }
         pass(4_000);
@@ -240,10 +254,12 @@ class WhoHearsWhomTest {
     }
 
     private void expectNothingForbidden() {
-        forEachWay((receiver, sender, kind) -> assertTrue(!receiver.gets(sender, kind) || model.mayGet(receiver, sender, kind),
+        forEachWay((receiver, sender, kind) -> assertTrue(
+                !receiver.gets(sender, kind) || model.mayGet(receiver, sender, kind),
                 () -> scene + ": " + receiver + " gets " + kind + " of " + sender));
-        present.stream().filter(one -> one.id != null).forEach(one -> assertTrue(
-                !one.sending().messages() || model.has(one, "send_messages"), () -> scene + ": messages of " + one));
+        // Recordings, too, get what goes on.
+        present.stream().filter(one -> one.id != null)
+                .forEach(one -> assertEquals(model.sending(one), one.sending(), () -> scene + ": " + one));
     }
 
     private void expectAllThatIsAllowed() {
@@ -252,9 +268,11 @@ class WhoHearsWhomTest {
             assertEquals(model.mayGet(receiver, sender, kind), receiver.gets(sender, kind), way);
             if (sender.role.sends() || receiver.equals(sender)) {
                 assertEquals(Optional.ofNullable(model.mutes.get(Map.entry(sender.name, kind))),
-                        receiver.latest("mute.changed", sender, event -> event.path("kind").asText().equals(kind.text()))
+                        receiver.latest("mute.changed", sender,
+                                event -> event.path("kind").asText().equals(kind.text()))
                                 .filter(event -> event.path("muted").booleanValue())
-                                .map(event -> event.path("may_unmute").booleanValue()), way);
+                                .map(event -> event.path("may_unmute").booleanValue()),
+                        way);
             }
             if (sender.role.sends() && receiver.given != null || receiver.equals(sender)) {
                 String right = "send_" + kind.text();
@@ -264,7 +282,7 @@ class WhoHearsWhomTest {
         });
         for (Attendee one : present) {
             assertNull(one.closed, scene);
-            assertEquals(model.has(one, "send_messages"), one.sending().messages(), scene);
+
         }
     }
 
@@ -272,11 +290,13 @@ class WhoHearsWhomTest {
         for (Attendee told : ever) {
             String all = told.events.toString();
             ever.stream().filter(other -> other.isHidden() && other.id != null && !other.equals(told))
-                    .forEach(hidden -> assertFalse(all.contains(hidden.id.value()), () -> scene + ": " + told + " knows of " + hidden));
+                    .forEach(hidden -> assertFalse(all.contains(hidden.id.value()),
+                            () -> scene + ": " + told + " knows of " + hidden));
             for (JsonNode event : told.given == null ? told.events : List.<JsonNode>of()) {
                 String type = event.path("event_type").asText();
                 boolean own = event.path("connection_id").asText().equals(told.id.value());
-                assertTrue(!type.equals("lock.changed") && (own || !type.equals("rights.changed")), () -> scene + ": " + event);
+                assertTrue(!type.equals("lock.changed") && (own || !type.equals("rights.changed")),
+                        () -> scene + ": " + event);
             }
         }
     }

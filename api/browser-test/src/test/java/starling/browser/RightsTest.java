@@ -19,6 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class RightsTest {
     private static final Duration LIMIT = Duration.ofMinutes(1);
     private static final String CHAT = "#chat";
+    private static final String PUT = "2025.2.0/PutSignalingNotifyMetadataItem";
 
     private Stage stage;
     private String channel;
@@ -40,8 +41,10 @@ class RightsTest {
     }
 
     private Participant.Join as(String name, String role, int node, String rights) {
-        return Participant.options(role, channel, stage.spread().signalingUrl(node)).dataChannels(true).label(CHAT, false, false)
-                .authMetadata("{\"allowed\":true,\"client_id\":\"" + name + "\",\"starling_rights\":" + rights + "}");
+        return Participant.options(role, channel, stage.spread().signalingUrl(node)).dataChannels(true)
+                .label(CHAT, false, false)
+                .authMetadata("{\"allowed\":true,\"client_id\":\"" + name + "\",\"starling_rights\":" + rights
+                        + ",\"rpc_methods\":[\"" + PUT + "\"]}");
     }
 
     private static ObjectNode aboutGuest() {
@@ -60,7 +63,8 @@ class RightsTest {
     }
 
     private JsonNode api(String operation, String more) throws Exception {
-        return stage.spread().node(3).operation("Starling_20261226." + operation, "{\"channel_id\":\"" + channel + "\"" + more + "}");
+        return stage.spread().node(3).operation("Starling_20261226." + operation,
+                "{\"channel_id\":\"" + channel + "\"" + more + "}");
     }
 
     private static void untilTold(Participant who, String type, String condition) {
@@ -89,7 +93,8 @@ class RightsTest {
         expectRefused(guest, "Mute", Driver.parameters().put("client_id", "host"));
         call(host, "Mute", aboutGuest().put("may_unmute", false));
         for (Participant told : List.of(host, guest, viewer)) {
-            untilTold(told, "mute.changed", "n.client_id === 'guest' && n.kind === 'audio' && n.muted && !n.may_unmute");
+            untilTold(told, "mute.changed",
+                    "n.client_id === 'guest' && n.kind === 'audio' && n.muted && !n.may_unmute");
         }
         expectNothing(guest, "audio");
         untilMore(guest, "video");
@@ -107,7 +112,7 @@ class RightsTest {
         guest.say(CHAT, "allowed", 1);
         viewer.untilSees(guest, viewer.frames(guest) + 15, LIMIT);
 
-        assertEquals(List.of("allowed0"), viewer.untilSaid(CHAT, 1, LIMIT));
+        assertEquals(List.of("allowed 0"), viewer.untilSaid(CHAT, 1, LIMIT));
         assertFalse(viewer.untilHeard("true", LIMIT).toString().contains("rights.changed"));
     }
 
@@ -115,20 +120,27 @@ class RightsTest {
     void shouldKeepWhatWasDecidedWhenOneComesBackAndTellNobodyOfWhoIsHidden() throws Exception {
         call(host, "Mute", aboutGuest());
         call(host, "LockChannel", Driver.parameters());
-        assertEquals("CHANNEL-LOCKED", stage.participant().refused(as("late", "sendrecv", 3, "{}")).path("reason").asText());
+        assertEquals("CHANNEL-LOCKED",
+                stage.participant().refused(as("late", "sendrecv", 3, "{}")).path("reason").asText());
         Participant hidden = stage.participant().join(as("hidden", "recvonly", 2, "{\"hidden\":true}"));
         hidden.untilHears(host, LIMIT);
+        assertTrue(
+                hidden.call(PUT, Driver.parameters().put("key", "a").put("value", 1).put("push", true)).has("result"));
+        hidden.untilHeard("r.pushes.length", LIMIT);
 
         call(host, "RemoveClient", aboutGuest().put("reason", "too loud"));
         assertEquals("REMOVED too loud", guest.untilHeard("r.closed", LIMIT).at("/closed/reason").asText());
         guest = stage.participant().join(as("guest", "sendrecv", 1, "{}"));
         untilTold(guest, "mute.changed", "n.client_id === 'guest' && n.muted");
         viewer.untilSees(guest, 15, LIMIT);
-        viewer.until("!r.inbound.some((s) => s.participant === '" + guest.connectionId() + "' && s.kind === 'audio' && s.packetsReceived)", Duration.ZERO);
-        assertEquals(4, viewer.untilNotified("connection.created", guest, LIMIT).path("channel_connections").intValue());
+        viewer.until("!r.inbound.some((s) => s.participant === '" + guest.connectionId()
+                + "' && s.kind === 'audio' && s.packetsReceived)", Duration.ZERO);
+        assertEquals(4,
+                viewer.untilNotified("connection.created", guest, LIMIT).path("channel_connections").intValue());
 
         api("RemoveClient", ",\"client_id\":\"guest\",\"reason\":\"again\",\"may_return\":false");
-        assertEquals("REMOVED again", stage.participant().refused(as("guest", "sendrecv", 2, "{}")).path("reason").asText());
+        assertEquals("REMOVED again",
+                stage.participant().refused(as("guest", "sendrecv", 2, "{}")).path("reason").asText());
         for (Participant other : List.of(host, guest, viewer)) {
             assertFalse(other.untilHeard("true", LIMIT).toString().contains(hidden.connectionId()));
         }

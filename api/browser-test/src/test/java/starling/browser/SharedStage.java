@@ -14,6 +14,7 @@ final class SharedStage implements AutoCloseable {
     private static final String SPREAD = PATIENT + """
             cluster_affinity = false
             data_channel_messaging = true
+            signaling_notify_metadata_ext = true
             default_spotlight_number = 2
             auth_webhook_url = %s
             audio_streaming_url = http://127.0.0.1:%d/speech

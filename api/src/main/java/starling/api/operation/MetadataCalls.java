@@ -93,12 +93,17 @@ record MetadataCalls(Owner owner, AllMembers members, NodeControl node) {
                     : Optional.empty();
             push.ifPresent(json -> ConnectionCalls.refuseIfTooLong(json, OperationError.PUSH_TOO_LARGE,
                     PUSH + ": a message of "));
-            return owner.check(connection).thenApply(
-                    here -> changed(node.editNotifyMetadata(channel, connection, edit.apply(body)), body).node())
-                    .thenCompose(metadata -> push.isEmpty()
-                            ? now(metadata)
-                            : members.reach(to -> new MembersActor.Push(MemberSelection.all(channel), push.get(), to))
-                                    .thenApply(told -> metadata));
+            return owner.check(connection).thenCompose(here -> {
+                MemberSelection told = node.isHidden(connection)
+                        ? MemberSelection.of(channel, connection)
+                        : MemberSelection.all(channel);
+                JsonNode metadata = changed(node.editNotifyMetadata(channel, connection, edit.apply(body)), body)
+                        .node();
+                return push.isEmpty()
+                        ? now(metadata)
+                        : members.reach(to -> new MembersActor.Push(told, push.get(), to))
+                                .thenApply(reached -> metadata);
+            });
         });
     }
 

@@ -71,18 +71,20 @@ record ModerationCalls(ModerationOperations moderation) {
 
             @Override
             public CompletionStage<JsonNode> answer(ObjectNode body, Member client) {
-                return change(parameters.echo(body), read, Optional.of(new ModerationChange.Caller(client.clientId(), client.rights())));
+                return change(parameters.echo(body), read,
+                        Optional.of(new ModerationChange.Caller(client.clientId(), client.rights())));
             }
         };
     }
 
     /** Answers with what it was called with; who reads, with all that was decided. */
-    private CompletionStage<JsonNode> change(ObjectNode body, Function<ObjectNode, Wanted> read, Optional<ModerationChange.Caller> by) {
+    private CompletionStage<JsonNode> change(ObjectNode body, Function<ObjectNode, Wanted> read,
+            Optional<ModerationChange.Caller> by) {
         ChannelId channel = Ids.channel(body);
         Optional<ClientId> client = body.has(Ids.CLIENT_ID) ? Optional.of(Ids.client(body)) : Optional.empty();
         Wanted wanted = read.apply(body);
- Optional<ModerationOrder.Removal> removal = wanted.removal()
-                .map(reason -> new ModerationOrder.Removal(client.orElseThrow(), reason));
+        Optional<ModerationOrder.Removal> removal = wanted.removal()
+                .map(reason -> new ModerationOrder.Removal(client.orElseThrow(), reason, by.isPresent()));
         return moderation.change(channel, new ModerationChange(wanted.kind(), client, wanted.ruling(), by), removal)
                 .thenApply(found -> {
                     ModerationOperations.Done done = found.orElseThrow(() -> Ids.noChannel(channel.value()));

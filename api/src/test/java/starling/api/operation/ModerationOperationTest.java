@@ -30,7 +30,8 @@ class ModerationOperationTest {
 
     private ApiAnswer call(String operation, String more) {
         String body = ("{'channel_id':'room'" + more + "}").replace('\'', '"');
-        return api.call("Starling_20261226." + operation, Optional.of(body.getBytes(StandardCharsets.UTF_8))).toCompletableFuture().join();
+        return api.call("Starling_20261226." + operation, Optional.of(body.getBytes(StandardCharsets.UTF_8)))
+                .toCompletableFuture().join();
     }
 
     private String decided() {
@@ -39,8 +40,10 @@ class ModerationOperationTest {
 
     private RpcResult callAs(Rights rights, RpcMethod method, ObjectNode params) {
         ConnectionId id = FakeControl.KNOWN;
-        Member caller = new Member(new Member.Ids(id, new ClientId("bob"), new BundleId("b"), FakeChannels.ROOM), Role.RECVONLY,
-                true, true, List.of(), Member.Metadata.NONE, "", Optional.empty(), MemberNames.USUAL, Optional.of(rights));
+        Member caller = new Member(new Member.Ids(id, new ClientId("bob"), new BundleId("b"), FakeChannels.ROOM),
+                Role.RECVONLY,
+                true, true, List.of(), Member.Metadata.NONE, "", Optional.empty(), MemberNames.USUAL,
+                Optional.of(rights));
         return new RpcDispatcher(api).call(caller, method, params).toCompletableFuture().join();
     }
 
@@ -59,8 +62,10 @@ class ModerationOperationTest {
         call("LockChannel", ",'locked':false");
         call("ResetRights", ",'client_id':'eve'");
         call("Unmute", ",'client_id':'bob','kind':'video'");
-        assertEquals("{'channel_id':'room','locked':false,'clients':[{'client_id':'bob','rights':{'send_messages':false},"
-                + "'muted':{'audio':{'may_unmute':true}}}]}", decided());
+        assertEquals(
+                "{'channel_id':'room','locked':false,'clients':[{'client_id':'bob','rights':{'send_messages':false},"
+                        + "'muted':{'audio':{'may_unmute':true}}}]}",
+                decided());
     }
 
     @ParameterizedTest

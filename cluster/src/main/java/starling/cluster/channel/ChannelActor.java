@@ -205,7 +205,10 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
         NodeRef node = message.node();
         BranchNews news = message.news();
         long now = now();
-        if (news instanceof BranchNews.Summary summary) {
+        if (news instanceof BranchNews.Summary summary
+                && !shared.moderation().knows(node, summary.life(), summary.moderated())) {
+            mail.tell(node, new HubNews.AttachAgain(summary.life())); // what is decided next would count as older than what was
+        } else if (news instanceof BranchNews.Summary summary) {
             switch (book.attach(node, summary, now)) {
                 case COMPLETE -> {
                     attached(node, now);

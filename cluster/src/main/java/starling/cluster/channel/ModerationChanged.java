@@ -13,7 +13,7 @@ import starling.media.channel.Moderated;
  * The answer to {@link ChannelActor.ChangeModeration}.
  *
  * @param session empty: there is no such channel
- * @param moderated as it is now
+ * @param moderated as it is now; nothing, like the nodes, if there is no more to do
  * @param nodes the names of those with members of the channel
  */
 public record ModerationChanged(Optional<SessionId> session, Optional<ModerationChange.Problem> problem,

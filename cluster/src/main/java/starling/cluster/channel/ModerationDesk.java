@@ -17,6 +17,10 @@ import starling.media.channel.Moderated;
 
 /** What was decided about a session's clients, as the channel's bookkeeping keeps it. Not thread safe. */
 final class ModerationDesk extends SharedValue<String> {
+    /** Any client may call ten times a second, and the text may be long. */
+    private String readText = Moderated.NONE.text();
+    private Moderation read = Moderation.NONE;
+
     ModerationDesk(ChannelBook book, BiConsumer<NodeRef, HubNews> send) {
         super(book, send, (life, revision, text) -> new HubNews.Moderation(life, new Moderated(revision, text)),
                 Moderated.NONE.text());
@@ -27,13 +31,20 @@ final class ModerationDesk extends SharedValue<String> {
         if (book.isEmpty()) {
             return new ModerationChanged(Optional.empty(), Optional.empty(), Moderated.NONE, List.of());
         }
-        Moderation before = Moderation.parse(value()).orElse(Moderation.NONE);
-        ModerationChange.Outcome outcome = change.applyTo(before,
+        if (!readText.equals(value())) {
+            readText = value();
+            read = Moderation.parse(readText).orElse(Moderation.NONE);
+        }
+        ModerationChange.Outcome outcome = change.applyTo(read,
                 change.kind() == ModerationChange.Kind.LOCK ? present() : List.of());
-        if (!outcome.moderation().equals(before)) {
+        boolean changed = !outcome.moderation().equals(read);
+        if (changed) {
             put(outcome.moderation().text());
         }
-        return new ModerationChanged(session, outcome.problem(), new Moderated(revision(), value()),
+        if (outcome.problem().isPresent() || !changed && change.kind() == ModerationChange.Kind.UNMUTE) {
+            return new ModerationChanged(session, outcome.problem(), Moderated.NONE, List.of());
+        }
+        return new ModerationChanged(session, Optional.empty(), new Moderated(revision(), value()),
                 book.branches().stream().map(branch -> branch.node().name()).toList());
     }
 

@@ -65,6 +65,12 @@ abstract class SharedValue<V> {
         book.branch(node).ifPresent(this::adopt);
     }
 
+    /** Whether the branch's value of this revision has arrived, or a newer one is known. */
+    final boolean knows(NodeRef node, long life, long wanted) {
+        Told<V> told = early.get(node.name());
+        return revision >= wanted || told != null && told.life() == life && told.revision() >= wanted;
+    }
+
     /** A branch is known as it is. */
     final void attached(ChannelBook.Held branch) {
         adopt(branch);

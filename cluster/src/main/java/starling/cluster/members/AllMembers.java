@@ -104,21 +104,25 @@ public final class AllMembers {
      * @return how many connections it has sent away; a {@link ClusterException} unless all have answered
      */
     public CompletionStage<Integer> moderate(ModerationOrder order, List<String> nodes) {
-        CompletionStage<Integer> removed = here.filters().moderate(order);
+        CompletionStage<Integer> removed = confirmedBy(self, here.filters().moderate(order));
         Optional<MemberCalls> calls = cluster.get();
         for (MemberNode node : calls.map(MemberCalls::others).orElse(List.of())) {
             if (nodes.contains(node.name().value())) {
-                removed = removed.thenCombine(calls.orElseThrow()
+                CompletionStage<Integer> there = calls.orElseThrow()
                         .ask(node, MembersActor.Reached.class, to -> new MembersActor.Moderate(order, to))
-                        .exceptionally(silent -> {
-                            throw new ClusterException(ClusterError.NODE_UNREACHABLE, "it is decided, but "
-                                    + node.name()
-                                    + " has members of the channel and has not confirmed it (expected: a node that"
-                                    + " answers, of a version with moderation; call again to be sure)");
-                        }), (some, there) -> some + there.members());
+                        .thenApply(MembersActor.Reached::members);
+                removed = removed.thenCombine(confirmedBy(node.name().value(), there), Integer::sum);
             }
         }
         return removed;
+    }
+
+    private static CompletionStage<Integer> confirmedBy(String node, CompletionStage<Integer> answer) {
+        return answer.exceptionally(silent -> {
+            throw new ClusterException(ClusterError.NODE_UNREACHABLE, "it is decided, but " + node
+                    + " has members of the channel and has not confirmed it (expected: a node that answers, of a"
+                    + " version with moderation; call again to be sure)");
+        });
     }
 
     /**

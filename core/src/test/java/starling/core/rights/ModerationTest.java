@@ -21,8 +21,10 @@ class ModerationTest {
     private static final ClientId HOST = new ClientId("host");
     private static final ClientId BOB = new ClientId("b\"ö\\b");
     private static final Rights MODERATOR = new Rights(true, true, true, true, false);
-    private static final Optional<ModerationChange.Caller> BY_HOST = Optional.of(new ModerationChange.Caller(HOST, MODERATOR));
-    private static final Optional<ModerationChange.Caller> BY_BOB = Optional.of(new ModerationChange.Caller(BOB, Rights.USUAL));
+    private static final Optional<ModerationChange.Caller> BY_HOST = Optional
+            .of(new ModerationChange.Caller(HOST, MODERATOR));
+    private static final Optional<ModerationChange.Caller> BY_BOB = Optional
+            .of(new ModerationChange.Caller(BOB, Rights.USUAL));
     private static final Optional<ModerationChange.Caller> BY_API = Optional.empty();
     private static final Ruling SOUND = Ruling.mute(MediaKind.AUDIO, true);
 
@@ -31,7 +33,8 @@ class ModerationTest {
 
     /** Each state goes through its text, as between nodes. */
     private Optional<Problem> change(Kind kind, ClientId client, Ruling ruling, Optional<ModerationChange.Caller> by) {
-        ModerationChange.Outcome outcome = new ModerationChange(kind, Optional.of(client), ruling, by).applyTo(now, present);
+        ModerationChange.Outcome outcome = new ModerationChange(kind, Optional.of(client), ruling, by).applyTo(now,
+                present);
         assertTrue(outcome.problem().isEmpty() || outcome.moderation().equals(now), "what is refused changes nothing");
         now = Moderation.parse(outcome.moderation().text()).orElseThrow();
         assertEquals(outcome.moderation(), now);

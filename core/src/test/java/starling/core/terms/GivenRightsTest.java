@@ -22,7 +22,8 @@ class GivenRightsTest {
 
     @Test
     void shouldTakeWhatIsSaidAndTheUsualForTheRest() {
-        assertEquals(Optional.of(new Rights(true, false, true, true, false)), given("{\"send_video\":false,\"moderate\":true}").rights());
+        assertEquals(Optional.of(new Rights(true, false, true, true, false)),
+                given("{\"send_video\":false,\"moderate\":true}").rights());
         assertEquals(Optional.of(new Rights(false, false, false, false, true)), given("{\"hidden\":true}").rights());
         assertEquals(List.of(), read("{}").ignored());
     }

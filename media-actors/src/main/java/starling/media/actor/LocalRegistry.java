@@ -458,6 +458,11 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
                 .filter(member -> member.channelId().equals(channel)).map(Member::notifyMetadata);
     }
 
+    /** Whether other clients are not to know of this one. */
+    public boolean isHidden(ConnectionId connection) {
+        return members.row(connection).filter(row -> row.member().rights().hidden()).isPresent();
+    }
+
     /** Changes that; the channel is told before the next change. */
     public NotifyMetadata.Outcome editMetadata(ChannelId channel, ConnectionId connection, NotifyMetadata.Edit edit) {
         if (members.channelOf(connection).filter(channel::equals).isEmpty()) {

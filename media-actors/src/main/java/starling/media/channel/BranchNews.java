@@ -58,10 +58,11 @@ public sealed interface BranchNews {
      * @param connections members, the unannounced included
      * @param counts announced members
      * @param members this part's listed members, oldest first
+     * @param moderated the revision of the {@link Moderation} that has gone before it
      */
     record Summary(ChannelId channel, long life, long revision, SessionId session, int connections,
             ChannelCounts counts, @JsonUnwrapped NewsPage part, List<MemberFacts> members,
-            Audience audience) implements BranchNews {
+            Audience audience, @JsonInclude(JsonInclude.Include.NON_DEFAULT) long moderated) implements BranchNews {
         public Summary {
             requireNonNull(channel, "channel");
             requireNonNull(session, "session");
@@ -69,6 +70,18 @@ public sealed interface BranchNews {
             requireNonNull(part, "part");
             members = List.copyOf(members);
             audience = audience == null ? Audience.NONE : audience;
+        }
+
+        /** Where nothing was ever decided. */
+        public Summary(ChannelId channel, long life, long revision, SessionId session, int connections,
+                ChannelCounts counts, NewsPage part, List<MemberFacts> members, Audience audience) {
+            this(channel, life, revision, session, connections, counts, part, members, audience, 0);
+        }
+
+        /** The same behind a moderation of this revision. */
+        public Summary behind(long moderation) {
+            return new Summary(channel, life, revision, session, connections, counts, part, members, audience,
+                    moderation);
         }
 
         /** Of a branch without an audience. */

@@ -11,6 +11,7 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import starling.core.id.ChannelId;
 import starling.core.id.SessionId;
 import starling.core.member.CloseReason;
@@ -269,8 +270,11 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
     }
 
     private Behavior<BranchCommand> onModerate(BranchCommand.Moderate message) {
-        message.reply().complete(
-                message.order().session().equals(session.session()) ? moderation.execute(message.order()) : 0);
+        if (message.order().session().equals(session.session())) {
+            moderation.execute(message.order(), message.reply());
+        } else {
+            message.reply().complete(0);
+        }
         flushLater();
         return this;
     }
@@ -307,6 +311,7 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
         events.flush(branch.now());
         spotlight.flush();
         moves.going().changesTold();
+        moderation.confirm(moves.going()::underWay);
         armUpdates();
         return this;
     }
@@ -405,6 +410,7 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
         places.end();
         moves.coming().end();
         moves.going().end();
+        moderation.confirm(Stream::empty);
         spotlight.end();
         session.gate().stop(() -> session.reports().beganTooLate(end));
         branch.node().cluster().tell(book.closed());

@@ -188,12 +188,12 @@ final class BranchBook {
     }
 
     /** Everything, as of now. */
-    List<BranchNews> summary(SessionId session, int connections, ChannelCounts counts, long nowNanos) {
+    List<BranchNews.Summary> summary(SessionId session, int connections, ChannelCounts counts, long nowNanos) {
         settle();
         revision++;
         List<List<MemberFacts>> pages = MemberPages.of(facts(told, entry -> entry.ageNanos(nowNanos)));
         Audience others = audience.tell(nowNanos);
-        List<BranchNews> messages = new ArrayList<>();
+        List<BranchNews.Summary> messages = new ArrayList<>();
         for (List<MemberFacts> page : pages) {
             messages.add(new BranchNews.Summary(channel, life, revision, session, connections, counts,
                     new NewsPage(messages.size(), pages.size()), page, others.withoutLatest()));

@@ -1,9 +1,14 @@
 package starling.media.actor.branch;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import starling.core.media.TrackKey;
 import starling.core.member.CloseReason;
 import starling.core.member.Member;
@@ -25,6 +30,8 @@ final class BranchModeration {
     private final BranchContext branch;
     private final ChannelMembers members;
     private final ModerationEvents events;
+    /** Answers that wait, with what they will say. Each ends by its time limit. */
+    private final Map<CompletableFuture<Integer>, Integer> unconfirmed = new HashMap<>();
     private Moderated moderated = Moderated.NONE;
     private Moderation now = Moderation.NONE;
 
@@ -59,15 +66,28 @@ final class BranchModeration {
         });
     }
 
-    /** @return how many connections here it ends */
-    int execute(ModerationOrder order) {
+    /** @param reply completed by {@link #confirm}, with how many connections here it ends */
+    void execute(ModerationOrder order, CompletableFuture<Integer> reply) {
         List<ChannelMembers.Entry> removed = order.removal().stream().flatMap(
-                removal -> members.all().stream().filter(entry -> entry.member.clientId().equals(removal.client())))
+                removal -> members.all().stream().filter(entry -> removal.selects(entry.member)))
                 .toList();
         removed.forEach(
                 entry -> entry.actor.tell(new ConnectionCommand.Removed(order.removal().orElseThrow().reason())));
         adopt(order.moderated());
-        return removed.size();
+        unconfirmed.put(reply, removed.size());
+    }
+
+    /**
+    * The media of one who moves goes on with what was in force when it fell silent here, until his next branch has him.
+    *
+    * @param moving who is being handed to another node, or not known to have arrived
+    */
+    void confirm(Supplier<Stream<Member>> moving) {
+        unconfirmed.keySet().removeIf(CompletableFuture::isDone);
+        if (!unconfirmed.isEmpty() && moving.get().noneMatch(member -> now.rulings().containsKey(member.clientId()))) {
+            unconfirmed.forEach(CompletableFuture::complete);
+            unconfirmed.clear();
+        }
     }
 
     /** What ends the connection of one who may not enter; empty: he may. */

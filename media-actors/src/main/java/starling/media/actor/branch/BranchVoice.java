@@ -56,7 +56,7 @@ final class BranchVoice {
         session.spotlight().news().ifPresent(node.cluster()::tell);
         session.streaming().beforeSummary();
         book.summary(session.session(), members.size(), members.countsHere(), branch.now())
-                .forEach(node.cluster()::tell);
+                .forEach(page -> node.cluster().tell(page.behind(session.moderation().moderated().revision())));
         session.gate().report();
         session.spotlight().heardHere().forEach(node.cluster()::tell);
     }

@@ -109,10 +109,9 @@ final class ChannelEvents {
         }
     }
 
-    /** @param withRightsOnly whether it is only for those who were given rights */
-    void toOthers(Member about, String json, boolean withRightsOnly) {
+    void toOthers(Member about, String json, EventRound.Kind kind) {
         if (!isSilent()) {
-            add(new EventRound.Event(about, members.announcements(), json, withRightsOnly), node.clocks().nanos());
+            add(new EventRound.Event(about, members.announcements(), json, kind), node.clocks().nanos());
         }
     }
 
@@ -170,7 +169,7 @@ final class ChannelEvents {
     }
 
     private void add(Member about, String json, long nowNanos) {
-        add(new EventRound.Event(about, members.announcements(), json, false), nowNanos);
+        add(new EventRound.Event(about, members.announcements(), json, EventRound.Kind.CONNECTION), nowNanos);
     }
 
     private void add(EventRound.Event event, long nowNanos) {

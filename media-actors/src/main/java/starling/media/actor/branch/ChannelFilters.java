@@ -1,11 +1,13 @@
 package starling.media.actor.branch;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -57,6 +59,9 @@ final class ChannelFilters {
     private final Set<ConnectionId> described = new HashSet<>();
     private ForwardingFilters channel = ForwardingFilters.NONE;
     private long revision;
+    /** What those without filters of their own were told last, and who of them may need to be told although that stays. */
+    private Set<TrackKey> toldCommon = Set.of();
+    private final Set<ConnectionId> unsettled = new HashSet<>();
     /** Kept back from everybody, as their senders are muted or may not send them. */
     private Set<TrackKey> withheld = Set.of();
 
@@ -72,6 +77,7 @@ final class ChannelFilters {
 
     /** A member has entered, with the filters it brings along. */
     void joined(Member member) {
+        unsettled.add(member.connectionId());
         ForwardingFilters filters = member.details().map(Member.Details::filters).orElse(ForwardingFilters.NONE);
         if (!filters.isEmpty()) {
             own(member.connectionId()).filters = filters;
@@ -104,6 +110,7 @@ final class ChannelFilters {
 
     /** A member of this node is gone. */
     void left(ConnectionId id) {
+        unsettled.remove(id);
         arrived.remove(id);
         described.remove(id);
         receivers.remove(id);
@@ -199,11 +206,20 @@ final class ChannelFilters {
     /** Those whose media is to be told anew what it may not get, with all of that; marks them as told. */
     Map<ChannelMembers.Entry, Set<TrackKey>> takeChanged() {
         if (channel.isEmpty() && withheld.isEmpty() && receivers.isEmpty() && told.isEmpty() && arrived.isEmpty()) {
+            unsettled.clear();
+            toldCommon = Set.of();
             return Map.of();
         }
         Set<TrackKey> common = blocked(ForwardingFilters.NONE, Set.of());
         Map<ChannelMembers.Entry, Set<TrackKey>> changed = new HashMap<>();
-        for (ChannelMembers.Entry entry : members.all()) {
+        unsettled.addAll(receivers.keySet());
+        // Each join in an audience of thousands comes here.
+        Collection<ChannelMembers.Entry> concerned = common.equals(toldCommon)
+                ? unsettled.stream().map(members::here).filter(Objects::nonNull).toList()
+                : members.all();
+        unsettled.clear();
+        toldCommon = common;
+        for (ChannelMembers.Entry entry : concerned) {
             ConnectionId id = entry.member.connectionId();
             Own own = receivers.get(id);
             Set<TrackKey> now = own == null ? common : blocked(own);
@@ -211,9 +227,9 @@ final class ChannelFilters {
             if (arrived.remove(id) || entry.member.role().receives() && !now.equals(before)) {
                 changed.put(entry, now);
                 told.put(id, now);
+                told.remove(id, Set.of());
             }
         }
-        told.values().removeIf(Set::isEmpty);
         return changed;
     }
 
@@ -229,7 +245,7 @@ final class ChannelFilters {
 
     private Set<TrackKey> blocked(ForwardingFilters own, Set<ConnectionId> paused) {
         Set<TrackKey> blocked = new HashSet<>(withheld);
-        for (ChannelMembers.Known sender : members.announced()) {
+        for (ChannelMembers.Known sender : members.senders()) {
             for (RemoteTrack track : sender.member.tracks()) {
                 TrackKey source = track.source();
                 if (source.kind() == MediaKind.VIDEO && paused.contains(source.connection())
@@ -276,7 +292,8 @@ final class ChannelFilters {
         return blocked.isEmpty()
                 ? List.of()
                 : members.wanted(entry).stream().map(RemoteTrack::source)
-                        .filter(source -> source.kind() == kind && blocked.contains(source))
+                        .filter(source -> source.kind() == kind && blocked.contains(source)
+                                && !withheld.contains(source))
                         .map(TrackKey::connection).limit(FilterPort.ReceiverFilters.MAX_BLOCKED).toList();
     }
 
@@ -290,6 +307,7 @@ final class ChannelFilters {
     }
 
     private void dropIfNothing(ConnectionId receiver) {
+        unsettled.add(receiver);
         receivers.computeIfPresent(receiver, (id, own) -> own.isNothing() ? null : own);
     }
 }

@@ -16,18 +16,22 @@ final class EventRound {
     /** Of what happens in an audience at the same moment anybody hears so many events at most, the latest. */
     static final int MAX_OF_AUDIENCE = 500;
 
-    /**
-     * @param number of announcements when it happened: members who came later are not told
-     * @param withRightsOnly whether it is only for those who were given rights
-     */
-    record Event(Member about, long number, String json, boolean withRightsOnly) {
+    enum Kind {
+        /** Says how many members there are. */
+        CONNECTION, MUTE,
+        /** Only for those who were given rights. */
+        RIGHTS
+    }
+
+    /** @param number of announcements when it happened: members who came later are not told */
+    record Event(Member about, long number, String json, Kind kind) {
         boolean isOfAudience() {
             return !about.role().sends();
         }
 
         private boolean concerns(ChannelMembers.Entry entry) {
             return entry.number() <= number && entry.member.meets(about)
-                    && (!withRightsOnly || entry.member.given().isPresent());
+                    && (kind != Kind.RIGHTS || entry.member.given().isPresent());
         }
     }
 
@@ -98,7 +102,7 @@ final class EventRound {
             if (event.isOfAudience()) {
                 latest = event;
             } else {
-                latest = null; // this one has later counts
+                latest = event.kind() == Kind.CONNECTION ? null : latest; // this one has later counts
                 few.add(event);
             }
         }

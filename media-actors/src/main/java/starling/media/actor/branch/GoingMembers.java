@@ -7,10 +7,13 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import starling.core.id.ConnectionId;
 import starling.core.media.TransportKind;
+import starling.core.member.Member;
 import starling.media.actor.command.MemberMove;
 import starling.media.actor.elsewhere.Onward;
 import starling.media.channel.NodeLife;
@@ -185,6 +188,12 @@ final class GoingMembers {
             session.vacate();
             parts.hearing().idle();
         }
+    }
+
+    /** Who may have fallen silent here, and is not known to have arrived. */
+    Stream<Member> underWay() {
+        return Stream.concat(described.keySet().stream().map(members::here).filter(Objects::nonNull),
+                departed.values().stream().map(Departed::entry)).map(entry -> entry.member);
     }
 
     /** Whether it is not known yet that everybody has arrived. */

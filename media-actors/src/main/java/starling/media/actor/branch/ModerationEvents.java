@@ -65,9 +65,10 @@ final class ModerationEvents {
             return;
         }
         Instant at = node.clocks().instant();
-        ModerationNotify.mutes(about, before, now, at).forEach(json -> events.toOthers(about, json, false));
+        ModerationNotify.mutes(about, before, now, at)
+                .forEach(json -> events.toOthers(about, json, EventRound.Kind.MUTE));
         if (!before.rights().equals(now.rights())) {
-            events.toOthers(about, ModerationNotify.rights(about, now.rights(), at), true);
+            events.toOthers(about, ModerationNotify.rights(about, now.rights(), at), EventRound.Kind.RIGHTS);
         }
     }
 

@@ -335,7 +335,8 @@ final class SessionGate {
     }
 
     private void seat(ConnectionId id) {
-        if (waiting.containsKey(id)) {
+        BranchCommand.Join join = waiting.get(id);
+        if (join != null && fits(join)) { // the channel may have been locked meanwhile
             seats.take(id);
             enter(id);
         } else if (!seats.has(id)) {

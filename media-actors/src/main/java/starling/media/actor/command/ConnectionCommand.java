@@ -1,10 +1,12 @@
 package starling.media.actor.command;
 
 import akka.actor.typed.ActorRef;
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import starling.core.id.SessionId;
+import starling.core.json.Json;
 import starling.core.json.JsonText;
 import starling.core.member.CloseReason;
 import starling.core.member.RemoteTrack;
@@ -36,7 +38,22 @@ public interface ConnectionCommand {
     record Disconnect(JsonText reason) implements ConnectionCommand {}
 
     /** The application or a moderator sends the client away, or has done so before; {@code reason} is for it, and may be empty. */
-    record Removed(String reason) implements ConnectionCommand {}
+    record Removed(String reason) implements ConnectionCommand {
+        private static final String KEY = "removed";
+
+        /** As the {@code reason} of a {@link Disconnect}: for webhooks, and for the next node of one who moves. */
+        public JsonText apiReason() {
+            return JsonText.of(Json.object().put(KEY, reason));
+        }
+
+        /** What has ended a connection on the node before. */
+        public static ConnectionCommand orDisconnect(JsonText apiReason) {
+            JsonNode reason = apiReason.isMissing() ? Json.object() : apiReason.tree();
+            return reason.size() == 1 && reason.path(KEY).isTextual()
+                    ? new Removed(reason.path(KEY).textValue())
+                    : new Disconnect(apiReason);
+        }
+    }
 
     /** The server ends the connection by itself, for example because the channel does not take the member in. */
     record Ended(CloseReason reason) implements ConnectionCommand {}

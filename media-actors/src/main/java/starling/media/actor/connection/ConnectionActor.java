@@ -12,8 +12,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import starling.core.id.ConnectionId;
-import starling.core.json.Json;
-import starling.core.json.JsonText;
 import starling.core.media.LocalTransport;
 import starling.core.member.CloseReason;
 import starling.core.member.Notify;
@@ -318,7 +316,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
     }
 
     private Behavior<ConnectionCommand> onRemoved(ConnectionCommand.Removed message) {
-        effects.disconnected(JsonText.of(Json.object().put("removed", message.reason())));
+        effects.disconnected(message.apiReason());
         return run(protocol.onDisconnectRequested(CloseReason.DISCONNECTED_API.code(),
                 ("REMOVED " + message.reason()).strip(), now()));
     }

@@ -116,7 +116,7 @@ final class ConnectionMoves {
     }
 
     private List<Effect> tell(Arrived from, Late late) {
-        late.disconnect().ifPresent(reason -> context.getSelf().tell(new ConnectionCommand.Disconnect(reason)));
+        late.disconnect().ifPresent(reason -> context.getSelf().tell(ConnectionCommand.Removed.orDisconnect(reason)));
         return from.tell(late, protocol, now());
     }
 

@@ -3,6 +3,7 @@ package starling.media.actor.connection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import starling.core.json.Json;
 import starling.core.signaling.Label;
 
@@ -17,6 +18,8 @@ final class ToldOnce {
     static final long ONCE_NANOS = 30_000_000_000L;
     /** All else that the node before has told may truly happen again here. */
     private static final long AGAIN_NANOS = 1_000_000_000L;
+
+    private static final List<String> STATE = List.of("kind", "muted", "may_unmute", "rights", "locked");
 
     private record Told(String what, boolean here, long untilNanos) {}
 
@@ -36,10 +39,11 @@ final class ToldOnce {
         return name.startsWith("connection.created ") || name.startsWith("connection.destroyed ");
     }
 
-    /** Times and counts in an event are each node's own. */
+    /** Times and counts in an event are each node's own; what it says of moderation is not. */
     private static String name(String event) {
         return Json.readMembers(event, member -> false)
-                .map(json -> json.path("event_type").asText() + " " + json.path("connection_id").asText())
+                .map(json -> json.path("event_type").asText() + " " + json.path("connection_id").asText()
+                        + STATE.stream().map(member -> json.path(member).toString()).collect(Collectors.joining()))
                 .orElse(event);
     }
 

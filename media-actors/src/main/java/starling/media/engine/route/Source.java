@@ -482,10 +482,10 @@ public final class Source {
 
     /** The sender goes on with another SSRC and numbering, and is asked for a key frame. */
     public void restart(long nowNanos) {
- if (keyFrames != null) {
- keyFrames.onStopped(nowNanos); // that none came before says nothing of what comes now
- }
- renumber(nowNanos);
+        if (keyFrames != null) {
+            keyFrames.onStopped(nowNanos); // that none came before says nothing of what comes now
+        }
+        renumber(nowNanos);
         requestKeyFrame(nowNanos);
     }
 

@@ -55,6 +55,8 @@ final class IncomingEncoding implements Upstream {
     private boolean withheld;
     /** Whether that ends with the next packet, by a numbering of its own: nobody misses what was withheld, and pictures begin with a key frame. */
     private boolean resumes;
+    /** Lower numbers are of the time in which it was withheld; -1: that of the next packet. */
+    private long passedFrom;
 
     IncomingEncoding(IncomingTrack track, SourceKey key, SourceTable sources, SessionTools session) {
         this.track = track;
@@ -164,6 +166,12 @@ final class IncomingEncoding implements Upstream {
             boolean padding = sequence == ReceiveStream.PADDING_ONLY;
             return drop(padding ? LoopCounter.RTP_PADDING_ONLY : LoopCounter.RTP_DUPLICATE);
         }
+        if (sequence < passedFrom) {
+            return drop(LoopCounter.RTP_WITHHELD);
+        }
+        if (passedFrom < 0) {
+            passedFrom = sequence;
+        }
         boolean media = !packet.isEmpty();
         if (voice != null && media) {
             track.pulse().onSound(
@@ -232,6 +240,7 @@ final class IncomingEncoding implements Upstream {
             ssrc = packetSsrc;
             rtxSsrc = track.track().rtx().ssrc();
         }
+        passedFrom = resumes ? -1 : 0;
         withheld &= !resumes;
         resumes = false;
         boolean restarted = stream != null;

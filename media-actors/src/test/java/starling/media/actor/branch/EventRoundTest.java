@@ -52,7 +52,7 @@ class EventRoundTest {
     }
 
     private void happens(String json, Client about) {
-        round.add(new EventRound.Event(about.member, members.announcements(), json, false));
+        round.add(new EventRound.Event(about.member, members.announcements(), json, EventRound.Kind.CONNECTION));
     }
 
     private void tellCrowd(long nowNanos) {

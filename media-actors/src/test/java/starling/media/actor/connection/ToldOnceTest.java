@@ -33,6 +33,16 @@ class ToldOnceTest {
         assertFalse(told.isNew(Label.NOTIFY, event("connection.created", "A", 3), !first, 20 * SECOND));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"\"muted\":%b", "\"rights\":{\"moderate\":%b}"})
+    void shouldNotTakeTheEndOfSomethingForItsBeginning(String state) {
+        String event = "{\"event_type\":\"changed\",\"connection_id\":\"A\"," + state + "}";
+        assertTrue(told.isNew(Label.NOTIFY, event.formatted(true), THERE, 0));
+
+        assertTrue(told.isNew(Label.NOTIFY, event.formatted(false), HERE, 0));
+        assertFalse(told.isNew(Label.NOTIFY, event.formatted(true), HERE, 0));
+    }
+
     @Test
     void shouldTellAsOftenAsItHappened() {
         assertTrue(told.isNew(Label.PUSH, "1", THERE, 0));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,10 +47,12 @@ class WithheldTest extends MovingRoom {
 
         for (SimulatedClient viewer : viewers) {
             List<Seen> seen = NumberedCamera.seen(viewer);
-            assertEquals(List.of(), NumberedCamera.repeated(viewer).stream().filter(picture -> picture >= first).toList());
+            assertEquals(List.of(),
+                    NumberedCamera.repeated(viewer).stream().filter(picture -> picture >= first).toList());
             assertEquals(first - 1, seen.get(first - 1).picture());
             Seen again = seen.get(first); // at most one pause between two requests later
-            assertTrue(again.keyFrame() && again.picture() >= last && again.picture() < last + 30, again + " after " + last);
+            assertTrue(again.keyFrame() && again.picture() >= last && again.picture() < last + 30,
+                    again + " after " + last);
             assertEquals(SimulatedClient.upTo(seen.size()), viewer.numbers());
             assertEquals(camera.pictures - 1, seen.get(seen.size() - 1).picture());
         }
@@ -59,13 +62,22 @@ class WithheldTest extends MovingRoom {
     void shouldWithholdEachKindByItself() {
         SimulatedClient speaker = a.node.join(false).sends(Codec.OPUS);
         SimulatedClient listener = a.node.join(false).receives(speaker, Codec.OPUS);
-        List<Sending> turns = List.of(new Sending(false, true, true), NO_VIDEO, new Sending(false, true, true), Sending.ALL);
+        List<Sending> turns = List.of(new Sending(false, true, true), NO_VIDEO, new Sending(false, true, true),
+                Sending.ALL);
+
+        List<byte[]> packets = IntStream.range(0, 40).mapToObj(number -> speaker.sealed(Tracks.opus(number))).toList();
+        int late = 29;
 
         for (int packet = 0; packet < 40; packet++) {
             speaker.session().orders().restrict(turns.get(packet / 10));
-            speaker.sendMedia(Tracks.opus(packet));
+            if (packet != late) {
+                speaker.send(packets.get(packet));
+            }
             run(20);
         }
+
+        speaker.send(packets.get(late));
+        run(20);
 
         assertEquals(SimulatedClient.upTo(20), listener.numbers());
         assertEquals(20, a.node.counters().get(LoopCounter.RTP_WITHHELD));
