@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import starling.api.start.RunningProcess;
@@ -24,6 +25,7 @@ import starling.partition.FreePorts;
  */
 public final class TestCluster implements AutoCloseable {
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
+    private static final Pattern TOKEN = Pattern.compile("api_token = (.+)");
 
     public final int signalingPort;
     public final int apiPort;
@@ -57,6 +59,8 @@ public final class TestCluster implements AutoCloseable {
                 .collect(Collectors.joining(","));
         HttpRequest form = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + apiPort + "/"))
                 .header("x-sora-target", "Sora_20221221.InitCluster")
+                .header("authorization",
+                        "Bearer " + TOKEN.matcher(more).results().map(line -> line.group(1)).findFirst().orElse("none"))
                 .POST(HttpRequest.BodyPublishers.ofString("{\"node_name_list\":[" + names + "]}")).build();
         assertEquals(200, CLIENT.send(form, HttpResponse.BodyHandlers.ofString()).statusCode());
         // That answer does not wait for slow nodes.

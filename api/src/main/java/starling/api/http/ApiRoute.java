@@ -23,7 +23,7 @@ import starling.api.operation.ApiAnswer;
 import starling.api.operation.TargetDispatcher;
 
 /**
- * What is served on {@code api_port}: the operations at {@code /}, and what can be read ({@link ReadRoute}). Any thread may call.
+ * What is served on {@code api_port}: the operations at {@code /} and at {@link OperationPaths}, and what can be read ({@link ReadRoute}). Any thread may call.
  */
 final class ApiRoute {
     /** A larger body is refused, as Sora does. */
@@ -51,6 +51,10 @@ final class ApiRoute {
     }
 
     CompletionStage<HttpResponse> answer(HttpRequest request) {
+        Optional<String> inPath = OperationPaths.target(request);
+        if (inPath.isPresent()) {
+            return answerByPath(request, inPath.get());
+        }
         boolean ping = SignalingRoute.isPing(request);
         if (!request.getUri().path().equals("/") && !ping || isForPeople(request)) {
             discard(request);
@@ -65,6 +69,22 @@ final class ApiRoute {
             return done(crossOrigin.allow(request, HttpResponse.create()));
         }
         return operation(request).thenApply(response -> crossOrigin.allow(request, response));
+    }
+
+    /**
+     * Without {@code x-sora-target} a page can send its call without asking first (Fetch standard, CORS protocol), so one that only
+     * looks like this node's is not enough.
+     */
+    private CompletionStage<HttpResponse> answerByPath(HttpRequest request, String target) {
+        if (!pages.isAllowedOrNone(request)) {
+            discard(request);
+            return done(JsonResponse.of(ApiAnswer.foreignOrigin()));
+        }
+        HttpRequest atRoot = OperationPaths.atRoot(request, target);
+        return (SignalingRoute.isPing(atRoot)
+                ? answer(atRoot)
+                : operation(atRoot).thenApply(response -> crossOrigin.allow(request, response)))
+                .thenApply(response -> OperationPaths.withPath(response, target));
     }
 
     /** Whether somebody has opened the address in a browser; programs get what they always got. */

@@ -73,7 +73,7 @@ final class ReadRoute {
             case ClusterPage.PATH -> done(clusterPage.page());
             case RecordingsPage.PATH -> done(recordings.page());
             case "/why/" -> done(whyPage.response());
-            case "/openapi.json", "/metrics", ClusterPage.STATE_PATH -> inside(request);
+            case "/openapi.json", ClientDescription.PATH, "/metrics", ClusterPage.STATE_PATH -> inside(request);
             case RecordingsPage.CHANNELS_PATH, RecordingsPage.NEWEST_PATH, RecordingsPage.FILES_PATH -> inside(request);
             default -> request.getUri().path().startsWith(RecordingsPage.FILE_PATH)
                     ? recordings.file(request)
@@ -91,6 +91,7 @@ final class ReadRoute {
         }
         return switch (request.getUri().path()) {
             case "/openapi.json" -> done(JsonResponse.of(200, description(request)));
+            case ClientDescription.PATH -> done(JsonResponse.of(200, ClientDescription.of(description(request))));
             case "/metrics" -> done(HttpResponse.create().withEntity(
                     HttpEntities.create(METRICS_TYPE, metrics.get().getBytes(StandardCharsets.UTF_8))));
             default -> isInsider(request)

@@ -35,18 +35,22 @@ final class WebPages {
 
     /** Whether a request comes from no page, from one of this node, or from one of the allowed origins. */
     boolean mayAsk(HttpRequest request) {
-        List<String> origins = values(request, "origin");
-        if (origins.isEmpty()) {
+        if (isAllowedOrNone(request)) {
             return true;
         }
+        List<String> origins = values(request, "origin");
         if (origins.size() > 1) {
             return false;
         }
-        if (allowed.stream().anyMatch(origins.get(0)::equalsIgnoreCase)) {
-            return true;
-        }
         Matcher origin = ORIGIN.matcher(origins.get(0));
         return origin.matches() && isOwn(origin.group(1)) && isAsked(request, origin.group(1));
+    }
+
+    /** Whether a request comes from no page, or from one of the allowed origins. */
+    boolean isAllowedOrNone(HttpRequest request) {
+        List<String> origins = values(request, "origin");
+        return origins.isEmpty()
+                || (origins.size() == 1 && allowed.stream().anyMatch(origins.get(0)::equalsIgnoreCase));
     }
 
     /**

@@ -3,6 +3,7 @@ package starling.api.operation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import starling.api.http.ClientDescription;
 import starling.api.request.DispatchError;
 import starling.cluster.node.ClusterError;
 
@@ -57,12 +59,31 @@ class ApiDocumentTest {
         }
     }
 
-    /** With {@code STARLING_WRITE=1} in the environment it is written anew. */
     @Test
     void shouldDescribeEveryOperationForTools() throws IOException {
-        Path file = Path.of("../docs/openapi.json");
-        String described = new JsonMapper().writerWithDefaultPrettyPrinter()
-                .writeValueAsString(OpenApiDocument.of(new Catalogue().operations)) + "\n";
+        assertWritten(Path.of("../docs/openapi.json"), OpenApiDocument.of(new Catalogue().operations));
+    }
+
+    @Test
+    void shouldDescribeEveryOperationForGenerators() throws IOException {
+        assertWritten(Path.of("../docs/openapi-client.json"),
+                ClientDescription.of(OpenApiDocument.of(new Catalogue().operations)));
+    }
+
+    @Test
+    void shouldGiveEachOperationAMethodNameOfItsOwn() {
+        List<Operation> operations = new Catalogue().operations;
+
+        JsonNode paths = ClientDescription.of(OpenApiDocument.of(operations)).path("paths");
+
+        assertEquals(operations.size(), Set.copyOf(paths.findValuesAsText("operationId")).size());
+        assertEquals(List.of("startRecording"),
+                paths.path("/operations/Sora_20231220.StartRecording").findValuesAsText("operationId"));
+    }
+
+    /** With {@code STARLING_WRITE=1} in the environment it is written anew. */
+    private static void assertWritten(Path file, JsonNode description) throws IOException {
+        String described = new JsonMapper().writerWithDefaultPrettyPrinter().writeValueAsString(description) + "\n";
         if ("1".equals(System.getenv("STARLING_WRITE"))) {
             Files.writeString(file, described);
         }
