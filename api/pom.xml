@@ -67,6 +67,20 @@
             </configuration>
           </execution>
           <execution>
+            <!-- GeneratedClientTest runs it; as a dependency it would bring its own Jackson and Logback. -->
+            <id>client-generator</id>
+            <phase>process-test-resources</phase>
+            <goals><goal>copy</goal></goals>
+            <configuration>
+              <skip>${skipTests}</skip>
+              <artifactItems>
+                <artifactItem><groupId>org.openapitools</groupId><artifactId>openapi-generator-cli</artifactId><version>7.27.0</version></artifactItem>
+              </artifactItems>
+              <stripVersion>true</stripVersion>
+              <outputDirectory>${project.build.directory}/generator</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
             <id>load-tool</id>
             <phase>package</phase>
             <goals><goal>copy-dependencies</goal></goals>
@@ -97,6 +111,21 @@
               <arguments>
                 <argument>${project.basedir}/src/main/devtools/build.sh</argument>
                 <argument>${project.build.directory}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- TypeScript, for GeneratedClientTest. -->
+            <id>npm</id>
+            <phase>process-test-resources</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <skip>${skipTests}</skip>
+              <executable>sh</executable>
+              <arguments>
+                <argument>${project.basedir}/../scripts/npm-ci</argument>
+                <argument>${project.basedir}/src/test/node</argument>
+                <argument>${project.build.directory}/npm</argument>
               </arguments>
             </configuration>
           </execution>

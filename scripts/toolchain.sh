@@ -86,6 +86,19 @@ want_minio() {
     say "Not installed: MinIO (expected: micromamba on the PATH, or MINIO naming the server); the tests of uploads are skipped."
 }
 
+# The same for a Python with what generated clients need: Debian 12 has pydantic 1, they want 2.
+want_client_python() {
+    prefix=${XDG_CACHE_HOME:-${HOME:-/root}/.cache}/starling/python
+    if [ -x "${CLIENT_PYTHON:-$prefix/bin/python}" ]; then
+        return 0
+    fi
+    if command -v micromamba >/dev/null 2>&1; then
+        say "Installing Python into $prefix"
+        micromamba create -q -y -p "$prefix" --override-channels -c conda-forge python=3.12 pydantic=2 urllib3=2 python-dateutil && return 0
+    fi
+    say "Not installed: Python with pydantic 2 (expected: micromamba on the PATH, or CLIENT_PYTHON naming it); the test of its client is skipped."
+}
+
 # Installs the tools named in the arguments if that is possible, starting none as a service. Nothing depends on them.
 want() {
     packages=$(missing_packages "$@")
