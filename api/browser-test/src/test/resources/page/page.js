@@ -389,9 +389,11 @@ async function heard({ condition, milliseconds }) {
 }
 
 /** Says so many things to the others, one after the other. */
-async function say({ label, text, count }) {
+async function say({ label, text, count, receivers }) {
+  // What sendMessageToReceivers of SDK 2026.2 puts before a message; 2026.1 does not have it, and compresses the whole as that does.
+  const list = receivers ? [receivers.length, ...new TextEncoder().encode(receivers.join(''))] : [];
   for (let number = 0; number < count; number++) {
-    await connection.sendMessage(label, new TextEncoder().encode(`${text} ${number}`));
+    await connection.sendMessage(label, Uint8Array.from([...list, ...new TextEncoder().encode(`${text} ${number}`)]));
   }
 }
 
@@ -411,7 +413,7 @@ async function said({ label, count, milliseconds }) {
   const { compress, header } = offers[0].data_channels.find((channel) => channel.label === label);
   const read = (data) => {
     const text = new TextDecoder().decode(data);
-    return header ? `${text.slice(0, header[0].length)}: ${text.slice(header[0].length)}` : text;
+    return header?.[0].length ? `${text.slice(0, header[0].length)}: ${text.slice(header[0].length)}` : text;
   };
   const expand = (data) => new Response(new Blob([data]).stream().pipeThrough(new DecompressionStream('deflate'))).arrayBuffer();
   const texts = (await Promise.all(of(came).map((data) => (compress ? expand(data) : data)))).map(read);

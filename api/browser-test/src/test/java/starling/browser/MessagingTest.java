@@ -69,6 +69,33 @@ class MessagingTest {
         leave(ada, bob);
     }
 
+    /** The last words are for all three: who has them has everything before. Those on other nodes speak first, as above. */
+    @Test
+    void shouldBringWhatIsSaidToSomeToThoseAlone(Stage stage) {
+        String channel = stage.channel();
+        Participant ada = join(stage,
+                options(stage, "messaging", channel, 1).label("#chat", true, true).listingReceivers());
+        Participant near = join(stage, chat(stage, channel, 1));
+        Participant bob = join(stage, chat(stage, channel, 2).listingReceivers());
+        Participant eve = join(stage,
+                options(stage, "messaging", channel, 3).label("#chat", true, true).listingReceivers());
+        bob.sayTo("#chat", "here", 1, ada);
+        ada.untilSaid("#chat", 1, LIMIT);
+        eve.sayTo("#chat", "here", 1, ada);
+        assertEquals(List.of(bob.connectionId() + ": here 0", eve.connectionId() + ": here 0"),
+                ada.untilSaid("#chat", 2, LIMIT));
+
+        ada.sayTo("#chat", "bob", 2, bob, bob, ada);
+        ada.sayTo("#chat", "two", 1, eve, near);
+        ada.sayTo("#chat", "three", 1, near, bob, eve);
+
+        assertEquals(List.of("bob 0", "bob 1", "three 0"), bob.untilSaid("#chat", 3, LIMIT));
+        assertEquals(List.of("two 0", "three 0"), near.untilSaid("#chat", 2, LIMIT));
+        assertEquals(List.of(ada.connectionId() + ": two 0", ada.connectionId() + ": three 0"),
+                eve.untilSaid("#chat", 2, LIMIT));
+        leave(ada, near, bob, eve);
+    }
+
     @Test
     void shouldLetSomebodyInForMessagesAlone(Stage stage) {
         String channel = stage.channel();

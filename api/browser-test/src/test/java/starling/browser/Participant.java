@@ -99,6 +99,14 @@ final class Participant implements AutoCloseable {
             return this;
         }
 
+        /** What it says under the label that was declared last begins with whom it is for. */
+        Join listingReceivers() {
+            JsonNode channels = options.path("messages");
+            ObjectNode last = (ObjectNode) channels.get(channels.size() - 1);
+            last.withArray("header").addObject().put("type", "receiver_connection_id_list");
+            return this;
+        }
+
         /** Its answer to the first re-offer never arrives. */
         Join losingAnAnswer() {
             options.put("losesAnswer", true);
@@ -222,6 +230,15 @@ final class Participant implements AutoCloseable {
     void say(String label, String text, int count) {
         page.call("(o) => session.say(o)",
                 Driver.parameters().put("label", label).put("text", text).put("count", count));
+    }
+
+    /** The same to some. */
+    void sayTo(String label, String text, int count, Participant... receivers) {
+        ObjectNode what = Driver.parameters().put("label", label).put("text", text).put("count", count);
+        for (Participant receiver : receivers) {
+            what.withArray("receivers").add(receiver.connectionId());
+        }
+        page.call("(o) => session.say(o)", what);
     }
 
     /** Waits until so much was said by others; answers it in the order in which it came, behind the sender where the client asked for that. */

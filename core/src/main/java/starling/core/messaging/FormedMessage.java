@@ -20,7 +20,7 @@ public final class FormedMessage {
     }
 
     /**
-     * @param sent the same compressed, if the sender did that; else null
+     * @param sent the same compressed, if the sender did that; else null. Not used if it lists receivers, who are not told of each other
      * @param wanted set of forms, see {@link MessageForm#bit}
      */
     public static FormedMessage of(ClientMessage message, byte @Nullable [] sent, int wanted,
@@ -32,7 +32,7 @@ public final class FormedMessage {
         for (MessageForm form : FORMS) {
             byte[] content = form.namesSender() ? named : message.bytes();
             if (isWanted(form, wanted) && content.length <= DataChannels.MAX_MESSAGE_BYTES) {
-                boolean asSent = form == MessageForm.COMPRESSED && sent != null;
+                boolean asSent = form == MessageForm.COMPRESSED && sent != null && !message.receivers().areChosen();
                 formed.forms[form.ordinal()] = asSent
                         ? sent
                         : form.isCompressed() ? deflater.deflate(content) : content;
@@ -63,7 +63,7 @@ public final class FormedMessage {
 
     /** What it takes. */
     public int heldBytes() {
-        int held = message.bytes().length;
+        int held = message.sizeBytes();
         for (byte[] form : forms) {
             held += form == null || form == message.bytes() ? 0 : form.length;
         }

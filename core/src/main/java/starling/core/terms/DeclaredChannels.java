@@ -26,6 +26,7 @@ public final class DeclaredChannels {
     private static final String RETRANSMITS = "max_retransmits";
     private static final String HEADER = "header";
     private static final String SENDER = "sender_connection_id";
+    private static final String RECEIVERS = "receiver_connection_id_list";
     /** A connection id, ASCII. */
     private static final int SENDER_BYTES = 26;
 
@@ -74,8 +75,11 @@ public final class DeclaredChannels {
         }
         ChannelOffer offer = new ChannelOffer(label.orElse(""), protocol, declared.flag("ordered", true),
                 lifeTime.orElse(-1), retransmits.orElse(-1));
+        boolean compressed = declared.flag("compress", false);
+        Set<String> header = header(declared);
         return new MessagingChannel(offer, direction.filter(Role::sends).isPresent(),
-                direction.filter(Role::receives).isPresent(), declared.flag("compress", false), namesSender(declared));
+                direction.filter(Role::receives).isPresent(), compressed, header.contains(SENDER),
+                header.contains(RECEIVERS));
     }
 
     /** At most 255 bytes of well-formed UTF-8, as ids are. */
@@ -83,18 +87,18 @@ public final class DeclaredChannels {
         return ClientId.isValid(text);
     }
 
-    /** The only part that a header can have, once. */
-    private static boolean namesSender(Fields declared) {
-        List<Fields> parts = declared.objects(HEADER);
-        for (Fields part : parts) {
-            if (part.text("type").filter(SENDER::equals).isEmpty()) {
-                part.blame("type", "must be " + SENDER);
+    /** The types of its parts. One is of what the client gets and one of what it sends, so their order says nothing. */
+    private static Set<String> header(Fields declared) {
+        Set<String> types = new HashSet<>();
+        for (Fields part : declared.objects(HEADER)) {
+            String type = part.text("type").orElse("");
+            if (!type.equals(SENDER) && !type.equals(RECEIVERS)) {
+                part.blame("type", "must be " + SENDER + " or " + RECEIVERS);
+            } else if (!types.add(type)) {
+                declared.blame(HEADER, "more than one " + type);
             }
         }
-        if (parts.size() > 1) {
-            declared.blame(HEADER, "more than one");
-        }
-        return !parts.isEmpty();
+        return types;
     }
 
     /** For the auth webhook, as a client declares it; defaults that are no boolean are left out. */
@@ -115,13 +119,18 @@ public final class DeclaredChannels {
         if (channel.namesSender()) {
             json.putArray(HEADER).addObject().put("type", SENDER);
         }
+        if (channel.namesReceivers()) {
+            json.withArray(HEADER).addObject().put("type", RECEIVERS);
+        }
         return json;
     }
 
-    /** For {@code offer}, which also tells how long the header is. */
+    /** For {@code offer}, which also tells how long the sender's id is. A list of receivers has no fixed length. */
     public static ObjectNode offered(MessagingChannel channel) {
         ObjectNode json = json(channel);
-        json.path(HEADER).forEach(part -> ((ObjectNode) part).put("length", SENDER_BYTES));
+        if (channel.namesSender()) {
+            ((ObjectNode) json.path(HEADER).path(0)).put("length", SENDER_BYTES);
+        }
         return json;
     }
 }

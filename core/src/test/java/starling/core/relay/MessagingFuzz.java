@@ -17,11 +17,13 @@ import starling.core.messaging.MessageLabel;
 
 /**
  * For the fuzzer ({@code docs/testing.md}): what a client says to others, as it comes from the client or from another node, on its way
- * into the forms in which others get it, and to the next node. The first byte says which forms these are, and where it comes from.
+ * into the forms in which others get it, and to the next node. The first byte says which forms these are, where it comes from, and whether
+ * a client has listed its receivers.
  */
 public final class MessagingFuzz {
     private static final int COMPRESSED = 0x10;
     private static final int OF_ANOTHER_NODE = 0x20;
+    private static final int LISTED = 0x40;
     private static final int MAX_LABEL_BYTES = 255;
     private static final ConnectionId SENDER = ConnectionId.random(new Random(1), 1);
     private static final MessageDeflater DEFLATER = new MessageDeflater();
@@ -33,7 +35,11 @@ public final class MessagingFuzz {
         String compressed = "7801cb48cdc9c957c84090003a2e067d";
         String relayed = "002951435030303154423339345a48395035385038303234325a3257" + "0162" + "04726f6f6d"
                 + "052363686174" + "6869";
-        return List.of("0f" + "6869", "1f" + compressed, "14" + "789c030000000001", "2f" + relayed).stream()
+        String list = "01" + HexFormat.of().formatHex(SENDER.value().getBytes(StandardCharsets.US_ASCII));
+        return List
+                .of("0f" + "6869", "1f" + compressed, "14" + "789c030000000001", "2f" + relayed, "4f" + list + "6869",
+                        "2f0000" + list + relayed)
+                .stream()
                 .map(HexFormat.of()::parseHex).toList();
     }
 
@@ -46,6 +52,9 @@ public final class MessagingFuzz {
         ClientMessage message = (input[0] & OF_ANOTHER_NODE) == 0
                 ? said(sent == null ? came : inflate(came))
                 : RelayMessage.read(came);
+        if (message != null && (input[0] & (LISTED | OF_ANOTHER_NODE)) == LISTED) {
+            message = message.toListed();
+        }
         if (message != null) {
             form(message, (input[0] & OF_ANOTHER_NODE) == 0 ? sent : null, input[0]);
             relay(message);
@@ -84,7 +93,8 @@ public final class MessagingFuzz {
         }
         ClientMessage read = RelayMessage.read(RelayMessage.write(message));
         if (read == null || !read.label().equals(message.label()) || !read.sender().equals(message.sender())
-                || !read.bundle().equals(message.bundle()) || !Arrays.equals(read.bytes(), message.bytes())) {
+                || read.receivers().count() != message.receivers().count() || !read.bundle().equals(message.bundle())
+                || !Arrays.equals(read.bytes(), message.bytes())) {
             throw new AssertionError("the next node reads " + read);
         }
     }

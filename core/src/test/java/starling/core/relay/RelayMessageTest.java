@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -72,6 +74,49 @@ class RelayMessageTest {
         assertEquals(0, RelayMessage.read(RelayMessage.write(without)).number());
     }
 
+    private static ClientMessage toSenderAlone(String text) {
+        return message("b", "room", "#chat", ("\1" + SENDER + text).getBytes(StandardCharsets.US_ASCII)).toListed();
+    }
+
+    /** Every version refuses a message that begins before its names end, so none that knows no list tells everybody. */
+    @Test
+    void shouldPutChosenReceiversWhereOlderNodesRefuseTheMessage() {
+        String id = "51435030303154423339345a48395035385038303234325a3257";
+
+        byte[] written = RelayMessage.write(toSenderAlone("hi"));
+
+        assertEquals("0000" + "01" + id + "0029" + id + "0162" + "04726f6f6d" + "052363686174" + "6869",
+                HexFormat.of().formatHex(written));
+        assertSame(toSenderAlone("hi"), RelayMessage.read(written));
+        assertEquals(1, RelayMessage.read(written).receivers().count());
+        assertTrue(RelayMessage.read(written).receivers().include(SENDER));
+    }
+
+    @Test
+    void shouldCarryTheLargestMessageToTheMostReceivers() {
+        Random random = new Random(SEED);
+        ByteBuffer sent = ByteBuffer.allocate(DataChannels.MAX_MESSAGE_BYTES).put((byte) 255);
+        for (int i = 0; i < 255; i++) {
+            sent.put(ConnectionId.random(random, i).value().getBytes(StandardCharsets.US_ASCII));
+        }
+        ClientMessage message = message("b".repeat(255), "c".repeat(255), "#".repeat(255), sent.array()).toListed();
+
+        byte[] written = RelayMessage.write(message);
+
+        assertTrue(written.length <= RelayMessage.MAX_SIZE, written.length + " bytes");
+        assertSame(message, RelayMessage.read(written));
+        assertEquals(255, RelayMessage.read(written).receivers().count());
+    }
+
+    @Test
+    void shouldRefuseOneToChosenReceiversThatIsCutShort() {
+        byte[] whole = RelayMessage.write(toSenderAlone(""));
+
+        for (int length = 0; length < whole.length; length++) {
+            assertNull(RelayMessage.read(Arrays.copyOf(whole, length)), length + " bytes");
+        }
+    }
+
     @Test
     void shouldRefuseWhatIsNone() {
         byte[] whole = RelayMessage.write(message("b", "room", "#chat", new byte[0]));
@@ -86,7 +131,7 @@ class RelayMessageTest {
     void shouldSurviveDamage() {
         byte[] whole = RelayMessage.write(message("b", "room", "#chat", new byte[10]));
 
-        Mutations.forEach(List.of(whole), 100_000, SEED, input -> {
+        Mutations.forEach(List.of(whole, RelayMessage.write(toSenderAlone("hi"))), 100_000, SEED, input -> {
             ClientMessage read = RelayMessage.read(input);
             assertTrue(read == null || read.bytes().length < input.length, Arrays.toString(input));
         });

@@ -71,6 +71,21 @@ class DeclaredChannelsTest {
                 DeclaredChannels.offered(read(EVERYTHING)).path("header").toString());
     }
 
+    /** Applications look for the length in the first part. */
+    @Test
+    void shouldOfferTheListOfReceiversWithoutALengthAndBehindTheSender() {
+        String list = "{\"type\":\"receiver_connection_id_list\"}";
+        String declared = "{\"label\":\"#a\",\"direction\":\"sendrecv\",\"header\":[" + list;
+        MessagingChannel alone = read(declared + "]}");
+        MessagingChannel both = read(declared + ",{\"type\":\"sender_connection_id\"}]}");
+
+        assertEquals(new MessagingChannel(ChannelOffer.reliable("#a"), true, true, false, false, true), alone);
+        assertEquals("[" + list + "]", DeclaredChannels.offered(alone).path("header").toString());
+        assertEquals("[{\"type\":\"sender_connection_id\",\"length\":26}," + list + "]",
+                DeclaredChannels.offered(both).path("header").toString());
+        assertEquals(both, read(Json.write(DeclaredChannels.json(both))));
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
             "{\"label\":\"a\",\"direction\":\"sendrecv\"} | label: must begin with # and have at most 255 bytes",
@@ -84,9 +99,9 @@ class DeclaredChannelsTest {
             "{\"label\":\"#a\",\"direction\":\"sendrecv\",\"max_retransmits\":-1} | max_retransmits",
             "{\"label\":\"#a\",\"direction\":\"sendrecv\",\"max_packet_life_time\":1,\"max_retransmits\":1} | max_retransmits: not together with max_packet_life_time",
             "{\"label\":\"#a\",\"direction\":\"sendrecv\",\"header\":{}} | header",
-            "{\"label\":\"#a\",\"direction\":\"sendrecv\",\"header\":[{\"type\":\"time\"}]} | header[0].type: must be sender_connection_id",
+            "{\"label\":\"#a\",\"direction\":\"sendrecv\",\"header\":[{\"type\":\"time\"}]} | header[0].type: must be sender_connection_id or receiver_connection_id_list",
             "{\"label\":\"#a\",\"direction\":\"sendrecv\",\"header\":[{\"type\":\"sender_connection_id\"},"
-                    + "{\"type\":\"sender_connection_id\"}]} | header: more than one"})
+                    + "{\"type\":\"sender_connection_id\"}]} | header: more than one sender_connection_id"})
     void shouldBlameTheFieldThatIsWrong(String channel, String key) {
         assertEquals(Optional.of("data_channels[0]." + key), blamed("[" + channel + "]"));
     }

@@ -68,8 +68,10 @@ public enum LoopCounter {
     MESSAGES_FROM_CLIENTS("messages of clients for the others of their channel"), //
     MESSAGES_TO_CLIENTS("the same messages on their way to who receives them, counted for each"), //
     MESSAGES_NOT_FORWARDED(
-            "messages of clients that nobody got: wrongly compressed, where the client may not send, more"
-                    + " than it may send, or more than the node could hand out"), //
+            "messages of clients that nobody got: wrongly compressed or addressed, where the client may not send,"
+                    + " more than it may send, or more than the node could hand out"), //
+    MESSAGE_RECEIVERS_CHOSEN("connection ids that clients have listed as the receivers of a message, each once for it"), //
+    MESSAGE_RECEIVERS_FOUND("those of them that read the label on this node, outside the sender's bundle"), //
     MESSAGES_TOO_LARGE("messages of clients that one of their receivers did not get because it takes none so large"), //
     MESSAGES_TO_NODES("messages of clients sent to other nodes, counted for each"), //
     MESSAGES_FROM_NODES("messages that came from clients of other nodes"), //

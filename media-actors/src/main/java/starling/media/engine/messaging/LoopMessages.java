@@ -14,6 +14,7 @@ import starling.core.messaging.MessageDeflater;
 import starling.core.messaging.MessageForm;
 import starling.core.messaging.MessageInflater;
 import starling.core.messaging.MessageLabel;
+import starling.core.messaging.Receivers;
 import starling.core.sctp.MessageBytes;
 import starling.core.settings.SenderLimits;
 import starling.core.stream.ReceiveLimit;
@@ -30,11 +31,21 @@ public final class LoopMessages {
     private static final int NANOS_PER_UNIT = 20_000;
     /** To compress so many bytes costs about as much. */
     private static final int BYTES_PER_UNIT = 2048;
+    /** And so it does to read a list of so many receivers, or to look for so many readers in one. */
+    private static final int IDS_PER_UNIT = 64;
     private static final int FORMS = MessageForm.values().length;
     /** Expanding what somebody has compressed in earnest takes less for each byte that comes out. */
     private static final int NANOS_PER_BYTE = 20;
     /** So much may have to be done for a byte that goes in. Time beyond that went elsewhere. */
     private static final int MAX_EFFORT = 16;
+
+    /**
+     * A message as a client of this loop has sent it.
+     *
+     * @param listed whether it begins with a list of receivers, once it is expanded
+     */
+    private record Sent(MessageSender sender, MessageLabel label, long number, boolean compressed, boolean listed,
+            byte[] bytes) {}
 
     private final LoopTools tools;
     private final MessageRoutes routes;
@@ -100,15 +111,26 @@ public final class LoopMessages {
     }
 
     /**
-     * A client of this loop says something.
+     * A client of this loop says something to all.
      *
      * @param message as it came; belongs to the loop from now on
      */
     public void send(MessageSender sender, MessageLabel label, boolean compressed, byte[] message) {
+        send(new Sent(sender, label, sender.nextNumber(), compressed, false, message));
+    }
+
+    /**
+     * The same to the {@link Receivers} whom the message lists at its beginning. It takes the way of one to all, to each loop that has readers
+     * of the label: so it keeps its place among them, finds who moves, and nothing that its sender can see depends on who is there.
+     */
+    public void sendToListed(MessageSender sender, MessageLabel label, boolean compressed, byte[] message) {
+        send(new Sent(sender, label, sender.nextNumber(), compressed, true, message));
+    }
+
+    private void send(Sent sent) {
         tools.counters().increment(LoopCounter.MESSAGES_FROM_CLIENTS);
-        long number = sender.nextNumber();
-        SenderQueues.Step step = admit(message.length, sender.waiting(), () -> refused(sender, label),
-                () -> take(sender, label, number, compressed, message));
+        MessageSender sender = sent.sender;
+        SenderQueues.Step step = admit(sent.bytes.length, sender.waiting(), () -> refused(sent), () -> take(sent));
         if (step != null) {
             sender.add(step, queues);
         }
@@ -117,7 +139,7 @@ public final class LoopMessages {
     /** A client of another node says something. What one sender says there always comes to the same loop. */
     public void accept(ClientMessage message) {
         WaitingBytes waiting = routes.ofOtherNode(message.sender());
-        SenderQueues.Step step = admit(message.bytes().length, waiting,
+        SenderQueues.Step step = admit(message.sizeBytes(), waiting,
                 () -> routes.labels().refused(message.label(), this),
                 () -> handToLoops(message, null, waiting));
         if (step != null) {
@@ -125,9 +147,9 @@ public final class LoopMessages {
         }
     }
 
-    private void refused(MessageSender sender, MessageLabel label) {
-        sender.refuse();
-        routes.labels().refused(label, this);
+    private void refused(Sent sent) {
+        sent.sender.refuse();
+        routes.labels().refused(sent.label, this);
     }
 
     /**
@@ -155,25 +177,39 @@ public final class LoopMessages {
     }
 
     /** @return false: it goes nowhere */
-    private boolean take(MessageSender sender, MessageLabel label, long number, boolean compressed, byte[] sent) {
-        if (!sender.limit().admits(tools.nowNanos())) {
+    private boolean take(Sent sent) {
+        if (!sent.sender.limit().admits(tools.nowNanos())) {
             return false;
         }
-        if (compressed) {
-            expansion = new Expansion(sender, label, number, sent);
+        if (sent.compressed) {
+            expansion = new Expansion(sent);
             return true;
         }
-        sender.limit().onPacket(sent.length, tools.nowNanos());
-        return forward(sender, label, number, sent, null);
+        sent.sender.limit().onPacket(sent.bytes.length, tools.nowNanos());
+        return forward(sent, sent.bytes);
     }
 
-    private boolean forward(MessageSender sender, MessageLabel label, long number, byte[] bytes,
-            byte @Nullable [] sent) {
-        ClientMessage message = new ClientMessage(label, sender.connection(), sender.bundle(), number, bytes);
+    private boolean forward(Sent sent, byte[] expanded) {
+        MessageSender sender = sent.sender;
+        ClientMessage whole = new ClientMessage(sent.label, sender.connection(), sender.bundle(), sent.number,
+                expanded);
+        ClientMessage message = sent.listed ? toListed(whole) : whole;
+        if (message == null) {
+            return false;
+        }
         if (!routes.relay().send(message)) {
             tools.counters().increment(LoopCounter.MESSAGES_NOT_RELAYED);
         }
-        return handToLoops(message, sent, sender.waiting());
+        return handToLoops(message, sent.compressed ? sent.bytes : null, sender.waiting());
+    }
+
+    private @Nullable ClientMessage toListed(ClientMessage whole) {
+        ClientMessage message = whole.toListed();
+        if (message != null) {
+            spent += message.receivers().count() / IDS_PER_UNIT;
+            tools.counters().add(LoopCounter.MESSAGE_RECEIVERS_CHOSEN, message.receivers().count());
+        }
+        return message;
     }
 
     /**
@@ -253,19 +289,13 @@ public final class LoopMessages {
 
     /** Goes on in steps, as streams can be made that hold nothing and take a hundred times as long as others. */
     private final class Expansion {
-        private final MessageSender sender;
-        private final MessageLabel label;
-        private final long number;
-        private final byte[] sent;
+        private final Sent sent;
         private long tookNanos;
 
-        Expansion(MessageSender sender, MessageLabel label, long number, byte[] sent) {
-            this.sender = sender;
-            this.label = label;
-            this.number = number;
+        Expansion(Sent sent) {
             this.sent = sent;
             inflater = inflater == null ? new MessageInflater() : inflater;
-            inflater.begin(sent);
+            inflater.begin(sent.bytes);
         }
 
         void step() {
@@ -280,9 +310,9 @@ public final class LoopMessages {
                 return;
             }
             byte[] bytes = inflater.result();
-            sender.limit().onPacket(cost(bytes), tools.nowNanos());
-            if (bytes == null || !forward(sender, label, number, bytes, sent)) {
-                refuse(() -> refused(sender, label));
+            sent.sender.limit().onPacket(cost(bytes), tools.nowNanos());
+            if (bytes == null || !forward(sent, bytes)) {
+                refuse(() -> refused(sent));
             }
         }
 
@@ -290,7 +320,8 @@ public final class LoopMessages {
         private int cost(byte[] bytes) {
             // What is damaged at its end costs as much as the largest.
             int expanded = bytes == null ? DataChannels.MAX_MESSAGE_BYTES : bytes.length;
-            return (int) Math.max(expanded, Math.min(tookNanos / NANOS_PER_BYTE, (long) MAX_EFFORT * sent.length));
+            return (int) Math.max(expanded,
+                    Math.min(tookNanos / NANOS_PER_BYTE, (long) MAX_EFFORT * sent.bytes.length));
         }
     }
 
@@ -310,9 +341,10 @@ public final class LoopMessages {
         @Override
         public boolean run() {
             BundleId sender = parcel.message.message().bundle();
+            Receivers receivers = parcel.message.message().receivers();
             while (next < to.size() && spent < PORTION) {
                 MessageReader reader = to.get(next++);
-                if (!reader.bundle().equals(sender)) {
+                if (!reader.bundle().equals(sender) && (!receivers.areChosen() || isChosen(reader, receivers))) {
                     spent++;
                     guard(() -> reader.take(parcel.message.message(), shared(reader.form())));
                 }
@@ -322,6 +354,13 @@ public final class LoopMessages {
                 parcel.done();
             }
             return done;
+        }
+
+        private boolean isChosen(MessageReader reader, Receivers receivers) {
+            spent += next % IDS_PER_UNIT == 0 ? 1 : 0;
+            boolean chosen = receivers.include(reader.connection());
+            tools.counters().add(LoopCounter.MESSAGE_RECEIVERS_FOUND, chosen ? 1 : 0);
+            return chosen;
         }
 
         private MessageBytes shared(MessageForm form) {

@@ -6,7 +6,6 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import starling.core.datachannel.DataChannelsState;
 import starling.core.id.ConnectionId;
-import starling.core.messaging.ClientMessage;
 import starling.media.engine.loop.LoopTools;
 import starling.media.engine.loop.TimerWheel;
 
@@ -128,14 +127,14 @@ public final class MessageMove implements TimerWheel.Expiry {
     }
 
     /** The client is about to get a message. @return false: it has got it on another node */
-    public boolean isNew(ClientMessage message) {
-        Long latest = heard.get(message.sender());
-        if (latest != null && message.number() != 0 && message.number() <= latest) {
+    public boolean isNew(ConnectionId from, long number) {
+        Long latest = heard.get(from);
+        if (latest != null && number != 0 && number <= latest) {
             return false;
         }
         if (isLeaving()) {
             if (latest != null || heard.size() < DataChannelsState.Exchange.MAX_HEARD) {
-                heard.put(message.sender(), message.number());
+                heard.put(from, number);
             } else {
                 tooMany = true;
             }

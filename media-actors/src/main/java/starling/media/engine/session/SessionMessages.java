@@ -6,6 +6,7 @@ import starling.core.datachannel.ChannelOffer;
 import starling.core.datachannel.DataChannels;
 import starling.core.datachannel.DataChannelsState;
 import starling.core.id.BundleId;
+import starling.core.id.ConnectionId;
 import starling.core.messaging.ClientMessage;
 import starling.core.messaging.MessageForm;
 import starling.core.messaging.MessageLabel;
@@ -84,12 +85,14 @@ final class SessionMessages {
             return false;
         }
         one.counts.received(message);
-        if (one.channel.sends() && session.session().sending().messages()) {
-            loop.send(sender, one.label, one.channel.compressed(), message);
-        } else {
+        if (!one.channel.sends() || !session.session().sending().messages()) {
             tools.counters().increment(LoopCounter.MESSAGES_NOT_FORWARDED);
             tally.refused();
             one.counts.add(LabelCounter.REFUSED_MESSAGE, 1);
+        } else if (one.channel.namesReceivers()) {
+            loop.sendToListed(sender, one.label, one.channel.compressed(), message);
+        } else {
+            loop.send(sender, one.label, one.channel.compressed(), message);
         }
         return true;
     }
@@ -151,11 +154,11 @@ final class SessionMessages {
     }
 
     /** False: the client has got it on another node. */
-    private boolean isNew(ClientMessage said) {
+    private boolean isNew(ConnectionId from, long number) {
         if (move != null && move.isOver()) {
             move = null;
         }
-        return move == null || move.isNew(said);
+        return move == null || move.isNew(from, number);
     }
 
     /** It gets nothing of others any more. */
@@ -200,6 +203,11 @@ final class SessionMessages {
         }
 
         @Override
+        public ConnectionId connection() {
+            return session.id();
+        }
+
+        @Override
         public BundleId bundle() {
             return terms.bundle();
         }
@@ -211,18 +219,24 @@ final class SessionMessages {
 
         @Override
         public void take(ClientMessage said, MessageBytes message) {
+            take(said.sender(), said.number(), message);
+        }
+
+        /** Without the rest of what was said: a backlog would hold its list of receivers, and not count it. */
+        private void take(ConnectionId from, long number, MessageBytes message) {
             if (closed) {
                 return;
             }
             if (backlog != null) {
-                collect(backlog, said, message);
-            } else if (isNew(said)) {
+                collect(backlog, from, number, message);
+            } else if (isNew(from, number)) {
                 queue(message);
             }
         }
 
-        private void collect(Backlog collected, ClientMessage said, MessageBytes message) {
-            if (move().collects() && !collected.add(message, channel.offer().isReliable(), () -> take(said, message))) {
+        private void collect(Backlog collected, ConnectionId from, long number, MessageBytes message) {
+            if (move().collects()
+                    && !collected.add(message, channel.offer().isReliable(), () -> take(from, number, message))) {
                 dropped();
             }
         }

@@ -71,6 +71,11 @@ class CrowdedMessagesTest {
         }
 
         @Override
+        public ConnectionId connection() {
+            return id;
+        }
+
+        @Override
         public BundleId bundle() {
             return bundle;
         }

@@ -57,11 +57,17 @@ class LoopMessagesTest {
     /** Somebody who receives the label there. */
     private static final class Reader implements MessageReader {
         final List<byte[]> taken = new ArrayList<>();
+        ConnectionId id = ConnectionId.random(new Random(2), 1);
         private final MessageForm form;
 
         Reader(LoopMessages loop, MessageForm form) {
             this.form = form;
             loop.add(CHAT, this);
+        }
+
+        @Override
+        public ConnectionId connection() {
+            return id;
         }
 
         @Override
@@ -100,6 +106,29 @@ class LoopMessagesTest {
         assertEquals(List.of(client + "hello"), readers.get(0).texts());
         assertSame(readers.get(0).taken.get(0), readers.get(1).taken.get(0));
         assertSame(readers.get(0).taken.get(0), readers.get(2).taken.get(0));
+        assertEquals(0, routes.waitingBytes());
+    }
+
+    @Test
+    void shouldFindWhoIsListedOnAnotherLoopAndCountTheListAgainstTheSendersLimit() {
+        LoopTools otherTools = new LoopTools(1, Thread.currentThread(), counters, () -> {}, 0);
+        LoopMessages other = loop(otherTools, routes);
+        Reader here = new Reader(loop, MessageForm.PLAIN);
+        Reader there = new Reader(other, MessageForm.PLAIN);
+        there.id = ConnectionId.random(random, 1);
+        MessageSender sender = sender(8, 1_000);
+
+        for (int i = 0; i < 20; i++) {
+            loop.sendToListed(sender, CHAT, false, utf8((char) 100 + there.id.value().repeat(100) + "x"));
+        }
+        loop.handOut();
+        otherTools.commands().run();
+        other.handOut();
+
+        assertEquals(List.of(), here.texts());
+        assertEquals("x", there.texts().get(0));
+        assertEquals(20, refused + there.taken.size());
+        assertTrue(refused > 0, "52,000 bytes at once, of 1,000 in a second");
         assertEquals(0, routes.waitingBytes());
     }
 

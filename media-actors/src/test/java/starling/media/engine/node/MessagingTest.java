@@ -68,7 +68,7 @@ class MessagingTest {
         return new MessagingClient(where, port++, bundle, declared);
     }
 
-    private static byte[] packed(String text) {
+    static byte[] packed(String text) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (DeflaterOutputStream deflater = new DeflaterOutputStream(out)) {
             deflater.write(text.getBytes(StandardCharsets.UTF_8));
@@ -78,7 +78,7 @@ class MessagingTest {
         return out.toByteArray();
     }
 
-    private static String unpacked(byte[] message) throws IOException {
+    static String unpacked(byte[] message) throws IOException {
         try (InflaterInputStream inflater = new InflaterInputStream(new ByteArrayInputStream(message))) {
             return new String(inflater.readAllBytes(), StandardCharsets.UTF_8);
         }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -41,7 +42,11 @@ class MovedMessagesTest {
     }
 
     private WanderingClient join(SimulatedNode node) {
-        WanderingClient client = new WanderingClient(node.loop().sessions(), node.newId());
+        return join(node, false);
+    }
+
+    private WanderingClient join(SimulatedNode node, boolean listsReceivers) {
+        WanderingClient client = new WanderingClient(node.loop().sessions(), node.newId(), listsReceivers);
         clients.add(client);
         run(10);
         return client;
@@ -70,10 +75,13 @@ class MovedMessagesTest {
         network.lose(datagram -> RelayHeader.nodeKey(datagram, 0) == nodeKey);
     }
 
-    /** One who never stops moving; some of his moves fail. */
+    /** One who never stops moving; some of his moves fail. Every other one chooses who gets what he says. */
     private final class Wanderer {
         final WanderingClient client;
         final String name;
+        final boolean chooses;
+        /** What he is to get, of all. */
+        final List<String> due = new ArrayList<>();
         int node;
         int target = -1;
         boolean frozen;
@@ -82,8 +90,17 @@ class MovedMessagesTest {
 
         Wanderer(int number) {
             node = number % nodes.size();
-            client = join(nodes.get(node));
+            chooses = number % 2 == 1;
+            client = join(nodes.get(node), chooses);
             name = number + ":";
+        }
+
+        void say(List<Wanderer> all, Random random) {
+            String text = name + said++;
+            List<Wanderer> to = all.stream().filter(one -> !chooses || random.nextBoolean()).toList();
+            to.stream().filter(one -> one != this).forEach(one -> one.due.add(text));
+            byte[] listed = SimulatedTalker.listed(to.stream().map(one -> one.client.id).toList(), text);
+            client.say(chooses ? new String(listed, StandardCharsets.US_ASCII) : text);
         }
 
         void step(Random random) {
@@ -121,7 +138,7 @@ class MovedMessagesTest {
             assertTrue(millis < 300_000, "too few moves");
             for (Wanderer one : all) {
                 if (random.nextInt(25) == 0) {
-                    one.client.say(one.name + one.said++);
+                    one.say(all, random);
                 }
                 if (random.nextInt(10) == 0) {
                     one.step(random);
@@ -135,9 +152,10 @@ class MovedMessagesTest {
         for (Wanderer reader : all) {
             for (Wanderer sender : all) {
                 assertEquals(
-                        IntStream.range(0, reader == sender ? 0 : sender.said).mapToObj(i -> sender.name + i).toList(),
+                        reader.due.stream().filter(text -> text.startsWith(sender.name)).toList(),
                         reader.client.heard.stream().filter(text -> text.startsWith(sender.name)).toList());
             }
+            assertEquals(reader.due.size(), reader.client.heard.size());
             assertEquals(ONLY_OPENED, reader.client.events);
             assertEquals(reader.said, reader.client.counted(ConnectionCounter.RECEIVED_MESSAGE));
         }

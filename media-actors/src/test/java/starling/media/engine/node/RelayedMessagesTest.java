@@ -85,6 +85,35 @@ class RelayedMessagesTest {
         assertEquals(0, counted(c, LoopCounter.MESSAGES_FROM_NODES));
     }
 
+    @Test
+    void shouldKeepWhatIsSaidToSomeInItsPlaceAmongWhatIsSaidToAll() throws IOException {
+        List<SimulatedNode> nodes = List.of(network.node(A, false), network.node(B, true), network.node(C, false));
+        network.introduce();
+        SimulatedTalker sender = new SimulatedTalker(nodes.get(0), "#chat");
+        List<SimulatedTalker> readers = IntStream.range(0, 6)
+                .mapToObj(i -> new SimulatedTalker(nodes.get(i % 3), "#chat")).toList();
+        network.run(10);
+        Random random = new Random(SEED);
+        network.lose(datagram -> random.nextInt(10) == 0);
+
+        // Each number is for those whose bit it has; 0 is for all.
+        for (int i = 0; i < 256; i++) {
+            int bits = i % 64;
+            if (bits == 0) {
+                sender.say("" + i);
+            } else {
+                sender.sayTo(IntStream.range(0, 6).filter(bit -> (bits >> bit & 1) != 0)
+                        .mapToObj(bit -> readers.get(bit).connection()).toList(), "" + i);
+            }
+            network.run(1);
+        }
+        await("the last one", 60, () -> readers.stream().allMatch(reader -> reader.heard().contains("255")));
+
+        IntStream.range(0, 6).forEach(bit -> assertEquals(IntStream.range(0, 256)
+                .filter(i -> i % 64 == 0 || (i >> bit & 1) != 0).mapToObj(Integer::toString).toList(),
+                readers.get(bit).heard()));
+    }
+
     /** It comes alone, and nothing else will wake the loop. */
     @Test
     void shouldBeHeardBeforeTheLoopSleeps() throws IOException {

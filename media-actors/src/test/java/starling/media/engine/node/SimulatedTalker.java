@@ -3,6 +3,7 @@ package starling.media.engine.node;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import starling.core.id.BundleId;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
@@ -21,13 +22,14 @@ final class SimulatedTalker implements MessageReader {
 
     /** What came, in its order. */
     final List<byte[]> taken = new ArrayList<>();
+    private final ConnectionId id;
     private final LoopMessages messages;
     private final MessageLabel label;
     private final BundleId bundle;
     private final MessageSender sender;
 
     SimulatedTalker(SimulatedNode node, String label) {
-        ConnectionId id = node.newId();
+        this.id = node.newId();
         this.messages = node.loop().sessions().messages();
         this.label = new MessageLabel(new ChannelId("room"), label);
         this.bundle = new BundleId(id.value());
@@ -49,9 +51,24 @@ final class SimulatedTalker implements MessageReader {
         messages.send(sender, label, false, message);
     }
 
+    void sayTo(List<ConnectionId> receivers, String text) {
+        messages.sendToListed(sender, label, false, listed(receivers, text));
+    }
+
+    /** As a client writes it. */
+    static byte[] listed(List<ConnectionId> receivers, String text) {
+        String ids = receivers.stream().map(ConnectionId::value).collect(Collectors.joining());
+        return ((char) receivers.size() + ids + text).getBytes(StandardCharsets.ISO_8859_1);
+    }
+
     /** What came, as text. */
     List<String> heard() {
         return taken.stream().map(message -> new String(message, StandardCharsets.UTF_8)).toList();
+    }
+
+    @Override
+    public ConnectionId connection() {
+        return id;
     }
 
     @Override

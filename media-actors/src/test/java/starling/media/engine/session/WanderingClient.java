@@ -43,7 +43,8 @@ public final class WanderingClient implements ClientChannels.Output, SessionTool
     public final List<String> signaled = new ArrayList<>();
     /** Names of what the owners of all its sessions were told. */
     public final List<String> events = new ArrayList<>();
-    private final ConnectionId id;
+    public final ConnectionId id;
+    private final boolean listsReceivers;
     private final ClientChannels channels;
     private final ArrayDeque<byte[]> up = new ArrayDeque<>();
     private final ArrayDeque<byte[]> down = new ArrayDeque<>();
@@ -53,7 +54,12 @@ public final class WanderingClient implements ClientChannels.Output, SessionTool
     private DataChannelsState state;
 
     public WanderingClient(SessionTable table, ConnectionId id) {
+        this(table, id, false);
+    }
+
+    public WanderingClient(SessionTable table, ConnectionId id, boolean listsReceivers) {
         this.id = id;
+        this.listsReceivers = listsReceivers;
         this.clock = table.tools();
         this.channels = new ClientChannels(5000, 5000, new Random(1), new SharedBudget(1 << 26).open(id, () -> {}),
                 this);
@@ -77,7 +83,7 @@ public final class WanderingClient implements ClientChannels.Output, SessionTool
                 new RemoteTransport("u", "p", "sha-256", "00", 5000, DataChannels.MAX_MESSAGE_BYTES));
         opened.exchange(
                 new MessagingTerms(new BundleId(id.value()),
-                        List.of(new MessagingChannel(CHAT, true, true, false, false))),
+                        List.of(new MessagingChannel(CHAT, true, true, false, false, listsReceivers))),
                 table.messages(), table.host().messageRoutes().labels());
         return opened;
     }
