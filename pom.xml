@@ -52,6 +52,7 @@
     <tls.channel.version>0.9.1</tls.channel.version>
     <ratis.version>3.3.0</ratis.version>
     <aws.sdk.version>2.59.7</aws.sdk.version>
+    <nimbus.jose.version>10.10</nimbus.jose.version>
     <picocli.version>4.7.7</picocli.version>
     <junit.version>6.1.3</junit.version>
     <archunit.version>1.4.1</archunit.version>
@@ -96,6 +97,7 @@
           <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>apache5-client</artifactId></exclusion>
         </exclusions>
       </dependency>
+      <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId><version>${nimbus.jose.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcutil-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
