@@ -70,7 +70,8 @@ class RecordingAcrossNodesTest {
                 new NodeSettings(s.nodeName(), s.maxConnections(), s.devtools(), s.logDir(), s.dataDir(),
                         new SessionSettings(Duration.ofSeconds(1), Optional.empty()), s.network(), s.media(),
                         s.signaling(), s.cluster(), s.journal(), s.webhooks(), s.eventWebhook(), s.tls(),
-                        recording, s.forwarding(), s.logs(), s.apiReading(), s.capture(), s.audioStreaming()),
+                        recording, s.forwarding(), s.logs(), s.apiReading(), s.capture(), s.audioStreaming(),
+                        s.invitations()),
                 new ScriptedMediaNode(), new NodeListeners(events, vanished -> {}, AuthPort.OPEN, SessionPort.OPEN));
     }
 

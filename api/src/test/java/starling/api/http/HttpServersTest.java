@@ -380,7 +380,7 @@ class HttpServersTest {
                         List.of("http://127.0.0.1:5000"), Optional.empty(), List.of()),
                 s.media(), s.signaling(), s.cluster(), s.journal(), s.webhooks(), s.eventWebhook(),
                 new TlsSettings(Optional.empty(), Optional.of(freePort())), s.recording(), s.forwarding(),
-                s.logs(), s.apiReading(), s.capture(), s.audioStreaming());
+                s.logs(), s.apiReading(), s.capture(), s.audioStreaming(), s.invitations());
     }
 
     private static HttpResponse<String> get(URI uri) throws Exception {

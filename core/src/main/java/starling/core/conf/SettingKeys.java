@@ -358,8 +358,15 @@ final class SettingKeys {
     static final SettingKey<String> LABEL = key("label", SettingTypes.text("text"), "WebRTC SFU Sora",
             "The server's name in webhooks.");
     static final SettingKey<URI> AUTH_WEBHOOK_URL = key("auth_webhook_url", SettingTypes.webhookUrl(), "",
-            "Asked whether a client may enter, and on what terms. Without it everybody may.",
+            "Asked whether a client may enter, and on what terms. Without it everybody may, or who is invited.",
             Agreement.ALL_OR_NONE);
+    static final SettingKey<String> INVITATION_KEYS_FILE = key("invitation_keys_file", SettingTypes.path("file"), "",
+            "Keys that sign invitations; starling invite --new-key makes the file, and changes count within 10 s. With it"
+                    + " a client needs an invitation, before auth_webhook_url is asked.",
+            Agreement.ALL_OR_NONE);
+    static final SettingKey<Boolean> INVITATION_REQUIRED = key("invitation_required", SettingTypes.bool(), "true",
+            "false = auth_webhook_url alone decides on clients without a token that one of these keys has signed.",
+            Agreement.SAME_VALUE);
     static final SettingKey<Boolean> AUTH_WEBHOOK_LOG = key("auth_webhook_log", SettingTypes.bool(), "true",
             "Whether auth_webhook.jsonl is written. It is without auth_webhook_url, too.");
     static final SettingKey<URI> SESSION_WEBHOOK_URL = key("session_webhook_url", SettingTypes.webhookUrl(), "",

@@ -28,6 +28,7 @@ import starling.core.settings.ClusterSettings;
 import starling.core.settings.EventWebhookSettings;
 import starling.core.settings.ForwardingSettings;
 import starling.core.settings.IpLiteral;
+import starling.core.settings.InvitationSettings;
 import starling.core.settings.JournalSettings;
 import starling.core.settings.LogSettings;
 import starling.core.settings.MediaSettings;
@@ -110,7 +111,17 @@ public final class SettingsReader {
                 new LogSettings(conf.get(SettingKeys.RTC_STATS_LOG), conf.get(SettingKeys.LOG_ROTATE_MAX_SIZE),
                         conf.get(SettingKeys.LOG_ROTATE_DAILY), conf.get(SettingKeys.LOG_ROTATE_MAX_BACKUPS)),
                 new ApiReadSettings(conf.find(SettingKeys.API_READ_NETWORKS).orElse(List.of())),
-                new CaptureSettings(conf.get(SettingKeys.CAPTURE_DECRYPTED)), audioStreaming());
+                new CaptureSettings(conf.get(SettingKeys.CAPTURE_DECRYPTED)), audioStreaming(), invitations());
+    }
+
+    private InvitationSettings invitations() throws InvalidSettingException {
+        Optional<String> keys = conf.find(SettingKeys.INVITATION_KEYS_FILE);
+        boolean required = conf.get(SettingKeys.INVITATION_REQUIRED);
+        if (keys.isPresent() && !required && conf.find(SettingKeys.AUTH_WEBHOOK_URL).isEmpty()) {
+            throw conf.contradiction(SettingKeys.INVITATION_REQUIRED,
+                    "true, or auth_webhook_url: else everybody comes in", SettingKeys.AUTH_WEBHOOK_URL);
+        }
+        return new InvitationSettings(keys, required);
     }
 
     private AudioStreamingSettings audioStreaming() throws InvalidSettingException {
@@ -204,7 +215,7 @@ public final class SettingsReader {
     private void parts() {
         for (Part part : List.<Part>of(this::network, this::media, this::signaling, this::cluster, this::journal,
                 this::webhooks, this::eventWebhook, this::tls, new UploadReader(conf)::read, this::ports,
-                this::audioStreaming)) {
+                this::audioStreaming, this::invitations)) {
             try {
                 part.read();
             } catch (InvalidSettingException e) {

@@ -14,11 +14,12 @@ public record NodeSettings(String nodeName, int maxConnections, boolean devtools
         SessionSettings sessions, NetworkSettings network, MediaSettings media, SignalingSettings signaling,
         ClusterSettings cluster, JournalSettings journal, WebhookSettings webhooks, EventWebhookSettings eventWebhook,
         TlsSettings tls, RecordingSettings recording, ForwardingSettings forwarding, LogSettings logs,
-        ApiReadSettings apiReading, CaptureSettings capture, AudioStreamingSettings audioStreaming) {
+        ApiReadSettings apiReading, CaptureSettings capture, AudioStreamingSettings audioStreaming,
+        InvitationSettings invitations) {
     /** The name of a node that nobody has given one. */
     public static final String UNNAMED = "starling@127.0.0.1";
 
-    /** With what is standard of the last seven. */
+    /** With what is standard of the last eight. */
     public NodeSettings(String nodeName, int maxConnections, boolean devtools, String logDir, String dataDir,
             SessionSettings sessions, NetworkSettings network, MediaSettings media, SignalingSettings signaling,
             ClusterSettings cluster, JournalSettings journal, WebhookSettings webhooks,
@@ -26,7 +27,7 @@ public record NodeSettings(String nodeName, int maxConnections, boolean devtools
         this(nodeName, maxConnections, devtools, logDir, dataDir, sessions, network, media, signaling, cluster, journal,
                 webhooks, eventWebhook, TlsSettings.NONE, RecordingSettings.STANDARD, ForwardingSettings.STANDARD,
                 LogSettings.STANDARD, ApiReadSettings.STANDARD, CaptureSettings.STANDARD,
-                AudioStreamingSettings.STANDARD);
+                AudioStreamingSettings.STANDARD, InvitationSettings.NONE);
     }
 
     /** The part of the node name behind the at sign. */
