@@ -64,6 +64,10 @@ public enum NodeMetric {
     AUTH_SUCCESSFUL("total_successful_auth_webhook", "", "", s -> s.auth().allowed() + s.auth().denied()), //
     AUTH_FAILED("total_failed_auth_webhook", "auth_webhook_failed_total",
             "Clients refused because the auth webhook gave no usable answer.", s -> s.auth().failed()), //
+    INVITATION_ACCEPTED("total_invitation_accepted", "invitations_accepted_total", "Invitations found good.",
+            s -> s.auth().invited()), //
+    INVITATION_REFUSED("total_invitation_refused", "invitations_refused_total",
+            "Clients refused for their invitation, or for having none.", s -> s.auth().uninvited()), //
     RECEIVED_SRTP("total_received_srtp", "", "", s -> media(s, "received_srtp")), //
     RECEIVED_SRTP_BYTES("total_received_srtp_byte_size", "", "", s -> media(s, "received_srtp_bytes")), //
     SENT_SRTP("total_sent_srtp", "", "", s -> media(s, "sent_srtp")), //

@@ -16,10 +16,16 @@ public interface AuthPort {
      * How often was asked what with which result, since the start; nothing is counted while there is nobody to ask.
      *
      * @param failed without a usable answer
+     * @param invited and {@code uninvited}: invitations found good, and clients refused for theirs
      */
-    record Counts(long allowed, long denied, long failed) {
+    record Counts(long allowed, long denied, long failed, long invited, long uninvited) {
         /** Nobody was ever asked. */
         public static final Counts NONE = new Counts(0, 0, 0);
+
+        /** Without invitations. */
+        public Counts(long allowed, long denied, long failed) {
+            this(allowed, denied, failed, 0, 0);
+        }
     }
 
     /**
