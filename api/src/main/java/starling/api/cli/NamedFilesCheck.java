@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import starling.api.invite.KeysFile;
 import starling.api.tls.ClientTls;
 import starling.api.tls.ServerTls;
 import starling.api.upload.UploadAccess;
@@ -51,6 +52,7 @@ final class NamedFilesCheck {
         problems.addAll(WebhookClient.problems(clientFiles(ClientTls.WEBHOOKS)));
         problems.addAll(new ClientTls(ClientTls.AUDIO_STREAMING, clientFiles(ClientTls.AUDIO_STREAMING)).problems());
         problems.addAll(UploadAccess.problems(readable));
+        file("invitation_keys_file").ifPresent(keys -> problems.addAll(KeysFile.problems(keys)));
         try {
             ClusterTrust.secrets(new ClusterSecretSettings(List.of(), file("cluster_secret_file")));
         } catch (NodeStartException e) {

@@ -45,7 +45,7 @@ public record PemFile(String key, String path) {
         throw unusable("PEM certificates");
     }
 
-    PrivateKey privateKey() throws IOException, GeneralSecurityException {
+    public PrivateKey privateKey() throws IOException, GeneralSecurityException {
         Matcher pem = PRIVATE_KEY.matcher(new String(read(), StandardCharsets.ISO_8859_1));
         if (pem.find()) {
             for (String algorithm : KEY_ALGORITHMS) {

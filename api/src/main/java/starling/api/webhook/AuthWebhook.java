@@ -11,8 +11,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import starling.api.invite.AfterInvitation;
 import starling.api.log.ClientLines;
 import starling.api.log.LogFile;
 import starling.api.log.LogFiles;
@@ -21,12 +23,10 @@ import starling.core.settings.NodeSettings;
 import starling.core.terms.AuthAnswer;
 import starling.core.terms.AuthQuestion;
 import starling.core.terms.AuthVerdict;
-import starling.core.terms.Overrides;
-import starling.media.port.AuthPort;
 import starling.media.port.FairPlaces;
 
 /** Asks the application whether a client may enter ({@code docs/webhooks.md}, "Auth webhook"). Any thread. */
-public final class AuthWebhook implements AuthPort {
+public final class AuthWebhook implements AfterInvitation {
     private static final Logger LOG = LoggerFactory.getLogger(AuthWebhook.class);
     /** A minute. Who was admitted is always written: the application has decided that. */
     private static final int STRANGERS_MIB = 8;
@@ -77,22 +77,41 @@ public final class AuthWebhook implements AuthPort {
 
     @Override
     public CompletionStage<AuthVerdict> authorize(AuthQuestion question, InetAddress client) {
+        return authorize(question, client, UnaryOperator.identity());
+    }
+
+    @Override
+    public CompletionStage<AuthVerdict> authorize(AuthQuestion question, InetAddress client,
+            UnaryOperator<String> completed) {
+        ObjectNode body = body(question);
+        if (url.isEmpty()) {
+            if (isWritten(client, body)) {
+                log.done(body, "");
+            }
+            return CompletableFuture.completedStage(AuthAnswer.read(completed.apply("{\"allowed\":true}")).verdict());
+        }
+        return ask(question, client, body)
+                .handle((answer, failure) -> failure == null
+                        ? verdict(client, body, answer, completed)
+                        : unanswered(client, body, failure));
+    }
+
+    @Override
+    public void refused(AuthQuestion question, InetAddress client, String reason) {
+        ObjectNode body = body(question);
+        if (isWritten(client, body)) {
+            log.error(body, "", reason);
+        }
+    }
+
+    private ObjectNode body(AuthQuestion question) {
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         body.put("timestamp", Notify.timestamp(clock.instant()));
         body.put("version", source.version());
         body.put("label", source.label());
         body.put("node_name", source.nodeName());
         body.setAll(question.fields());
-        if (url.isEmpty()) {
-            if (isWritten(client, body)) {
-                log.done(body, "");
-            }
-            return CompletableFuture.completedStage(new AuthVerdict.Allowed(Overrides.NONE));
-        }
-        return ask(question, client, body)
-                .handle((answer, failure) -> failure == null
-                        ? verdict(client, body, answer)
-                        : unanswered(client, body, failure));
+        return body;
     }
 
     private CompletionStage<WebhookAnswer> ask(AuthQuestion question, InetAddress client, ObjectNode body) {
@@ -127,12 +146,14 @@ public final class AuthWebhook implements AuthPort {
         return new Counts(allowed.sum(), denied.sum(), failed.sum());
     }
 
-    private AuthVerdict verdict(InetAddress client, ObjectNode body, WebhookAnswer answer) {
+    private AuthVerdict verdict(InetAddress client, ObjectNode body, WebhookAnswer answer,
+            UnaryOperator<String> completed) {
         String text = answer.text();
         if (!answer.successful()) {
             return failed(client, body, "STATUS-" + answer.status(), text);
         }
-        AuthAnswer read = metadataExt ? AuthAnswer.read(text) : AuthAnswer.read(text).withoutNotifyMetadataExt();
+        AuthAnswer whole = AuthAnswer.read(completed.apply(text));
+        AuthAnswer read = metadataExt ? whole : whole.withoutNotifyMetadataExt();
         if (!read.problem().isEmpty()) {
             return failed(client, body, read.problem(), text);
         }

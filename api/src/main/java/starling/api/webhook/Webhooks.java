@@ -2,11 +2,13 @@ package starling.api.webhook;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import starling.api.invite.Invitations;
 import starling.api.log.LogFiles;
 import starling.cluster.NodeListeners;
 import starling.cluster.node.NodeStartException;
 import starling.core.id.ChannelId;
 import starling.core.settings.NodeSettings;
+import starling.media.port.AuthPort;
 
 /** All webhooks of a node, from before its start until after its end. */
 public final class Webhooks implements AutoCloseable {
@@ -18,9 +20,11 @@ public final class Webhooks implements AutoCloseable {
 
     private Webhooks(NodeSettings settings, String version, LogFiles files) throws IOException {
         client = new WebhookClient(settings.webhooks());
+        // Before what would have to be closed: the keys may be wrong.
+        AuthPort auth = Invitations.before(AuthWebhook.start(settings, version, client, files), settings.invitations());
         channels = ChannelWebhooks.start(settings, version, client, files, counters);
         stats = StatsWebhook.start(settings, version, client, files, counters);
-        listeners = channels.listeners().asking(AuthWebhook.start(settings, version, client, files),
+        listeners = channels.listeners().asking(auth,
                 SessionWebhook.start(settings, version, client, files, counters)).and(stats.events(), vanished -> {});
     }
 

@@ -1,0 +1,76 @@
+package starling.browser;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An application without a backend: keys, tokens and links are those of {@code scripts/starling invite}. */
+@Tag("slow")
+@ExtendWith(Stage.Extension.class)
+class InvitationTest {
+    private static final Duration LIMIT = Duration.ofMinutes(1);
+
+    @Test
+    void shouldLetInWhoIsInvitedOnTheTermsOfHisToken(Stage stage, @TempDir Path dir) throws Exception {
+        Path keys = dir.resolve("keys");
+        assertEquals(0, new ProcessBuilder(Directories.root().resolve("scripts/starling").toString(), "invite",
+                "--new-key", "--keys", keys.toString()).start().waitFor());
+        NodeProcess node = stage.node("invitation", "127.0.0.141", "invitation_keys_file = " + keys + "\n");
+        String adas = invite(node, "room", "--client-id", "ada", "--name", "Ada", "--rights", "send_video=false")
+                .get(0);
+        String link = invite(node, "room", "--client-id", "grace").get(2);
+        String old = invite(node, "room", "--from", "2020-01-01T00:00Z").get(0);
+
+        Participant ada = stage.participant().join(with(node, adas).named("Mallory"));
+        Page grace = stage.page(link + "&size=320x180");
+        JsonNode seen = ada.until("r.inbound.find((s) => s.kind === 'video' && s.framesDecoded >= 10)", LIMIT);
+        TwoPeopleTest.until(grace, "document.querySelector('figure[data-connection-id] b')?.textContent === 'Ada'",
+                LIMIT);
+        assertEquals("ada", ada.untilNotified("connection.created", ada, LIMIT).get("client_id").textValue());
+
+        // The same token again: nobody gets a picture of its holder, and sound flows.
+        Participant twin = stage.participant().join(with(node, adas));
+        twin.untilHears(ada, LIMIT);
+        JsonNode report = twin.until("decodes(r, '" + seen.at("/found/participant").textValue() + "', 30)", LIMIT);
+        for (JsonNode stream : report.get("inbound")) {
+            if (stream.path("participant").asText().equals(ada.connectionId())) {
+                assertEquals(0, stream.path("framesDecoded").intValue(), stream::toString);
+            }
+        }
+
+        assertEquals("INVITATION-EXPIRED ask for a new invitation",
+                stage.participant().refused(with(node, old)).get("reason").textValue());
+        assertTrue(NodeProcess.get(node.address().apiUrl() + "metrics").body().contains("invitations_refused_total 1"));
+        Path logs = node.directory().resolve("log");
+        node.await("write the refusal",
+                () -> Files.readString(logs.resolve("auth_webhook_error.jsonl")).contains("INVITATION-EXPIRED"));
+        List<String> secrets = List.of(adas, old, Files.readString(keys).strip().replaceFirst(".* ", ""));
+        try (Stream<Path> files = Files.walk(logs)) {
+            for (Path log : files.filter(Files::isRegularFile).toList()) {
+                assertFalse(secrets.stream().anyMatch(Files.readString(log)::contains), log::toString);
+            }
+        }
+    }
+
+    /** The token, a line for people, the link. */
+    private static List<String> invite(NodeProcess node, String... arguments) throws Exception {
+        assertEquals(0, node.command("invite", arguments).waitFor());
+        return Files.readAllLines(node.directory().resolve("invite.log"));
+    }
+
+    private static Participant.Join with(NodeProcess node, String token) {
+        return Participant.options("sendrecv", "room", node.address().signalingUrl())
+                .authMetadata("{\"access_token\": \"" + token + "\"}");
+    }
+}

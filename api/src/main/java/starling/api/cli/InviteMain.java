@@ -1,0 +1,125 @@
+package starling.api.cli;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Optional;
+import starling.api.invite.Inviter;
+import starling.api.invite.NewKey;
+import starling.api.start.Environment;
+import starling.api.start.StartException;
+import starling.core.settings.NodeSettings;
+
+/**
+ * {@code scripts/starling invite}: makes an invitation, or a key for them. Asks no node.
+ *
+ * @param root to which paths in the configuration are relative
+ * @param out gets the token and nothing else
+ * @param err gets what is for people
+ */
+record InviteMain(Path root, PrintStream out, PrintStream err, Instant now) {
+    static final String USAGE = """
+            usage: starling invite CHANNEL [--client-id ID] [--name NAME] [--role ROLES] [--rights RIGHTS] [--valid TIME]
+                                           [--from MOMENT] [--lifetime TIME] [--url URL]
+                   starling invite --new-key
+                   both: [--key NAME] [--private-key FILE] [--keys FILE] [--config FILE]
+
+            Writes a token that lets its holder into the channel to standard output, and a link that joins with it to
+            standard error. The first time, --new-key makes the key that signs tokens.
+
+              --client-id ID      who it is; without it, everybody who uses the token is somebody new
+              --name NAME         what the others see
+              --role ROLES        of sendrecv, sendonly, recvonly, with commas; without it any
+              --rights RIGHTS     as in moderate,send_video=false; there are send_audio, send_video, send_messages,
+                                  moderate and hidden. Without it one may send everything, and not moderate
+              --valid TIME        how long one can come in with it, as in 90s, 15m, 2h, 7d (default: 1h)
+              --from MOMENT       from when, as in 2027-01-31T09:00Z (default: now)
+              --lifetime TIME     a connection is ended after so long (default: never)
+              --url URL           where people reach the node, for the link (default: as configured)
+              --new-key           adds a key to the file of keys; running nodes take it within 10 s
+              --key NAME          the key's name (default: the last key signs; a new one is named by the time)
+              --private-key FILE  ES256 in place of HS256: sign with this PEM file, which --new-key makes
+              --keys FILE         the file of keys (default: invitation_keys_file, else invitation.keys beside
+                                  the configuration)
+
+            Exit code 0 done, 1 not possible, 2 wrong arguments. docs/invitations.md tells how a backend makes tokens.
+            """;
+
+    /** Arguments: the root, the usual configuration or an empty word, then those of the operator. */
+    public static void main(String[] arguments) {
+        System.exit(new InviteMain(Path.of(arguments[0]), System.out, System.err, Instant.now()).run(arguments[1],
+                List.of(arguments).subList(2, arguments.length)));
+    }
+
+    int run(String usualConfig, List<String> arguments) {
+        if (arguments.contains("--help") || arguments.contains("-h")) {
+            out.print(USAGE);
+            return 0;
+        }
+        try {
+            InviteOptions options = InviteOptions.parse(arguments);
+            run(options, options.path("--config")
+                    .or(() -> Optional.of(usualConfig).filter(name -> !name.isEmpty()).map(Path::of)));
+            return 0;
+        } catch (CommandException | IOException | StartException | InvalidPathException e) {
+            err.println("starling: " + e.getMessage());
+            return e instanceof CommandException command ? command.exitCode() : CommandException.FAILED;
+        }
+    }
+
+    private void run(InviteOptions options, Optional<Path> config)
+            throws CommandException, IOException, StartException {
+        NodeSettings settings = Environment.settings(config, "").settings();
+        Optional<Path> configured = settings.invitations().keysFile().map(root::resolve);
+        Path conf = config.orElse(root.resolve("config/sora.conf"));
+        Path keys = options.path("--keys").or(() -> configured).orElse(conf.resolveSibling("invitation.keys"))
+                .toAbsolutePath();
+        if (options.channel().isPresent()) {
+            invite(options, keys, settings);
+        } else {
+            newKey(options, keys, root.resolve(settings.dataDir()));
+        }
+        if (configured.isEmpty()) {
+            err.println("No invitations are checked yet. Put this line into " + conf + " and start the node anew:\n"
+                    + "invitation_keys_file = " + keys);
+        }
+    }
+
+    private void invite(InviteOptions options, Path keys, NodeSettings settings) throws CommandException, IOException {
+        ObjectNode claims = options.claims(now);
+        if (Files.notExists(keys)) {
+            throw new IOException(
+                    keys + ": does not exist (expected: keys; starling invite --new-key makes the first)");
+        }
+        String token = Inviter.token(claims, keys, options.text("--key"), options.path("--private-key"));
+        out.println(token);
+        err.println("Valid until " + Instant.ofEpochSecond(claims.path("exp").longValue()) + ". To join"
+                + (settings.devtools() ? "" : ", once the node has devtools = true") + ":\n"
+                + InviteLink.of(options.text("--url").orElse(InviteLink.node(settings)), claims, token));
+    }
+
+    private void newKey(InviteOptions options, Path keys, Path data) throws CommandException, IOException {
+        String name = options.text("--key")
+                .orElse(DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss").format(now.atOffset(ZoneOffset.UTC)));
+        CommandException.expect(name.matches("[\\w.-]{1,64}"),
+                "--key " + name + ": not a name (expected: up to 64 letters, digits and . _ -)");
+        boolean first = Files.notExists(keys);
+        NewKey.add(keys, name, options.path("--private-key"));
+        err.println("Key " + name + " is in " + keys + ". All nodes of a cluster need that line.");
+        // Root makes it, and the node's user has to read it.
+        if (first && Files.exists(data) && !Files.getOwner(data).equals(Files.getOwner(keys))) {
+            try {
+                Files.setOwner(keys, Files.getOwner(data));
+            } catch (IOException e) {
+                err.println("The node has to read it: chown " + Files.getOwner(data).getName() + " " + keys);
+            }
+        }
+    }
+}

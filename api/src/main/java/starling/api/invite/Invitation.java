@@ -1,0 +1,118 @@
+package starling.api.invite;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import starling.core.id.ChannelId;
+import starling.core.id.ClientId;
+import starling.core.json.Fields;
+import starling.core.json.Json;
+import starling.core.json.JsonText;
+import starling.core.member.Role;
+import starling.core.rights.Rights;
+import starling.core.terms.AuthAnswer;
+
+/**
+ * What a signed token says ({@code docs/invitations.md}).
+ *
+ * @param items the same as items of an auth webhook's answer
+ * @param roles in which one may come; empty: any
+ */
+record Invitation(ObjectNode claims, ObjectNode items, List<String> roles) {
+    /** The clock of who signs may be ahead, and libraries put the present into {@code nbf}. */
+    private static final int EARLY_SECONDS = 60;
+    /** The year 5138. More are milliseconds, and the token would never be old. */
+    private static final double MAX_SECONDS = 1e11;
+    private static final String NOTIFIED = "signaling_notify_metadata";
+    private static final String LIFETIME = "connection_lifetime";
+
+    /** @param claims signed by one of our keys */
+    static Invitation read(ObjectNode claims) throws Refusal {
+        Fields said = new Fields(claims);
+        expect(said.text("channel_id", ChannelId::isValid).isPresent(),
+                "channel_id: expected a text of 1 to 255 bytes");
+        expect(isTime(claims.path("exp")), "exp: expected the end, in seconds since 1970");
+        expect(!said.has("nbf") || isTime(claims.path("nbf")), "nbf: expected the beginning, in seconds since 1970");
+        // Who misnames a ban must not have allowed something.
+        expect(!said.has(Rights.KEY), Rights.KEY + ": in a token it is called rights");
+
+        ObjectNode items = Json.object();
+        items.set(Rights.KEY, said.has("rights") ? claims.get("rights") : Json.object());
+        expect(isAnswer(items), "rights: only booleans send_audio send_video send_messages moderate hidden");
+        if (said.has(LIFETIME)) {
+            items.set(LIFETIME, claims.get(LIFETIME));
+            expect(isAnswer(items), LIFETIME + ": expected whole seconds, 1 to 10000000");
+        }
+        said.text("sub", ClientId::isValid).ifPresent(sub -> items.put("client_id", sub));
+        expect(said.blamed().isEmpty(), "sub: expected a text of 1 to 255 bytes");
+        said.text("name").ifPresent(name -> items.putObject(NOTIFIED).put("name", name));
+        expect(said.blamed().isEmpty(), "name: expected a text");
+        return new Invitation(claims, items, said.has("role") ? roles(claims.path("role")) : List.of());
+    }
+
+    /** Returns if it lets somebody in who comes like this. */
+    void admit(ChannelId channel, String role, Instant now) throws Refusal {
+        if (now.getEpochSecond() >= claims.path("exp").doubleValue()) {
+            throw Refusal.of("EXPIRED ask for a new invitation");
+        }
+        if (now.getEpochSecond() + EARLY_SECONDS < claims.path("nbf").doubleValue()) {
+            throw Refusal.of("NOT-YET-VALID come back at " + Instant.ofEpochSecond(claims.path("nbf").longValue()));
+        }
+        if (!channel.value().equals(claims.path("channel_id").textValue())) {
+            throw Refusal.of("OTHER-CHANNEL connect to the channel_id that it names, or ask for another");
+        }
+        if (!roles.isEmpty() && !roles.contains(role)) {
+            throw Refusal.of("OTHER-ROLE connect as " + String.join(" or ", roles));
+        }
+    }
+
+    /**
+     * An answer of the auth webhook, with our items where it says nothing. Objects are joined member by member: an answer that gives
+     * one right lifts no ban of the token.
+     */
+    String complete(String answer) {
+        Optional<ObjectNode> given = Json.readMembers(answer, name -> true);
+        return given.isEmpty() ? answer : Json.writeText(joined(given.get(), items));
+    }
+
+    private static ObjectNode joined(ObjectNode given, JsonNode ours) {
+        for (Map.Entry<String, JsonNode> item : ours.properties()) {
+            JsonText theirs = JsonText.of(given.path(item.getKey()));
+            if (theirs.isNothing()) {
+                given.set(item.getKey(), item.getValue());
+            } else if (theirs.isObject() && item.getValue().isObject()) {
+                given.set(item.getKey(), joined(theirs.members(), item.getValue()));
+            }
+        }
+        return given;
+    }
+
+    private static List<String> roles(JsonNode role) throws Refusal {
+        List<String> roles = new ArrayList<>();
+        Iterable<JsonNode> named = role.isArray() && !role.isEmpty() ? role : List.of(role);
+        for (JsonNode each : named) {
+            Optional<Role> known = Role.of(each.asText());
+            expect(known.isPresent(), "role: expected sendrecv, sendonly, recvonly or a list of them");
+            roles.add(known.orElseThrow().text());
+        }
+        return roles.stream().distinct().toList();
+    }
+
+    private static boolean isTime(JsonNode time) {
+        return time.isNumber() && time.doubleValue() >= 0 && time.doubleValue() < MAX_SECONDS;
+    }
+
+    private static boolean isAnswer(ObjectNode items) {
+        return AuthAnswer.read(Json.writeText(items.deepCopy().put("allowed", true))).problem().isEmpty();
+    }
+
+    private static void expect(boolean condition, String otherwise) throws Refusal {
+        if (!condition) {
+            throw Refusal.of("INVALID " + otherwise);
+        }
+    }
+}
