@@ -41,7 +41,9 @@ class InvitationTest {
 
         // The same token again: nobody gets a picture of its holder, and sound flows.
         Participant twin = stage.participant().join(with(node, adas));
-        twin.untilHears(ada, LIMIT);
+        // Packets, not loudness: a video element plays nothing before its first picture.
+        twin.until("r.inbound.some((s) => s.participant === '" + ada.connectionId() + "' && s.packetsReceived > 50)",
+                LIMIT);
         JsonNode report = twin.until("decodes(r, '" + seen.at("/found/participant").textValue() + "', 30)", LIMIT);
         for (JsonNode stream : report.get("inbound")) {
             if (stream.path("participant").asText().equals(ada.connectionId())) {

@@ -84,7 +84,7 @@ record InvitationKeys(List<InvitationKey> all) {
 
     private static JWSObject signed(String token) throws Refusal {
         if (token.isEmpty()) {
-            throw Refusal.foreign("MISSING give one as metadata.access_token, or as the Bearer token");
+            throw Refusal.foreign("MISSING give one as metadata.access_token, or in the header Authorization");
         }
         if (token.length() > MAX_TOKEN_CHARS) {
             throw Refusal.foreign("TOO-LONG expected at most " + MAX_TOKEN_CHARS + " characters: leave out claims");
