@@ -57,6 +57,10 @@ public enum NodeMetric {
             "Connections ended because of what the client said, or did not say in time.",
             s -> s.counts().signalingErrors()), //
     INVALID_TURN_TCP("total_received_invalid_turn_tcp_packet", "", "", s -> media(s, "turn_tcp_invalid")), //
+    INVITATION_ACCEPTED("total_invitation_accepted", "invitations_accepted_total", "Invitations found good.",
+            s -> s.auth().invited()), //
+    INVITATION_REFUSED("total_invitation_refused", "invitations_refused_total",
+            "Clients refused for their invitation, or for having none.", s -> s.auth().uninvited()), //
     AUTH_ALLOWED("total_auth_webhook_allowed", "auth_webhook_allowed_total", "Clients the auth webhook let in.",
             s -> s.auth().allowed()), //
     AUTH_DENIED("total_auth_webhook_denied", "auth_webhook_denied_total", "Clients the auth webhook refused.",
@@ -64,10 +68,6 @@ public enum NodeMetric {
     AUTH_SUCCESSFUL("total_successful_auth_webhook", "", "", s -> s.auth().allowed() + s.auth().denied()), //
     AUTH_FAILED("total_failed_auth_webhook", "auth_webhook_failed_total",
             "Clients refused because the auth webhook gave no usable answer.", s -> s.auth().failed()), //
-    INVITATION_ACCEPTED("total_invitation_accepted", "invitations_accepted_total", "Invitations found good.",
-            s -> s.auth().invited()), //
-    INVITATION_REFUSED("total_invitation_refused", "invitations_refused_total",
-            "Clients refused for their invitation, or for having none.", s -> s.auth().uninvited()), //
     RECEIVED_SRTP("total_received_srtp", "", "", s -> media(s, "received_srtp")), //
     RECEIVED_SRTP_BYTES("total_received_srtp_byte_size", "", "", s -> media(s, "received_srtp_bytes")), //
     SENT_SRTP("total_sent_srtp", "", "", s -> media(s, "sent_srtp")), //

@@ -365,7 +365,7 @@ final class SettingKeys {
                     + " a client needs an invitation, before auth_webhook_url is asked.",
             Agreement.ALL_OR_NONE);
     static final SettingKey<Boolean> INVITATION_REQUIRED = key("invitation_required", SettingTypes.bool(), "true",
-            "false = auth_webhook_url alone decides on clients without a token that one of these keys has signed.",
+            "If false, auth_webhook_url alone decides on clients without a token signed by one of these keys.",
             Agreement.SAME_VALUE);
     static final SettingKey<Boolean> AUTH_WEBHOOK_LOG = key("auth_webhook_log", SettingTypes.bool(), "true",
             "Whether auth_webhook.jsonl is written. It is without auth_webhook_url, too.");
