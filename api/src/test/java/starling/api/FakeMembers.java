@@ -10,8 +10,10 @@ import starling.core.id.ChannelId;
 import starling.core.id.ClientId;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
+import starling.core.media.Choice;
 import starling.core.member.Role;
 import starling.media.members.CapturePort;
+import starling.media.members.ChoiceCall;
 import starling.media.members.ConnectionHistory;
 import starling.media.members.ConnectionStats;
 import starling.media.members.EncodingWish;
@@ -33,6 +35,7 @@ import starling.media.port.ResourceRequest;
 /** The members of {@link FakeChannels#ROOM}, as the node tells of them. */
 final class FakeMembers implements MemberPort {
     private final FakeChannels channels;
+    private Choice choice = Choice.ALL;
 
     FakeMembers(FakeChannels channels) {
         this.channels = channels;
@@ -156,6 +159,17 @@ final class FakeMembers implements MemberPort {
         boolean heard = sender.filter(id -> !id.equals(FakeFilters.SENDER)).isEmpty();
         EncodingWish.Outcome outcome = heard ? EncodingWish.Outcome.DONE : EncodingWish.Outcome.NO_SENDER;
         return done(possible ? outcome : EncodingWish.Outcome.NO_SPOTLIGHT);
+    }
+
+    @Override
+    public CompletionStage<ChoiceCall.Outcome> choose(ChoiceCall call) {
+        if (!hasBranch(call.channel()) || !call.receiver().equals(FakeControl.KNOWN)) {
+            return done(ChoiceCall.Outcome.NO_RECEIVER);
+        }
+        List<ConnectionId> missing = call.choice().orElse(Choice.ALL).senders().keySet().stream()
+                .filter(id -> !id.equals(FakeFilters.SENDER)).toList();
+        choice = call.choice().filter(next -> missing.isEmpty()).orElse(choice);
+        return done(new ChoiceCall.Outcome(Optional.of(choice), missing));
     }
 
     private static String whom(Optional<ConnectionId> sender) {

@@ -44,6 +44,7 @@ import starling.core.id.ClientId;
 import starling.core.id.ConnectionId;
 import starling.core.id.RecordingId;
 import starling.core.id.SessionId;
+import starling.core.media.Choice;
 import starling.core.media.Codec;
 import starling.core.media.MediaKind;
 import starling.core.media.TransportKind;
@@ -74,6 +75,7 @@ import starling.media.channel.NodeLife;
 import starling.media.channel.RecordingPart;
 import starling.media.members.CaptureOrder;
 import starling.media.members.CapturedPart;
+import starling.media.members.ChoiceCall;
 import starling.media.members.ConnectionHistory;
 import starling.media.members.ConnectionRtcStats;
 import starling.media.members.EncodingWish;
@@ -162,6 +164,10 @@ final class MessageExamples {
                         Optional.of(MEMBER.connectionId()),
                         Optional.of(new SpotlightWish.Pictures(2, WantedEncodings.NONE))), asker()),
                 new MembersActor.Wished(EncodingWish.Outcome.NO_SENDER),
+                new MembersActor.Choose(new ChoiceCall(BRANCH.channel(), MEMBER.connectionId(),
+                        Optional.of(new Choice(new Choice.Taken(false, false, Optional.empty(), 0),
+                                Map.of(MEMBER.connectionId(), new Choice.Taken(true, true, Optional.of(1), 5))))), asker()),
+                new MembersActor.Chosen(new ChoiceCall.Outcome(Optional.of(Choice.ALL), List.of(MEMBER.connectionId()))),
                 new MembersActor.Examine(BRANCH.channel(), 90, asker()),
                 new MembersActor.Health(ExaminedChannel.of(List.of(new Examined(LISTED, List.of(new Finding(
                         Trouble.UPLINK_LOSS, MEMBER.connectionId(), Optional.of(MEMBER.connectionId()),
@@ -245,6 +251,8 @@ final class MessageExamples {
                 new ChannelActor.BranchSays(NODE, new BranchNews.Streaming(BRANCH.channel(), 5, 6, true)),
                 new ChannelActor.BranchSays(NODE, new BranchNews.ToListeners(BRANCH.channel(), 5, "{}", true)),
                 new BranchesActor.ToBranch(BRANCH.channel(), new HubNews.Streaming(5, 6, true)),
+                new ChannelActor.BranchSays(NODE, new BranchNews.Sparing(BRANCH.channel(), 5)),
+                new BranchesActor.ToBranch(BRANCH.channel(), new HubNews.Sparing(5)),
                 new BranchesActor.ToBranch(BRANCH.channel(), new HubNews.ToListeners("{}", true)),
                 new BranchesActor.ToBranch(BRANCH.channel(),
                         new HubNews.SessionOpen(5, BRANCH.session(), SessionTerms.NONE.streamed(true))),

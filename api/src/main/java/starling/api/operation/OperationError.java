@@ -56,6 +56,10 @@ public enum OperationError {
     SPOTLIGHT_DISABLED("SpotlightDisabled"),
     /** What is wanted of spotlight cannot be; the message names the member. */
     INVALID_SPOTLIGHT("InvalidSpotlight"),
+    /** A receiver's choice is not what one must look like; the message names the member. */
+    INVALID_CHOICE("InvalidChoice"),
+    /** A choice names connections that send nothing to the receiver; the message names them all. */
+    SENDER_NOT_FOUND("SenderNotFound"),
     /** What is wanted of a client's rights or mutes cannot be; the message names the member. */
     INVALID_MODERATION("InvalidModeration"),
     /** As much was decided about the clients of a session as it can keep. */

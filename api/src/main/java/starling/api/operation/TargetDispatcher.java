@@ -61,7 +61,7 @@ public final class TargetDispatcher {
         return Stream.of(new ClusterCalls(cluster, node).all(), new DrainCalls(node.drain()).all(),
                 new ConnectionCalls(owner, members).all(), new SessionCalls(owner, members).all(),
                 new PictureCalls(owner, members, channels.filters(), node).all(),
-                new SpotlightCalls(owner, channels).all(),
+                new SpotlightCalls(owner, channels).all(), new ChoiceCalls(owner, members).all(),
                 new FilterCalls(owner, channels.filters()).all(), new MetadataCalls(owner, members, node).all(),
                 new RecordingCalls(owner, members, channels.recordings(), clock).all(),
                 new ForwardingCalls(owner, node.forwarding()).all(), new CaptureCalls(members).all(),

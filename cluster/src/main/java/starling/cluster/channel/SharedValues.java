@@ -14,6 +14,7 @@ final class SharedValues {
     private final SpotlightDesk spotlight;
     private final StreamingDesk streaming;
     private final ModerationDesk moderation;
+    private final SparingDesk sparing;
     private final List<SharedValue<?>> all;
 
     SharedValues(ChannelBook book, BiConsumer<NodeRef, HubNews> send, SessionDesk session, long focusDelayNanos,
@@ -23,7 +24,8 @@ final class SharedValues {
         spotlight = new SpotlightDesk(book, send, session, focusDelayNanos, nanoClock);
         streaming = new StreamingDesk(book, send);
         moderation = new ModerationDesk(book, send);
-        all = List.of(moderation, filters, recording, spotlight, streaming);
+        sparing = new SparingDesk(book, send);
+        all = List.of(moderation, filters, recording, spotlight, streaming, sparing);
     }
 
     FilterDesk filters() {
@@ -60,6 +62,8 @@ final class SharedValues {
             recording.heard(node, told);
         } else if (news instanceof BranchNews.Streaming told) {
             streaming.heard(node, told);
+        } else if (news instanceof BranchNews.Sparing told) {
+            sparing.heard(node, told);
         } else if (news instanceof BranchNews.ToListeners told) {
             streaming.heard(node, told);
         } else if (news instanceof BranchNews.OfSpotlight told) {

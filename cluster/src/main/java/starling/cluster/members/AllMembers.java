@@ -28,6 +28,7 @@ import starling.core.id.ClientId;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
 import starling.media.members.CapturedPart;
+import starling.media.members.ChoiceCall;
 import starling.media.members.ConnectionRtcStats;
 import starling.media.members.ConnectionStats;
 import starling.media.members.EncodingWish;
@@ -175,6 +176,12 @@ public final class AllMembers {
 
     private static boolean missed(MembersActor.Wished answer) {
         return answer.outcome() == EncodingWish.Outcome.NO_RECEIVER;
+    }
+
+    /** Changes or tells what a receiver takes. */
+    public CompletionStage<ChoiceCall.Outcome> choose(ChoiceCall call) {
+        return ask(MembersActor.Chosen.class, call.receiver(), to -> new MembersActor.Choose(call, to),
+                answer -> answer.outcome().choice().isEmpty()).thenApply(MembersActor.Chosen::outcome);
     }
 
     /** Passes on what a client without a WebSocket asks of its connection. These never move, and a stranger cannot have all nodes asked. */

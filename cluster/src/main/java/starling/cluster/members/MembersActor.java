@@ -19,6 +19,7 @@ import starling.media.channel.RecordingPart;
 import starling.media.engine.MediaStats;
 import starling.media.members.CaptureOrder;
 import starling.media.members.CapturedPart;
+import starling.media.members.ChoiceCall;
 import starling.media.members.ConnectionHistory;
 import starling.media.members.ConnectionRtcStats;
 import starling.media.members.ConnectionStats;
@@ -166,6 +167,17 @@ public final class MembersActor {
 
     /** The answer to {@link Wish} and {@link WishSpotlight}. */
     public record Wished(EncodingWish.Outcome outcome) implements ClusterMessage {}
+
+    /** Changes or tells what a receiver of that node takes. */
+    public record Choose(ChoiceCall call, ActorRef<Chosen> replyTo) implements Question<Chosen> {
+        @Override
+        public CompletionStage<Chosen> answer(MemberPort here) {
+            return here.choose(call).thenApply(Chosen::new);
+        }
+    }
+
+    /** The answer to {@link Choose}. */
+    public record Chosen(ChoiceCall.Outcome outcome) implements ClusterMessage {}
 
     /** A client without a WebSocket asks something of its connection on that node. */
     public record Ask(ResourceRequest request, ActorRef<Asked> replyTo) implements Question<Asked> {

@@ -6,8 +6,8 @@ import starling.core.media.SourceKey;
 /**
  * Shares a receiver's line among the tracks it gets: everybody the smallest picture first, then one step more for each in turn, as long as it
  * fits. What flows already needs less room than what would be new, and is taken back only when the line is really too thin. Everybody gets the
- * smallest picture in any case, unless pauses are allowed: then who has one size only gets none if it does not fit, but for the first. Belongs to
- * one event loop.
+ * smallest picture in any case, unless pauses are allowed: then who has one size only gets none if it does not fit, but for the first. Steps
+ * are taken priority by priority, and the lower give way to the higher. Belongs to one event loop.
  */
 public final class LineAllocation {
     /** Of the target, what flows already may take; percent. */
@@ -33,7 +33,7 @@ public final class LineAllocation {
     }
 
     /**
-     * @param tracks the most important first
+     * @param tracks the most important first, and so by their priorities
      * @param targetKbps what the line carries
      * @param otherKbps what else goes over it: sound
      * @param congested packets queue or get lost already
@@ -60,17 +60,29 @@ public final class LineAllocation {
             chosen[i] = mayFall ? least : Math.max(least, Math.min(track.given(), track.wanted()));
             total += track.kbps(chosen[i]);
         }
-        for (int step = -1; step < SourceKey.ENCODINGS; step++) {
-            for (int i = 0; i < chosen.length; i++) {
-                TrackShare track = tracks.get(i);
-                if (chosen[i] != step || !track.wantsMoreThan(step)) {
-                    continue;
-                }
-                long more = total + track.stepKbps(chosen[i]);
-                boolean tried = !congested && track.isTried(nowNanos);
-                if (tried || fits(track, chosen[i] + 1, more, targetKbps, nowNanos)) {
-                    chosen[i]++;
-                    total = more;
+        for (int from = 0, to = 0; from < chosen.length; from = to) {
+            while (to < chosen.length && tracks.get(to).priority() == tracks.get(from).priority()) {
+                to++;
+            }
+            for (int step = -1; step < SourceKey.ENCODINGS; step++) {
+                for (int i = from; i < to; i++) {
+                    TrackShare track = tracks.get(i);
+                    if (chosen[i] != step || !track.wantsMoreThan(step)) {
+                        continue;
+                    }
+                    long more = total + track.stepKbps(step);
+                    boolean tried = !congested && track.isTried(nowNanos);
+                    if (tried || fits(track, step + 1, more, targetKbps, nowNanos)) {
+                        chosen[i]++;
+                        total = more;
+                    } else if (to < chosen.length) {
+                        long spare = spareKbps(tracks, chosen, to, paused);
+                        if (fits(track, step + 1, more - spare, targetKbps, nowNanos)) {
+                            giveWay(tracks, chosen, to, paused);
+                            chosen[i]++;
+                            total = more - spare;
+                        }
+                    }
                 }
             }
         }
@@ -78,6 +90,27 @@ public final class LineAllocation {
         for (int i = 0; i < chosen.length; i++) {
             tracks.get(i).give(chosen[i], nowNanos);
         }
+    }
+
+    /** What the tracks from this one on take beyond the least. */
+    private static long spareKbps(List<TrackShare> tracks, int[] chosen, int from, boolean paused) {
+        long spare = 0;
+        for (int i = from; i < chosen.length; i++) {
+            TrackShare track = tracks.get(i);
+            spare += track.kbps(chosen[i]) - track.kbps(Math.min(chosen[i], least(track, paused)));
+        }
+        return spare;
+    }
+
+    /** They get back in their turn what still fits. */
+    private static void giveWay(List<TrackShare> tracks, int[] chosen, int from, boolean paused) {
+        for (int i = from; i < chosen.length; i++) {
+            chosen[i] = Math.min(chosen[i], least(tracks.get(i), paused));
+        }
+    }
+
+    private static int least(TrackShare track, boolean paused) {
+        return paused && track.hasOneSize() ? -1 : track.least();
     }
 
     private static boolean fits(TrackShare track, int encoding, long total, long targetKbps, long nowNanos) {

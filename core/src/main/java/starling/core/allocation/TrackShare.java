@@ -24,6 +24,7 @@ public final class TrackShare {
     /** The receiver has asked for more than before: it gets that at once, and keeps it if the line carries it. */
     private boolean tried;
     private int limitKbps;
+    private int priority;
     private long changedNanos;
     private boolean rose;
     private long barredUntilNanos;
@@ -42,6 +43,15 @@ public final class TrackShare {
     /** The line has carried this encoding from another node. */
     public void resume(int encoding, long nowNanos) {
         give(encoding, nowNanos);
+    }
+
+    /** The higher gets all that it wants before the lower gets more than the least. */
+    public int priority() {
+        return priority;
+    }
+
+    public void priority(int rank) {
+        priority = rank;
     }
 
     /** What an encoding takes, kbit/s; 0 = unknown. */

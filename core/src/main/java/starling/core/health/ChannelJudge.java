@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import starling.core.id.ConnectionId;
+import starling.core.media.MediaKind;
 
 /**
  * Puts together what is wrong at the connections of a channel: who has caused it, and who only notices it. The worst comes first, and one cause is
@@ -25,7 +26,12 @@ public final class ChannelJudge {
     private static final Set<Trouble> OF_BUSY_MACHINES = EnumSet.of(Trouble.UPLINK_THIN, Trouble.UPLINK_LOSS,
             Trouble.DOWNLINK_LOSS, Trouble.DOWNLINK_THIN);
 
-    private record Cause(Trouble trouble, ConnectionId culprit) {}
+    /** @param apart what keeps it from being said in one sentence with others of its kind */
+    private record Cause(Trouble trouble, ConnectionId culprit, String apart) {
+        Cause(Trouble trouble, ConnectionId culprit) {
+            this(trouble, culprit, "");
+        }
+    }
 
     private final Map<ConnectionId, Participant> participants;
     private final int others;
@@ -71,7 +77,7 @@ public final class ChannelJudge {
                 if (finding.trouble() == Trouble.NODE_OVERLOADED) {
                     busyNodes.computeIfAbsent(participant.node(), node -> new ArrayList<>()).add(finding);
                 } else {
-                    causes.computeIfAbsent(new Cause(finding.trouble(), culprit(finding)), c -> new ArrayList<>())
+                    causes.computeIfAbsent(new Cause(finding.trouble(), culprit(finding), apart(participant, finding)), c -> new ArrayList<>())
                             .add(finding);
                 }
             }
@@ -98,6 +104,23 @@ public final class ChannelJudge {
         return OF_OTHERS.contains(finding.trouble())
                 ? finding.other().orElse(finding.connection())
                 : finding.connection();
+    }
+
+    /** One has left out somebody's sound, another one his picture, and a filter keeps both from a third. */
+    private static String apart(Participant at, Finding finding) {
+        if (finding.isFor(Withheld.CHOICE)) {
+            return DiagnosisText.media(at.findings().stream()
+                    .filter(each -> each.other().equals(finding.other()) && each.isFor(Withheld.CHOICE)).toList());
+        }
+        return finding.isFor(Withheld.MODERATION) ? Withheld.MODERATION.text() : "";
+    }
+
+    /** Who does not take a track notices nothing of what is wrong with it. Of who leaves out more than is told, it is not known. */
+    private static boolean leavesOut(Participant receiver, Participant sender, List<Finding> wrong) {
+        Optional<MediaKind> kind = Optional.of(DiagnosisText.isSound(wrong) ? MediaKind.AUDIO : MediaKind.VIDEO);
+        boolean cut = receiver.findings().size() >= Finding.MAX_TOLD;
+        return receiver.findings().stream().filter(finding -> finding.isFor(Withheld.CHOICE)).anyMatch(
+                finding -> cut || finding.other().equals(Optional.of(sender.connection())) && finding.media().equals(kind));
     }
 
     /** Consequences of something else at the same end. */
@@ -133,7 +156,8 @@ public final class ChannelJudge {
             case DOWNLINK_LOSS, DOWNLINK_THIN, UDP_BLOCKED, NOT_REACHED -> People.NOBODY;
             default ->
                 new People(participants.values().stream()
-                        .filter(one -> one.receives() && !one.connection().equals(culprit.connection())).toList(),
+                        .filter(one -> one.receives() && !one.connection().equals(culprit.connection()))
+                        .filter(one -> !leavesOut(one, culprit, findings)).toList(),
                         others);
         };
         return new Diagnosis(trouble, Optional.of(culprit), culprit.node(), affected.known(), first.since(),

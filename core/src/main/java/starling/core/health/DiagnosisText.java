@@ -92,7 +92,7 @@ final class DiagnosisText {
                         + ", while all else does, although it is sent there: something on the way stops it.";
     }
 
-    private static String media(List<Finding> findings) {
+    static String media(List<Finding> findings) {
         boolean sound = findings.stream()
                 .anyMatch(finding -> finding.media().filter(MediaKind.AUDIO::equals).isPresent());
         boolean picture = findings.stream()
@@ -100,11 +100,17 @@ final class DiagnosisText {
         return sound && picture ? "sound and picture" : sound ? "sound" : "picture";
     }
 
-    private static boolean isSound(List<Finding> findings) {
+    static boolean isSound(List<Finding> findings) {
         return findings.stream().allMatch(finding -> finding.media().filter(MediaKind.AUDIO::equals).isPresent());
     }
 
     private static String reason(Finding first) {
+        if (first.figures().containsKey(Withheld.CHOICE.text())) {
+            return "it was not chosen";
+        }
+        if (first.figures().containsKey(Withheld.MODERATION.text())) {
+            return "the sender is muted for everybody, or has no right to send it";
+        }
         if (first.figures().containsKey(Withheld.PAUSE.text())) {
             return "PauseRtpStream holds it back";
         }

@@ -21,6 +21,9 @@ import starling.core.media.MediaKind;
  */
 public record Finding(Trouble trouble, ConnectionId connection, Optional<ConnectionId> other, Optional<MediaKind> media,
         Instant since, Optional<Instant> until, Map<String, Integer> figures) {
+    /** So many of one connection are told, the worst first. */
+    public static final int MAX_TOLD = 8;
+
     public Finding {
         requireNonNull(trouble, "trouble");
         requireNonNull(connection, "connection");
@@ -56,6 +59,15 @@ public record Finding(Trouble trouble, ConnectionId connection, Optional<Connect
     /** Somebody has muted himself, or has no camera: nothing to write down each minute. */
     boolean isUsual() {
         return trouble == Trouble.MICROPHONE_MUTED || figures.containsKey(ConnectionJudge.NEVER_SENT);
+    }
+
+    /** The lower, the worse. Who takes few of many senders has a finding for each other one, which are not to crowd out what is wrong. */
+    public int rank() {
+        return isFor(Withheld.CHOICE) ? Trouble.values().length : trouble.ordinal();
+    }
+
+    boolean isFor(Withheld why) {
+        return trouble == Trouble.HELD_BACK && figures.containsKey(why.text());
     }
 
     /** A figure, or 0. */

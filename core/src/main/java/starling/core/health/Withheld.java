@@ -12,6 +12,10 @@ public enum Withheld {
     SPOTLIGHT,
     /** The client, or an operation for it, has asked for no picture of that sender. */
     UNASKED,
+    /** The receiver's choice leaves it out. */
+    CHOICE,
+    /** Its sender is muted for everybody, or has no right to send it. */
+    MODERATION,
     /** The client has refused it, for its codec. */
     CODEC;
 

@@ -9,8 +9,9 @@ import starling.core.id.ConnectionId;
  *
  * @param common of all who are not in {@code bySender}; an encoding or {@link #NONE}
  * @param bySender what it wants of these instead
+ * @param priorities whose pictures go before those of the others on a thin line, by more than 0, or behind them
  */
-public record WantedEncodings(int common, Map<ConnectionId, Integer> bySender) {
+public record WantedEncodings(int common, Map<ConnectionId, Integer> bySender, Map<ConnectionId, Integer> priorities) {
     /** No video at all. */
     public static final int NONE = -1;
     /** The best there is of everybody. */
@@ -18,6 +19,16 @@ public record WantedEncodings(int common, Map<ConnectionId, Integer> bySender) {
 
     public WantedEncodings {
         bySender = Map.copyOf(bySender);
+        priorities = priorities == null ? Map.of() : Map.copyOf(priorities); // from a node that knows no choice yet
+    }
+
+    /** Nobody goes before anybody. */
+    public WantedEncodings(int common, Map<ConnectionId, Integer> bySender) {
+        this(common, bySender, Map.of());
+    }
+
+    public int priority(ConnectionId sender) {
+        return priorities.getOrDefault(sender, 0);
     }
 
     /** An encoding or {@link #NONE}. */

@@ -16,6 +16,8 @@ public enum RpcMethod {
             "receiver_connection_id"), //
     REQUEST_SPOTLIGHT_RID("2025.2.0/RequestSpotlightRid", "Sora_20211215.RequestSpotlightRid", "recv_connection_id"), //
     RESET_SPOTLIGHT_RID("2025.2.0/ResetSpotlightRid", "Sora_20211215.ResetSpotlightRid", "recv_connection_id"), //
+    CHOOSE("starling/Choose", "Starling_20261226.Choose"), //
+    GET_CHOICE("starling/GetChoice", "Starling_20261226.GetChoice"), //
     MUTE("starling/Mute", "Starling_20261226.Mute"), //
     UNMUTE("starling/Unmute", "Starling_20261226.Unmute"), //
     SET_RIGHTS("starling/SetRights", "Starling_20261226.SetRights"), //

@@ -36,6 +36,7 @@ import starling.media.channel.HubNews;
 import starling.media.channel.NodeLife;
 import starling.media.engine.MediaNode;
 import starling.media.members.CapturePort;
+import starling.media.members.ChoiceCall;
 import starling.media.members.ConnectionHistory;
 import starling.media.members.ConnectionRtcStats;
 import starling.media.members.ConnectionStats;
@@ -296,6 +297,16 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
                 && tell(wish.receiver(), new StreamChange.Wished(wish, reply));
         return (here ? reply : CompletableFuture.completedFuture(EncodingWish.Outcome.NO_RECEIVER))
                 .completeOnTimeout(EncodingWish.Outcome.NO_RECEIVER, ENDED_SECONDS, TimeUnit.SECONDS);
+    }
+
+    @Override
+    public CompletionStage<ChoiceCall.Outcome> choose(ChoiceCall call) {
+        CompletableFuture<ChoiceCall.Outcome> reply = new CompletableFuture<>();
+        if (members.channelOf(call.receiver()).filter(call.channel()::equals).isEmpty()
+                || !tell(call.receiver(), new StreamChange.Chosen(call.choice(), reply))) {
+            reply.complete(ChoiceCall.Outcome.NO_RECEIVER);
+        }
+        return reply.completeOnTimeout(ChoiceCall.Outcome.NO_RECEIVER, ENDED_SECONDS, TimeUnit.SECONDS);
     }
 
     @Override

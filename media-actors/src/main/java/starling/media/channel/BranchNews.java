@@ -34,6 +34,7 @@ import starling.core.spotlight.HeardSpeaker;
         @JsonSubTypes.Type(value = BranchNews.Recording.class, name = "recording"),
         @JsonSubTypes.Type(value = BranchNews.Streaming.class, name = "streaming"),
         @JsonSubTypes.Type(value = BranchNews.Moderation.class, name = "moderation"),
+        @JsonSubTypes.Type(value = BranchNews.Sparing.class, name = "sparing"),
         @JsonSubTypes.Type(value = BranchNews.ToListeners.class, name = "to-listeners"),
         @JsonSubTypes.Type(value = BranchNews.Heard.class, name = "heard"),
         @JsonSubTypes.Type(value = BranchNews.Speaking.class, name = "speaking"),
@@ -214,6 +215,13 @@ public sealed interface BranchNews {
         public ToListeners {
             requireNonNull(channel, "channel");
             requireNonNull(json, "json");
+        }
+    }
+
+    /** Somebody in the session has chosen to leave a picture out, now or earlier; also answers {@link HubNews.Attached}. */
+    record Sparing(ChannelId channel, long life) implements BranchNews {
+        public Sparing {
+            requireNonNull(channel, "channel");
         }
     }
 

@@ -30,6 +30,7 @@ import starling.core.spotlight.HeardSpeaker;
         @JsonSubTypes.Type(value = HubNews.Recording.class, name = "recording"),
         @JsonSubTypes.Type(value = HubNews.Streaming.class, name = "streaming"),
         @JsonSubTypes.Type(value = HubNews.Moderation.class, name = "moderation"),
+        @JsonSubTypes.Type(value = HubNews.Sparing.class, name = "sparing"),
         @JsonSubTypes.Type(value = HubNews.ToListeners.class, name = "to-listeners"),
         @JsonSubTypes.Type(value = HubNews.Heard.class, name = "heard"),
         @JsonSubTypes.Type(value = HubNews.Focus.class, name = "focus"),
@@ -169,6 +170,9 @@ public sealed interface HubNews {
      * @param revision the larger, the newer
      */
     record Streaming(long life, long revision, boolean on) implements HubNews {}
+
+    /** What {@link BranchNews.Sparing} has told, which holds until the session ends; outside the numbered stream, too. */
+    record Sparing(long life) implements HubNews {}
 
     /** What was decided about the session's clients; outside the numbered stream, too. */
     record Moderation(long life, Moderated moderated) implements HubNews {

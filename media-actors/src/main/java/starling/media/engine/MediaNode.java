@@ -126,6 +126,11 @@ public interface MediaNode extends AutoCloseable {
     /** Of what the client sends only this goes on to anybody; all, until that is said. */
     boolean restrict(ConnectionId connection, Sending sending);
 
+    /** From now on the client is told to send next to nothing of its picture while nobody takes that. */
+    default boolean spareUntaken(ConnectionId connection) {
+        return true;
+    }
+
     /** Drops so many of the client's RTP packets from now on, and of those for it. */
     default boolean lose(ConnectionId connection, RtpLoss loss) {
         return true;

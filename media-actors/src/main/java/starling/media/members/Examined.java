@@ -17,7 +17,7 @@ import starling.core.id.ConnectionId;
  */
 public record Examined(ListedConnection connection, List<Finding> findings) {
     /** Of one connection. */
-    public static final int MAX_FINDINGS = 8;
+    public static final int MAX_FINDINGS = Finding.MAX_TOLD;
 
     /** Each once; what is known of the present ones alone is less than what was written of the same. */
     public static List<Examined> together(List<Examined> present, List<Examined> written) {
@@ -29,6 +29,6 @@ public record Examined(ListedConnection connection, List<Finding> findings) {
 
     public Examined {
         requireNonNull(connection, "connection");
-        findings = findings.stream().sorted(Comparator.comparing(Finding::trouble)).limit(MAX_FINDINGS).toList();
+        findings = findings.stream().sorted(Comparator.comparingInt(Finding::rank)).limit(MAX_FINDINGS).toList();
     }
 }

@@ -25,7 +25,7 @@ public record ExaminedChannel(int members, List<Examined> listed, List<RelayLoss
         return new ExaminedChannel(all.size(), all.stream()
                 .sorted(Comparator.comparingInt(one -> one.findings().isEmpty()
                         ? Integer.MAX_VALUE
-                        : one.findings().get(0).trouble().ordinal()))
+                        : one.findings().get(0).rank()))
                 .limit(MAX_LISTED).toList(), relay);
     }
 }

@@ -104,6 +104,9 @@ public interface MemberPort {
     /** Has a receiver here get other encodings; answers within a few seconds. */
     CompletionStage<EncodingWish.Outcome> wish(PictureWish wish);
 
+    /** Changes or tells what a receiver here takes; answers within a few seconds. */
+    CompletionStage<ChoiceCall.Outcome> choose(ChoiceCall call);
+
     /** Asks a connection here for its client. */
     CompletionStage<ResourceAnswer> ask(ResourceRequest request);
 

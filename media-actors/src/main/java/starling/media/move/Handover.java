@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import starling.core.id.ConnectionId;
+import starling.core.media.Choice;
 import starling.core.member.Member;
 import starling.core.signaling.SignalingState;
 import starling.media.engine.MediaState;
@@ -19,9 +20,13 @@ public record Handover(Member member, Belonging belonging, String to, SignalingS
     /** How long ICE has been in these states, on all nodes so far. */
     public record IceTimes(long checkingMillis, long disconnectedMillis) {}
 
-    /** Which simulcast encodings the client wants. */
+    /** Which simulcast encodings the client wants, and what it takes at all. */
     public record Wishes(BySender<Optional<Integer>> encodings, BySender<Sizes> byFocus,
-            Set<ConnectionId> focused) {}
+            Set<ConnectionId> focused, Choice choice) {
+        public Wishes {
+            choice = choice == null ? Choice.ALL : choice; // from a node that knows no choice yet
+        }
+    }
 
     /** The encodings of a sender while he has the focus, and while he has not. */
     public record Sizes(int focused, int unfocused) {}

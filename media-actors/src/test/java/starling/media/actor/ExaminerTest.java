@@ -21,7 +21,9 @@ import starling.core.id.ChannelId;
 import starling.core.id.ClientId;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
+import starling.core.media.Choice;
 import starling.core.media.Codec;
+import starling.core.media.TrackKey;
 import starling.core.member.Member;
 import starling.core.member.Role;
 import starling.core.sdp.CodecFormat;
@@ -40,6 +42,8 @@ class ExaminerTest {
     private final Member sender = member(Role.SENDONLY);
     private final Member viewer = member(Role.RECVONLY);
     private final ScriptedMediaNode media = new ScriptedMediaNode();
+    private Set<TrackKey> silenced = Set.of();
+    private Choice choice = Choice.ALL;
     private BooleanSupplier present = () -> true;
     private Optional<Instant> created = Optional.of(NOW.minusSeconds(60));
 
@@ -59,7 +63,8 @@ class ExaminerTest {
     private boolean answer(ChannelId channel, BranchCommand command) {
         ExpectedTracks all = new ExpectedTracks(
                 Map.of(viewer.connectionId(), new ExpectedTracks.Receiver(sender.tracks(), Set.of(), Set.of())),
-                Map.of(viewer.connectionId(), 60, sender.connectionId(), 60));
+                Map.of(viewer.connectionId(), 60, sender.connectionId(), 60), silenced,
+                Map.of(viewer.connectionId(), choice));
         return ((BranchCommand.Explain) command).reply()
                 .complete(present.getAsBoolean() ? all : ExpectedTracks.NONE);
     }

@@ -53,6 +53,7 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
     private final BranchSession session;
     private final BranchHearing hearing;
     private final SharedBitRate bitRate;
+    private final BranchChoices choices;
     private final BranchRecording recording;
     private final BranchSpotlight spotlight;
     private final SenderPlaces places;
@@ -77,6 +78,7 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
         this.recording = session.recording();
         this.spotlight = session.spotlight();
         this.voice = new BranchVoice(branch, members, book, filters, session);
+        this.choices = new BranchChoices(branch, members);
         this.places = new SenderPlaces(node);
         Onward onward = new Onward();
         this.hearing = new BranchHearing(branch, session, voice,
@@ -118,6 +120,7 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
                 .onMessage(BranchCommand.Stop.class, this::onStop)
                 .onMessage(FilterRequest.class, this::onFilterRequest)
                 .onMessage(BranchCommand.Moderate.class, this::onModerate)
+                .onMessage(BranchCommand.Chosen.class, this::onChosen)
                 .onMessage(BranchCommand.Explain.class, this::onExplain)
                 .onMessage(Flush.class, this::onFlush)
                 .onMessage(UpdateDue.class, this::onUpdateDue)
@@ -258,6 +261,7 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
             flushLater();
         }
         session.streaming().heard(message.news());
+        choices.heard(message.news());
         hearing.heard(message.news());
         moves.coming().answer();
         return this;
@@ -279,8 +283,13 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
         return this;
     }
 
+    private Behavior<BranchCommand> onChosen(BranchCommand.Chosen message) {
+        choices.chosen(message);
+        return this;
+    }
+
     private Behavior<BranchCommand> onExplain(BranchCommand.Explain message) {
-        message.reply().complete(filters.expected(branch.now()));
+        message.reply().complete(filters.expected(choices.all(), branch.now()));
         return this;
     }
 
@@ -310,6 +319,7 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
         voice.changes();
         events.flush(branch.now());
         spotlight.flush();
+        choices.flush();
         moves.going().changesTold();
         moderation.confirm(moves.going()::underWay);
         armUpdates();

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
+import starling.core.media.Choice;
 import starling.core.media.MediaKind;
 import starling.core.media.TrackKey;
 import starling.core.member.FilterChange;
@@ -188,7 +189,7 @@ final class ChannelFilters {
     }
 
     /** What each member here is to get, and what is kept back of it. */
-    ExpectedTracks expected(long nowNanos) {
+    ExpectedTracks expected(Map<ConnectionId, Choice> choices, long nowNanos) {
         Map<ConnectionId, ExpectedTracks.Receiver> here = new HashMap<>();
         for (ChannelMembers.Entry entry : members.announcedHere()) {
             ConnectionId id = entry.member.connectionId();
@@ -200,7 +201,7 @@ final class ChannelFilters {
         for (ChannelMembers.Known known : members.announced()) {
             seconds.put(known.member.connectionId(), (int) TimeUnit.NANOSECONDS.toSeconds(known.ageNanos(nowNanos)));
         }
-        return new ExpectedTracks(here, seconds);
+        return new ExpectedTracks(here, seconds, withheld, choices);
     }
 
     /** Those whose media is to be told anew what it may not get, with all of that; marks them as told. */

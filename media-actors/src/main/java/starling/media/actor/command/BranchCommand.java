@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import java.util.concurrent.CompletableFuture;
 import starling.core.id.ConnectionId;
 import starling.core.json.JsonText;
+import starling.core.media.Choice;
 import starling.core.media.TransportKind;
 import starling.core.member.Member;
 import starling.media.channel.HubNews;
@@ -38,6 +39,9 @@ public interface BranchCommand {
 
     /** Answered, when it is in force, with how many were sent away. */
     record Moderate(ModerationOrder order, CompletableFuture<Integer> reply) implements BranchCommand {}
+
+    /** A member here takes this from now on, or has brought it along. */
+    record Chosen(ConnectionId receiver, Choice choice) implements BranchCommand {}
 
     /** What are the members here to get? */
     record Explain(CompletableFuture<ExpectedTracks> reply) implements BranchCommand {}

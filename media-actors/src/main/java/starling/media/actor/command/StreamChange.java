@@ -1,11 +1,14 @@
 package starling.media.actor.command;
 
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import starling.core.id.ConnectionId;
+import starling.core.media.Choice;
 import starling.core.media.TrackKey;
 import starling.core.rights.Sending;
 import starling.media.engine.EncodingSwitch;
+import starling.media.members.ChoiceCall;
 import starling.media.members.EncodingWish;
 import starling.media.members.PictureWish;
 
@@ -25,6 +28,12 @@ public sealed interface StreamChange extends ConnectionCommand {
     record Focused(Set<ConnectionId> speakers) implements StreamChange {}
 
     record Wished(PictureWish wish, CompletableFuture<EncodingWish.Outcome> reply) implements StreamChange {}
+
+    /** See {@link ChoiceCall}. */
+    record Chosen(Optional<Choice> choice, CompletableFuture<ChoiceCall.Outcome> reply) implements StreamChange {}
+
+    /** Members of the channel leave pictures out: the client need not send one that nobody takes. */
+    record Spared() implements StreamChange {}
 
     /** The client's network has become better or worse. */
     record NetworkChanged(int unstableLevel) implements StreamChange {}

@@ -27,6 +27,7 @@ import starling.media.actor.command.NodeCommand;
 import starling.media.actor.command.StreamChange;
 import starling.media.engine.MediaCloseReason;
 import starling.media.engine.MediaNode;
+import starling.media.members.ChoiceCall;
 import starling.media.members.EncodingWish;
 import starling.media.move.Handover;
 import starling.media.move.Late;
@@ -265,6 +266,10 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
     private Behavior<ConnectionCommand> onStreamChange(StreamChange change) {
         if (moves.isHandedOver() && change instanceof StreamChange.Wished wished) {
             wished.reply().complete(EncodingWish.Outcome.NO_RECEIVER); // it would stay behind
+            return this;
+        }
+        if (moves.isHandedOver() && change instanceof StreamChange.Chosen chosen) {
+            chosen.reply().complete(ChoiceCall.Outcome.NO_RECEIVER);
             return this;
         }
         return run(effects.change(change));

@@ -14,6 +14,7 @@ import starling.core.id.ConnectionId;
 import starling.core.id.NodeKey;
 import starling.core.id.SessionId;
 import starling.core.json.JsonText;
+import starling.core.media.Choice;
 import starling.core.media.LocalTransport;
 import starling.core.member.CloseReason;
 import starling.core.member.Member;
@@ -126,6 +127,7 @@ final class ConnectionEffects {
     /** The channel has taken the member in; empty if the media's loop does not keep up with its commands. */
     Optional<LocalTransport> join(ConnectionCommand.Joined answer) {
         joined = Optional.of(answer);
+        tellChoice(Choice.ALL);
         try {
             return Optional.of(media.open(member.orElseThrow().channelId()));
         } catch (IllegalStateException e) {
@@ -169,6 +171,14 @@ final class ConnectionEffects {
     /** The channel has taken in one that has come from another node. */
     void rejoin(ConnectionCommand.Joined answer) {
         joined = Optional.of(answer);
+        tellChoice(Choice.ALL);
+    }
+
+    /** @param told what the branch knows */
+    private void tellChoice(Choice told) {
+        if (!streams.choice().equals(told)) {
+            joined.ifPresent(in -> in.channel().tell(new BranchCommand.Chosen(id(), streams.choice())));
+        }
     }
 
     ConnectionId id() {
@@ -210,7 +220,9 @@ final class ConnectionEffects {
 
     /** The client may have to be told of it. */
     List<Effect> change(StreamChange change) {
+        Choice before = streams.choice();
         Optional<String> event = streams.apply(change, node.clocks().instant());
+        tellChoice(before);
         if (change instanceof StreamChange.Focused focused) {
             return protocol.onFocusChanged(focused.speakers(), now());
         }
@@ -242,6 +254,7 @@ final class ConnectionEffects {
         } else if (effect instanceof Effect.Lose lose) {
             media.lose(lose.loss());
         } else if (effect instanceof Effect.Negotiate negotiate) {
+            streams.negotiated(negotiate.media());
             media.negotiate(negotiate.media());
         } else if (effect instanceof Effect.TellRefused track) {
             String event = Notify.trackRefused(track.sender(), track.codec(), node.clocks().instant());

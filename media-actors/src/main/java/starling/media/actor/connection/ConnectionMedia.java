@@ -92,6 +92,7 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
     private WantedEncodings want;
     private Integer limitVideo;
     private @Nullable Sending restrict;
+    private boolean spare;
     private NegotiatedMedia negotiate;
     private boolean close;
     private long blockedSinceNanos = Long.MAX_VALUE;
@@ -210,6 +211,11 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
         restrict = sending;
     }
 
+    /** See {@link MediaNode#spareUntaken}. */
+    void spareUntaken() {
+        spare = true;
+    }
+
     void close() {
         if (open && last.isEmpty()) {
             last = Optional.of(now());
@@ -235,6 +241,7 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
         want = null;
         limitVideo = null;
         restrict = null;
+        spare = false;
         negotiate = null;
     }
 
@@ -248,6 +255,7 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
             block = block != null && media.block(id, block) ? null : block;
             want = want != null && media.want(id, want) ? null : want;
             limitVideo = limitVideo != null && media.limitVideo(id, limitVideo) ? null : limitVideo;
+            spare = spare && !media.spareUntaken(id);
             boolean prepared = connect == null && block == null && want == null;
             negotiate = prepared && negotiate != null && media.negotiate(id, negotiate) ? null : negotiate;
             while (!messages.isEmpty() && send(messages.peek())) {
@@ -267,7 +275,7 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
 
     private boolean isHandedOver() {
         return connect == null && restart == null && lose == null && block == null && want == null && limitVideo == null
-                && restrict == null && negotiate == null && messages.isEmpty() && !close;
+                && restrict == null && !spare && negotiate == null && messages.isEmpty() && !close;
     }
 
     private boolean begin(Effect.Connect answered) {

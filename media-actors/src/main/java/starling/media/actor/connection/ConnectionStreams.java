@@ -1,11 +1,14 @@
 package starling.media.actor.connection;
 
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import starling.core.id.ConnectionId;
+import starling.core.media.Choice;
+import starling.core.media.NegotiatedMedia;
 import starling.core.media.WantedEncodings;
 import starling.core.member.Member;
 import starling.core.member.Notify;
@@ -13,6 +16,7 @@ import starling.core.member.RemoteTrack;
 import starling.core.member.SimulcastTerms;
 import starling.media.actor.command.StreamChange;
 import starling.media.engine.EncodingSwitch;
+import starling.media.members.ChoiceCall;
 import starling.media.members.EncodingWish;
 import starling.media.move.Handover;
 
@@ -22,6 +26,8 @@ import starling.media.move.Handover;
  */
 final class ConnectionStreams {
     private final ConnectionMedia media;
+    private final BlockedTracks blocked;
+    private Choice choice = Choice.ALL;
     private SimulcastTerms terms;
     private WantedPictures pictures;
     /** As the media knows it. */
@@ -30,6 +36,7 @@ final class ConnectionStreams {
 
     ConnectionStreams(ConnectionMedia media) {
         this.media = media;
+        this.blocked = new BlockedTracks(media);
     }
 
     /** The client is about to enter its channel; nothing else happens before. */
@@ -47,6 +54,8 @@ final class ConnectionStreams {
         terms = handover.member().simulcast();
         pictures = WantedPictures.of(handover.member());
         pictures.resume(handover.wishes());
+        choice = handover.wishes().choice();
+        blocked.resume(handover.media().orders());
         wanted = handover.media().orders().wanted();
         peersChanged(handover.signaling().peers());
         tellMedia(senders());
@@ -56,9 +65,19 @@ final class ConnectionStreams {
         return pictures.state();
     }
 
+    Choice choice() {
+        return choice;
+    }
+
+    /** Before the media is told. */
+    void negotiated(NegotiatedMedia tracks) {
+        blocked.negotiated(tracks.sends(), choice);
+    }
+
     /** @param tracks all that the client should receive */
     void peersChanged(List<RemoteTrack> tracks) {
         peers = tracks;
+        blocked.peersChanged(tracks, choice);
         if (pictures.differ()) {
             Set<ConnectionId> senders = senders();
             pictures.retain(senders);
@@ -72,8 +91,12 @@ final class ConnectionStreams {
 
     /** @return the notify event by which the client hears of it, if it does */
     Optional<String> apply(StreamChange change, Instant now) {
-        if (change instanceof StreamChange.Blocked blocked) {
-            media.block(blocked.sources());
+        if (change instanceof StreamChange.Blocked kept) {
+            blocked.keepBack(kept.sources(), choice);
+        } else if (change instanceof StreamChange.Chosen chosen) {
+            chosen.reply().complete(choose(chosen.choice()));
+        } else if (change instanceof StreamChange.Spared) {
+            media.spareUntaken();
         } else if (change instanceof StreamChange.Limited limited) {
             media.limitVideo(limited.videoKbps());
         } else if (change instanceof StreamChange.Restricted restricted) {
@@ -94,6 +117,20 @@ final class ConnectionStreams {
                     what.wanted(), what.adapts(), what.byReceiver(), now));
         }
         return Optional.empty();
+    }
+
+    /** What it says of a sender stays when he is gone: the same one may be back in a moment, as when a node has died. */
+    private ChoiceCall.Outcome choose(Optional<Choice> next) {
+        Set<ConnectionId> senders = senders();
+        List<ConnectionId> missing = next.stream().flatMap(named -> named.senders().keySet().stream())
+                .filter(sender -> !senders.contains(sender)).sorted(Comparator.comparing(ConnectionId::value)).toList();
+        if (next.isPresent() && missing.isEmpty()) {
+            choice = next.get();
+            blocked.follow(choice);
+            pictures.choose(choice);
+            tellMedia(senders);
+        }
+        return new ChoiceCall.Outcome(Optional.of(choice.among(senders)), missing);
     }
 
     private void tellMedia(Set<ConnectionId> senders) {

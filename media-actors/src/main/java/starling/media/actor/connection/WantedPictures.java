@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import starling.core.id.ConnectionId;
+import starling.core.media.Choice;
 import starling.core.media.WantedEncodings;
 import starling.core.member.Member;
 import starling.core.member.SpotlightTerms;
@@ -18,7 +19,8 @@ import starling.media.move.Handover;
 
 /**
  * Which simulcast encoding a client wants of whom. With spotlight it gets one of those who have the focus and another one of everybody
- * else; a wish for a certain encoding goes before that until it is taken back.
+ * else; a wish for a certain encoding goes before that until it is taken back. The size that a {@link Choice} names goes
+ * before both, but brings no picture where there would be none, and with spotlight no larger one.
  */
 final class WantedPictures {
     /** What the client began with; without spotlight both are the same. */
@@ -28,6 +30,7 @@ final class WantedPictures {
     private final SenderWishes<Pictures> byFocus;
     private final boolean spotlight;
     private Set<ConnectionId> focused = Set.of();
+    private Choice choice = Choice.ALL;
 
     private WantedPictures(boolean spotlight, Pictures standard) {
         this.spotlight = spotlight;
@@ -46,13 +49,18 @@ final class WantedPictures {
 
     Handover.Wishes state() {
         return new Handover.Wishes(encodings.state(Function.identity()),
-                byFocus.state(wish -> new Handover.Sizes(wish.focused(), wish.unfocused())), focused);
+                byFocus.state(wish -> new Handover.Sizes(wish.focused(), wish.unfocused())), focused, choice);
     }
 
     void resume(Handover.Wishes state) {
         encodings.resume(state.encodings(), Function.identity());
         byFocus.resume(state.byFocus(), wish -> new Pictures(wish.focused(), wish.unfocused()));
         focus(state.focused());
+        choose(state.choice());
+    }
+
+    void choose(Choice next) {
+        choice = next;
     }
 
     /** They have the focus from now on, whether the client gets anything of them or not. */
@@ -78,7 +86,8 @@ final class WantedPictures {
 
     /** Whether the client may want something else of one than of another. */
     boolean differ() {
-        return !focused.isEmpty() || !encodings.senders().isEmpty() || !byFocus.senders().isEmpty();
+        return !focused.isEmpty() || !encodings.senders().isEmpty() || !byFocus.senders().isEmpty()
+                || !choice.senders().isEmpty();
     }
 
     /** What was wished of others is forgotten. */
@@ -89,15 +98,24 @@ final class WantedPictures {
 
     /** @param senders as with {@link #wish}: nobody else is named */
     WantedEncodings among(Set<ConnectionId> senders) {
-        int common = encodings.common().orElse(byFocus.common().unfocused());
+        int common = chosen(choice.others(), encodings.common().orElse(byFocus.common().unfocused()));
         Set<ConnectionId> special = new HashSet<>(focused);
         special.addAll(encodings.senders());
         special.addAll(byFocus.senders());
+        special.addAll(choice.senders().keySet());
         special.retainAll(senders);
         Map<ConnectionId, Integer> bySender = new HashMap<>();
-        special.forEach(sender -> bySender.put(sender, of(sender)));
+        special.forEach(sender -> bySender.put(sender, chosen(choice.of(sender), of(sender))));
         bySender.values().removeIf(encoding -> encoding == common);
-        return new WantedEncodings(common, bySender);
+        Map<ConnectionId, Integer> priorities = new HashMap<>();
+        special.forEach(sender -> priorities.put(sender, choice.of(sender).priority() - choice.others().priority()));
+        priorities.values().removeIf(priority -> priority == 0);
+        return new WantedEncodings(common, bySender, priorities);
+    }
+
+    private int chosen(Choice.Taken taken, int otherwise) {
+        int encoding = taken.encoding().orElse(otherwise);
+        return spotlight || otherwise == WantedEncodings.NONE ? Math.min(encoding, otherwise) : encoding;
     }
 
     private int of(ConnectionId sender) {

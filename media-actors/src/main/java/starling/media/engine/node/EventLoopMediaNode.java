@@ -341,6 +341,11 @@ public final class EventLoopMediaNode implements MediaNode {
     }
 
     @Override
+    public boolean spareUntaken(ConnectionId connection) {
+        return homes.command(connection, (loop, session) -> session.orders().spareUntaken());
+    }
+
+    @Override
     public boolean lose(ConnectionId connection, RtpLoss loss) {
         return homes.command(connection, (loop, session) -> session.lose(loss));
     }

@@ -1,6 +1,7 @@
 package starling.media.engine.track;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import starling.core.allocation.LineAllocation;
 import starling.core.allocation.TrackShare;
@@ -39,6 +40,7 @@ final class Downlink {
     private static final long REPEAT_BURST_NANOS = 1_000_000_000L;
 
     private static final long NEVER = Long.MAX_VALUE;
+    private static final Comparator<TrackShare> BY_PRIORITY = Comparator.comparingInt(share -> -share.priority());
     /**
      * Longer than after a key frame: the picture is too large. What waits here does not queue in front of the line, where the estimator would
      * see it.
@@ -188,6 +190,7 @@ final class Downlink {
                 shares.add(track.share());
             }
         }
+        shares.sort(BY_PRIORITY);
         reviewedBps = estimator.targetBps();
         reviewedNanos = nowNanos;
         reviewNanos = shares.isEmpty() ? Long.MAX_VALUE : nowNanos + REVIEW_NANOS;

@@ -18,6 +18,7 @@ import starling.core.rtp.RtpHeader;
 import starling.core.stream.EncodingFlow;
 import starling.core.stream.EncodingRateMeter;
 import starling.core.stream.SenderCap;
+import starling.core.stream.UntakenPicture;
 import starling.media.engine.LoopCounter;
 import starling.media.engine.MediaState;
 import starling.media.engine.loop.LoopTools;
@@ -48,6 +49,7 @@ final class IncomingTrack {
     /** Null for video. */
     private final @Nullable Voice voice;
     private final TrackPulse pulse;
+    private final UntakenPicture untaken = new UntakenPicture();
     private int limitKbps;
     /** An encoding that counts as watched until then; -1: none. */
     private int prepared = -1;
@@ -205,7 +207,7 @@ final class IncomingTrack {
     }
 
     void onWatched(long nowNanos) {
-        if (flow != null) {
+        if (flow != null || untaken.isResting()) {
             feedback.onVideoNeeds(nowNanos);
         }
     }
@@ -226,6 +228,19 @@ final class IncomingTrack {
             watched |= soon || encodings[i].source().hasReceivers() ? 1 << i : 0;
         }
         return flow == null ? limitKbps : cap.kbps(track.codec(), watched, flow.sent(), rates.kbps(), nowNanos);
+    }
+
+    /** Whether it is a picture that no receiver, recording or other tap has taken for a while. */
+    boolean rests(long nowNanos) {
+        boolean taken = !isVideo() || prepared >= 0 && nowNanos < preparedUntilNanos;
+        for (IncomingEncoding encoding : encodings) {
+            taken |= encoding.source().hasReceivers();
+        }
+        return untaken.rests(taken, nowNanos);
+    }
+
+    boolean isResting() {
+        return untaken.isResting();
     }
 
     /** Somebody will want this encoding soon, or the largest if there are fewer: it is to be sent by then, with a key frame. */

@@ -23,6 +23,8 @@ public final class MediaOrders {
     private WantedEncodings wanted = WantedEncodings.BEST;
     private int videoKbps;
     private Sending sending = Sending.ALL;
+    /** No part of the state: the branch of the next node says it again. */
+    private boolean sparesUntaken;
 
     public MediaOrders(SessionTools session) {
         this.session = session;
@@ -103,6 +105,19 @@ public final class MediaOrders {
         if (media != null) {
             media.prepare(encoding, nowNanos);
         }
+    }
+
+    /** From now on the client is to send next to nothing of a picture that nobody takes. */
+    public void spareUntaken() {
+        sparesUntaken = true;
+    }
+
+    boolean sparesUntaken() {
+        return sparesUntaken;
+    }
+
+    int priority(TrackKey source) {
+        return wanted.priority(source.connection());
     }
 
     int videoKbps() {

@@ -114,6 +114,14 @@ final class OutgoingTrack extends Receiver {
         onLineChanged(nowNanos);
     }
 
+    /** See {@link TrackShare#priority()}. */
+    void prefer(int priority, long nowNanos) {
+        if (share != null && share.priority() != priority) {
+            share.priority(priority);
+            onLineChanged(nowNanos);
+        }
+    }
+
     /**
      * Before {@link #want}, which is going to be told that encoding: it goes on in the middle of the picture that another node has forwarded,
      * if this one has it, too. Else it begins with a key frame.

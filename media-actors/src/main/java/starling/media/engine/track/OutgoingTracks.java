@@ -26,15 +26,21 @@ final class OutgoingTracks {
     private final SessionTools session;
     private final SourceTable sources;
     private final ToIntFunction<TrackKey> wanted;
+    private final ToIntFunction<TrackKey> priority;
     /** Null until it receives video. */
     private Downlink line;
     private OutgoingTrack[] all = NONE;
 
-    /** @param wanted which encoding of a track the client is to get, see {@link MediaOrders#wanted} */
-    OutgoingTracks(SessionTools session, SourceTable sources, ToIntFunction<TrackKey> wanted) {
+    /**
+     * @param wanted which encoding of a track the client is to get, see {@link MediaOrders#wanted}
+     * @param priority of a track on a thin line
+     */
+    OutgoingTracks(SessionTools session, SourceTable sources, ToIntFunction<TrackKey> wanted,
+            ToIntFunction<TrackKey> priority) {
         this.session = session;
         this.sources = sources;
         this.wanted = wanted;
+        this.priority = priority;
     }
 
     OutgoingTrack[] all() {
@@ -86,6 +92,7 @@ final class OutgoingTracks {
                 sender(track, lineOfTrack, state.map(MediaState.Outgoing::stream)), sources, lineOfTrack);
         int encoding = wanted.applyAsInt(track.source());
         state.ifPresent(known -> out.resume(known, encoding, nowNanos));
+        out.prefer(priority.applyAsInt(track.source()), nowNanos);
         out.want(encoding, nowNanos);
         return out;
     }
@@ -124,6 +131,7 @@ final class OutgoingTracks {
     /** What the client is to get has changed. */
     void onWanted(long nowNanos) {
         for (OutgoingTrack out : all) {
+            out.prefer(priority.applyAsInt(out.track().source()), nowNanos);
             out.want(wanted.applyAsInt(out.track().source()), nowNanos);
         }
     }

@@ -19,6 +19,7 @@ import starling.core.settings.SenderLimits;
 import starling.core.srtp.SrtpReceiver;
 import starling.core.srtp.SrtpState;
 import starling.core.stream.ReceiveLimit;
+import starling.core.stream.UntakenPicture;
 import starling.media.engine.ConnectionCounter;
 import starling.media.engine.ExpectedMedia;
 import starling.media.engine.LoopCounter;
@@ -73,7 +74,7 @@ public final class SessionMedia implements IncomingTrack.Feedback {
         this.orders = orders;
         this.srtp = srtp;
         this.incoming = new IncomingTracks(session, sources, speech, offered, this);
-        this.outgoing = new OutgoingTracks(session, sources, orders::wanted);
+        this.outgoing = new OutgoingTracks(session, sources, orders::wanted, orders::priority);
         this.rtcp = new SessionRtcp(session, incoming, outgoing, memory);
         SenderLimits most = session.limits();
         this.limit = new ReceiveLimit(most.kilobitsPerSecond(), most.packetsPerSecond(), tools.nowNanos());
@@ -164,6 +165,9 @@ public final class SessionMedia implements IncomingTrack.Feedback {
         for (IncomingTrack in : incoming.all()) {
             audioKbps += in.isVideo() ? 0 : in.kbps();
             int cap = in.isSimulcast() && !session.limits().watchedOnly() ? 0 : in.capKbps(nowNanos);
+            if (orders.sparesUntaken() && session.limits().watchedOnly() && in.rests(nowNanos)) {
+                cap = UntakenPicture.KBPS;
+            }
             kbps = cap > 0 && (kbps == 0 || cap < kbps) ? cap : kbps;
             capNanos = in.isVideo() ? nowNanos + CAP_NANOS : capNanos;
         }
