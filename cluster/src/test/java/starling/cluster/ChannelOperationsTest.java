@@ -38,12 +38,16 @@ import starling.core.id.ChannelId;
 import starling.core.id.ClientId;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
+import starling.core.media.Choice;
+import starling.core.media.MediaKind;
+import starling.core.media.TrackKey;
 import starling.core.media.WantedEncodings;
 import starling.core.member.Role;
 import starling.core.settings.ClusterRelaySettings;
 import starling.core.signaling.Placement;
 import starling.media.members.CaptureOrder;
 import starling.media.members.CapturedPart;
+import starling.media.members.ChoiceCall;
 import starling.media.members.ConnectionStats;
 import starling.media.members.EncodingWish;
 import starling.media.members.ListedConnection;
@@ -339,6 +343,21 @@ class ChannelOperationsTest {
             assertEquals(EncodingWish.Outcome.NO_RECEIVER, wish(asked,
                     new EncodingWish(new ChannelId("other"), receiver, Optional.empty(), Optional.of(2))));
         }
+    }
+
+    @Test
+    @Order(7)
+    void shouldHaveAReceiverOfAnotherNodeChoose() throws Exception {
+        ConnectionId sender = new ConnectionId(connect(0, "choice", "sendonly").id("connection_id"));
+        ConnectionId receiver = new ConnectionId(connect(1, "choice", "recvonly").id("connection_id"));
+        Choice choice = new Choice(Choice.Taken.ALL, Map.of(sender, new Choice.Taken(false, true, Optional.of(1), 7)));
+        ChoiceCall call = new ChoiceCall(new ChannelId("choice"), receiver, Optional.of(choice));
+
+        ask(() -> NODES.get(2).channels().members().choose(call), outcome -> outcome.choice().equals(call.choice()));
+
+        Await.await("the choice at the receiver's loop",
+                () -> MEDIA.get(1).blocked(receiver).equals(Set.of(new TrackKey(sender, MediaKind.AUDIO))) && MEDIA.get(1)
+                        .wanted(receiver).equals(new WantedEncodings(2, Map.of(sender, 1), Map.of(sender, 7))));
     }
 
     /** Only its own node knows that this receiver has no spotlight. */

@@ -57,8 +57,8 @@ record ChoiceCalls(Owner owner, AllMembers members) {
             Choice now = outcome.choice().orElseThrow(() -> Ids.noConnection(body));
             if (!outcome.missing().isEmpty()) {
                 throw new OperationException(OperationError.SENDER_NOT_FOUND, ChoiceJson.SENDERS + ": "
-                        + outcome.missing() + " (expected: connections that send to this receiver; they may have left"
-                        + " just now. Nothing has changed: call again without them)");
+                        + outcome.missing() + " (expected: connections that send to this receiver, or did"
+                        + " lately. Nothing has changed: call again without them)");
             }
             return Ids.OF_CONNECTION.echo(body).setAll(ChoiceJson.write(now));
         });

@@ -127,6 +127,19 @@ class RpcDispatcherTest {
                 catalogue.channels.calls);
     }
 
+    @Test
+    void shouldChooseForTheCallerAloneAndWithinItsEncodings() {
+        RpcDispatcher calls = new RpcDispatcher(new TargetDispatcher(new Catalogue().operations));
+        ObjectNode params = JsonNodeFactory.instance.objectNode().put("connection_id", "somebody else");
+        params.putArray("senders").addObject().put("connection_id", "0000000000000000000000000R").put("rid", "r2");
+
+        assertEquals(
+                new RpcResult.Failed(RpcError.REFUSED, "rid: r2 (expected: one of this client's simulcast_rpc_rids, [r0])"),
+                calls.call(receiver(List.of("r0")), RpcMethod.CHOOSE, params).toCompletableFuture().join());
+        RpcResult done = calls.call(receiver(List.of("r2")), RpcMethod.CHOOSE, params).toCompletableFuture().join();
+        assertEquals(CALLER.connectionId().value(), ((RpcResult.Done) done).value().path("connection_id").asText());
+    }
+
     /** @param rids open to it */
     private static Member receiver(List<String> rids) {
         MediaTerms media = new MediaTerms(false, OpusParameters.STANDARD, true, Codec.VP8, VideoParameters.NONE, 0);

@@ -56,6 +56,43 @@ class LineAllocationTest {
     }
 
     @Test
+    void shouldGiveTheHigherPriorityAllBeforeTheLowerGetsMoreThanTheLeast() {
+        track(2).priority(1);
+        track(2);
+
+        assertEquals(List.of(2, 0), given(3_200, false, 10));
+        assertEquals(List.of(1, 0), given(1_000, true, 20));
+    }
+
+    @Test
+    void shouldMakeRoomForWhoGetsAHigherPriorityOnlyIfThatHelps() {
+        TrackShare first = track(2);
+        track(2);
+        track(2);
+        assertEquals(List.of(1, 1, 1), given(1_800, false, 10));
+        first.priority(1);
+
+        assertEquals(List.of(1, 1, 1), given(1_500, false, 20));
+        assertEquals(List.of(2, 0, 0), given(3_300, false, 30));
+        assertEquals(2_850, line.takenKbps());
+    }
+
+    @Test
+    void shouldPauseTheLowerPriorityForTheHigher() {
+        line = new LineAllocation(true);
+        single(400);
+        single(400);
+        single(400);
+        assertEquals(List.of(0, 0, -1), thin(1_000, 10, 15));
+
+        tracks.get(0).priority(2);
+        tracks.get(2).priority(1);
+        tracks.add(tracks.remove(1));
+
+        assertEquals(List.of(0, 0, -1), given(1_000, false, 30));
+    }
+
+    @Test
     void shouldNotWaitWithTheFirstChoice() {
         track(2);
 

@@ -221,6 +221,36 @@ class DiagnosisTest {
     }
 
     @Test
+    void shouldTellAChoiceFromAFilterAndCountItAsNoTrouble() {
+        call.withheld(BEN, picture(ANNA), Withheld.CHOICE).withheld(CEM, picture(ANNA), Withheld.FILTER);
+
+        assertEquals(List.of("false Cem gets no picture of Anna: a forwarding filter holds it back.",
+                "true Ben gets no picture of Anna: it was not chosen."), said());
+    }
+
+    @Test
+    void shouldSayWhoHasLeftOutWhat() {
+        call.withheld(BEN, picture(ANNA), Withheld.CHOICE).withheld(CEM, sound(ANNA), Withheld.CHOICE)
+                .withheld(ANNA, sound(BEN), Withheld.MODERATION);
+
+        assertEquals(List.of("true Anna gets no sound of Ben: the sender is muted for everybody, or has no right to send it.",
+                "true Ben gets no picture of Anna: it was not chosen.", "true Cem gets no sound of Anna: it was not chosen."),
+                said().stream().sorted().toList());
+    }
+
+    @Test
+    void shouldNotCallAPictureFrozenThatWasNotChosen() {
+        call.track(ANNA, picture(ANNA), losing(48)).withheld(BEN, picture(ANNA), Withheld.CHOICE).withheld(CEM,
+                sound(ANNA), Withheld.CHOICE);
+
+        assertTrue(said().get(0).endsWith("Z. Cem sees the picture stand still, and it is not their line."), said().get(0));
+    }
+
+    private List<String> said() {
+        return call.judge().stream().map(each -> each.isUsual() + " " + each.text()).toList();
+    }
+
+    @Test
     void shouldTellWhoHasNotFoundTheNode() {
         Witness late = new Witness(ANNA, Optional.empty(), Optional.empty(), Map.of(), 9);
         assertEquals(List.of(Trouble.NOT_REACHED),

@@ -22,7 +22,7 @@ public record ChoiceCall(ChannelId channel, ConnectionId receiver, Optional<Choi
 
     /**
      * @param choice in force now, as far as its senders are there; empty: the receiver is not in this channel
-     * @param missing who is named and sends nothing to the receiver; unless that is nobody, nothing has changed
+     * @param missing who is named and sends nothing to the receiver, nor did lately; unless that is nobody, nothing has changed
      */
     public record Outcome(Optional<Choice> choice, List<ConnectionId> missing) {
         public static final Outcome NO_RECEIVER = new Outcome(Optional.empty(), List.of());

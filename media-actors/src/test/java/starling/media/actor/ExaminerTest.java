@@ -23,6 +23,7 @@ import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
 import starling.core.media.Choice;
 import starling.core.media.Codec;
+import starling.core.media.MediaKind;
 import starling.core.media.TrackKey;
 import starling.core.member.Member;
 import starling.core.member.Role;
@@ -70,10 +71,24 @@ class ExaminerTest {
     }
 
     private List<Trouble> found() {
+        return findings().map(Finding::trouble).distinct().toList();
+    }
+
+    private Stream<Finding> findings() {
         Examiner examiner = new Examiner(media, new ClientSurvey((client, question) -> false), this::answer, NOW);
         List<Examined> all = examiner.examine(List.of(new MemberTable.Row(viewer, NOW.minusSeconds(61), created)),
                 new Branch(ROOM, SessionId.random(random), 2), 0).toCompletableFuture().join();
-        return all.stream().flatMap(one -> one.findings().stream()).map(Finding::trouble).distinct().toList();
+        return all.stream().flatMap(one -> one.findings().stream());
+    }
+
+    @Test
+    void shouldTellAMuteFromAChoice() {
+        heard(0);
+        choice = new Choice(new Choice.Taken(false, false, Optional.empty(), 0), Map.of());
+        silenced = Set.of(new TrackKey(sender.connectionId(), MediaKind.AUDIO));
+
+        assertEquals(List.of("AUDIO [moderation]", "VIDEO [choice]"),
+                findings().map(one -> one.media().orElseThrow() + " " + one.figures().keySet()).toList());
     }
 
     @Test

@@ -27,6 +27,7 @@ import starling.media.move.Handover;
 final class ConnectionStreams {
     private final ConnectionMedia media;
     private final BlockedTracks blocked;
+    private final FormerSenders former = new FormerSenders();
     private Choice choice = Choice.ALL;
     private SimulcastTerms terms;
     private WantedPictures pictures;
@@ -76,10 +77,12 @@ final class ConnectionStreams {
 
     /** @param tracks all that the client should receive */
     void peersChanged(List<RemoteTrack> tracks) {
+        Set<ConnectionId> before = senders();
         peers = tracks;
+        Set<ConnectionId> senders = senders();
+        former.changed(before, senders);
         blocked.peersChanged(tracks, choice);
         if (pictures.differ()) {
-            Set<ConnectionId> senders = senders();
             pictures.retain(senders);
             tellMedia(senders);
         }
@@ -119,11 +122,15 @@ final class ConnectionStreams {
         return Optional.empty();
     }
 
-    /** What it says of a sender stays when he is gone: the same one may be back in a moment, as when a node has died. */
+    /**
+     * What it says of a sender stays when he is gone: the same one may be back in a moment, as when a node has died. Who has left lately may still be
+     * named, as the SDK tells an application nothing of a refusal but that it is one.
+     */
     private ChoiceCall.Outcome choose(Optional<Choice> next) {
         Set<ConnectionId> senders = senders();
         List<ConnectionId> missing = next.stream().flatMap(named -> named.senders().keySet().stream())
-                .filter(sender -> !senders.contains(sender)).sorted(Comparator.comparing(ConnectionId::value)).toList();
+                .filter(sender -> !senders.contains(sender) && !choice.senders().containsKey(sender) && !former.has(sender))
+                .sorted(Comparator.comparing(ConnectionId::value)).toList();
         if (next.isPresent() && missing.isEmpty()) {
             choice = next.get();
             blocked.follow(choice);

@@ -12,6 +12,7 @@ import static starling.media.move.MoveRequest.Step.REACH;
 
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -22,6 +23,7 @@ import starling.core.id.BundleId;
 import starling.core.id.ClientId;
 import starling.core.id.ConnectionId;
 import starling.core.id.NodeKey;
+import starling.core.media.Choice;
 import starling.core.media.TransportKind;
 import starling.core.member.CloseReason;
 import starling.core.member.MemberFacts;
@@ -31,6 +33,7 @@ import starling.core.signaling.RpcResult;
 import starling.core.terms.KeepAliveSettings;
 import starling.media.channel.HubNews;
 import starling.media.channel.NodeLife;
+import starling.media.members.ChoiceCall;
 import starling.media.members.ConnectionRtcStats;
 import starling.media.members.EncodingWish;
 import starling.media.move.MoveOutcome;
@@ -173,6 +176,25 @@ class MovedConnectionTest extends TwoNodesAndACall {
         b.deliver();
 
         assertTrue(b.wasTold("want 1 {}"), b.media.calls().toString());
+    }
+
+    @Test
+    void shouldKeepItsChoiceAndTakeNoneThatWouldStayBehind() throws InterruptedException {
+        call("");
+        Optional<Choice> choice = Optional.of(new Choice(new Choice.Taken(false, true, Optional.of(1), 0), Map.of()));
+        choose(a, choice);
+        b.delayed.add(GO);
+        move(a, b);
+
+        assertEquals(ChoiceCall.Outcome.NO_RECEIVER, choose(a, Optional.of(Choice.ALL)));
+        b.deliver();
+
+        assertEquals(choice, choose(b, Optional.empty()).choice());
+        assertTrue(b.wasTold("want 1 {}"), b.media.calls().toString());
+    }
+
+    private ChoiceCall.Outcome choose(MovingNode node, Optional<Choice> choice) {
+        return node.registry.choose(new ChoiceCall(ROOM, id, choice)).toCompletableFuture().join();
     }
 
     private EncodingWish.Outcome wish(int encoding) {

@@ -14,6 +14,7 @@ import starling.core.id.ChannelId;
 import starling.core.id.ClientId;
 import starling.core.id.ConnectionId;
 import starling.core.json.JsonText;
+import starling.core.media.Choice;
 import starling.core.media.Codec;
 import starling.core.media.WantedEncodings;
 import starling.core.member.Capabilities;
@@ -71,6 +72,34 @@ class WantedPicturesTest {
 
     private void assertWanted(int common, Map<ConnectionId, Integer> bySender) {
         assertEquals(new WantedEncodings(common, bySender), pictures.among(SENDERS));
+    }
+
+    private static Choice.Taken sized(int encoding, int priority) {
+        return new Choice.Taken(true, true, Optional.of(encoding), priority);
+    }
+
+    @Test
+    void shouldGetNoLargerPictureByAChoiceThanTheSpotlightGives() {
+        pictures.focus(Set.of(ALICE, BOB));
+        wish(spotlight(Optional.of(CAROL), pictures(1, WantedEncodings.NONE)));
+
+        pictures.choose(new Choice(sized(2, 0), Map.of(BOB, sized(0, 0))));
+
+        assertWanted(0, Map.of(ALICE, 1, CAROL, WantedEncodings.NONE));
+    }
+
+    @Test
+    void shouldGetTheChosenSizesAndPrioritiesButNoPictureWhereThereIsNone() {
+        WantedPictures plain = WantedPictures.of(member(false, Role.RECVONLY));
+        plain.wish(encoding(Optional.empty(), Optional.of(1)), SENDERS);
+        plain.wish(encoding(Optional.of(CAROL), Optional.of(WantedEncodings.NONE)), SENDERS);
+
+        plain.choose(new Choice(sized(0, 3), Map.of(ALICE, sized(2, 5), BOB, Choice.Taken.ALL)));
+        assertEquals(new WantedEncodings(0, Map.of(ALICE, 2, BOB, 1, CAROL, WantedEncodings.NONE),
+                Map.of(ALICE, 2, BOB, -3)), plain.among(SENDERS));
+
+        plain.choose(Choice.ALL);
+        assertEquals(new WantedEncodings(1, Map.of(CAROL, WantedEncodings.NONE)), plain.among(SENDERS));
     }
 
     @Test

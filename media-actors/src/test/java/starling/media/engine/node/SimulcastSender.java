@@ -36,6 +36,8 @@ final class SimulcastSender {
     boolean deaf;
     /** Its key frames have no parameter sets; H.264 only. */
     boolean withoutParameters;
+    /** What it was told last that it may send, bit/s. */
+    long allowedBps = Long.MAX_VALUE;
     /** How often it was asked. */
     int asked;
     private final RtcpReader reader = new RtcpReader();
@@ -88,6 +90,7 @@ final class SimulcastSender {
             boolean wanted = false;
             while ((packet[1] & 0x7F) >= 64 && reader.next()) {
                 wanted |= reader.kind() == RtcpKind.PLI;
+                allowedBps = reader.kind() == RtcpKind.REMB ? reader.rembBitrateBps() : allowedBps;
                 if (heedsLimits && reader.kind() == RtcpKind.REMB) {
                     sends = reader.rembBitrateBps() < LARGEST_BPS ? 0b011 : 0b111;
                 }
