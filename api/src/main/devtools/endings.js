@@ -14,6 +14,7 @@ const SERVER = {
   'DATA-CHANNEL-FAILED': ['The data channels between browser and server have failed.', true],
   'DATA-CHANNEL-UNREAD': ['Others say more than this browser reads, or than its line carries, by data channel', true],
   'CONNECTION-LIMIT': ['There is no room: max_connections of the node, or what your application allows for the session, is reached.', false],
+  'CHANNEL-LOCKED': ['A moderator, or your application, has closed the channel to newcomers: ask them to open it.', false],
   'LICENSE-EXPIRED': ['The node takes no new connections: license_expired_at in its sora.conf is over.', false],
   'AUTH-WEBHOOK-ERROR': ['Your application gave no usable answer at auth_webhook_url: auth_webhook_error.jsonl of the node has it.', false],
   'SESSION-WEBHOOK-ERROR': ['Your application gave no usable answer at session_webhook_url: session_webhook_error.jsonl of the node has it.', false],
@@ -24,6 +25,7 @@ const SERVER = {
   'MESSAGE-TOO-LARGE': ['The browser has sent too much at once. Is the metadata that long?', false],
   'LIFETIME-EXPIRED': ['The time that your application gave to this connection is over.', false],
   'DISCONNECTED-API': ['Your application, or its operator, has ended the connection.', false],
+  'REMOVED': ['A moderator, or your application, has removed you from the channel', false],
   'DATA-CHANNEL-CLOSED': ['This browser has closed its data channels.', false],
 };
 

@@ -1,6 +1,7 @@
 // The form and the buttons.
 
 import * as call from './call.js';
+import * as choice from './choice.js';
 import * as codecs from './codecs.js';
 import * as encodings from './encodings.js';
 import * as log from './log.js';
@@ -46,6 +47,11 @@ async function choose(select) {
   }
 }
 
+function take(input) {
+  const { connection, api } = call.current();
+  choice.change(input, connection, api).then(() => say(''), (e) => say(e.message));
+}
+
 async function copy(text, what) {
   try {
     await navigator.clipboard.writeText(text);
@@ -64,7 +70,7 @@ byId('form').addEventListener('input', whip.show);
 byId('whip-copy').addEventListener('click', () => copy(byId('whip-url').value, 'Server'));
 byId('disconnect').addEventListener('click', call.leave);
 byId('share').addEventListener('click', () => copy(settings.link(), 'Link'));
-byId('tiles').addEventListener('change', (e) => choose(e.target));
+byId('tiles').addEventListener('change', (e) => (e.target.closest('.takes') ? take(e.target) : choose(e.target)));
 byId('mute-audio').addEventListener('click', (e) => own.toggle(e.currentTarget, 'audio'));
 byId('mute-video').addEventListener('click', (e) => own.toggle(e.currentTarget, 'video'));
 byId('say').addEventListener('submit', (event) => {

@@ -1,5 +1,6 @@
 // One tile per participant whose media arrives, keyed by connection id (the stream id the server gives).
 
+import * as choice from './choice.js';
 import * as focus from './focus.js';
 
 const container = document.getElementById('tiles');
@@ -84,6 +85,7 @@ export function showStream(stream) {
     tile.querySelector('figcaption code').textContent = stream.id;
     tile.querySelector('select').value = asked;
     focus.mark(tile);
+    choice.mark(tile);
     container.append(tile);
   }
   const video = tile.querySelector('video');
@@ -121,6 +123,7 @@ export function removeAll() {
   container.querySelectorAll('figure[data-connection-id]').forEach((tile) => remove(tile.dataset.connectionId));
   names.clear();
   rids.clear();
+  choice.clear();
 }
 
 /** A short line of figures on a tile, and how loud it is (0..1). */
