@@ -356,8 +356,9 @@ class ChannelOperationsTest {
         ask(() -> NODES.get(2).channels().members().choose(call), outcome -> outcome.choice().equals(call.choice()));
 
         Await.await("the choice at the receiver's loop",
-                () -> MEDIA.get(1).blocked(receiver).equals(Set.of(new TrackKey(sender, MediaKind.AUDIO))) && MEDIA.get(1)
-                        .wanted(receiver).equals(new WantedEncodings(2, Map.of(sender, 1), Map.of(sender, 7))));
+                () -> MEDIA.get(1).blocked(receiver).equals(Set.of(new TrackKey(sender, MediaKind.AUDIO)))
+                        && MEDIA.get(1)
+                                .wanted(receiver).equals(new WantedEncodings(2, Map.of(sender, 1), Map.of(sender, 7))));
     }
 
     /** Only its own node knows that this receiver has no spotlight. */

@@ -166,8 +166,10 @@ final class MessageExamples {
                 new MembersActor.Wished(EncodingWish.Outcome.NO_SENDER),
                 new MembersActor.Choose(new ChoiceCall(BRANCH.channel(), MEMBER.connectionId(),
                         Optional.of(new Choice(new Choice.Taken(false, false, Optional.empty(), 0),
-                                Map.of(MEMBER.connectionId(), new Choice.Taken(true, true, Optional.of(1), 5))))), asker()),
-                new MembersActor.Chosen(new ChoiceCall.Outcome(Optional.of(Choice.ALL), List.of(MEMBER.connectionId()))),
+                                Map.of(MEMBER.connectionId(), new Choice.Taken(true, true, Optional.of(1), 5))))),
+                        asker()),
+                new MembersActor.Chosen(
+                        new ChoiceCall.Outcome(Optional.of(Choice.ALL), List.of(MEMBER.connectionId()))),
                 new MembersActor.Examine(BRANCH.channel(), 90, asker()),
                 new MembersActor.Health(ExaminedChannel.of(List.of(new Examined(LISTED, List.of(new Finding(
                         Trouble.UPLINK_LOSS, MEMBER.connectionId(), Optional.of(MEMBER.connectionId()),

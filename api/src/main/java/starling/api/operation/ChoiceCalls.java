@@ -46,7 +46,8 @@ record ChoiceCalls(Owner owner, AllMembers members) {
         choice.all().flatMap(taken -> taken.encoding().stream()).map(SimulcastTerms::text)
                 .filter(rid -> !terms.allows(rid)).findFirst().ifPresent(rid -> {
                     throw new OperationException(OperationError.NOT_PERMITTED,
-                            "rid: " + rid + " (expected: one of this client's simulcast_rpc_rids, " + terms.rpcRids() + ")");
+                            "rid: " + rid + " (expected: one of this client's simulcast_rpc_rids, " + terms.rpcRids()
+                                    + ")");
                 });
         return choice;
     }

@@ -14,7 +14,8 @@ import starling.core.media.Choice;
 class ChoiceOperationTest {
     private static final String IDS = "'channel_id':'room','connection_id':'00000000000000000000000000'";
     private static final String SENDER = "{'connection_id':'0000000000000000000000000R'";
-    private static final String ALL = "200 {" + IDS + ",'others':{'audio':true,'video':true,'priority':0},'senders':[]}";
+    private static final String ALL = "200 {" + IDS
+            + ",'others':{'audio':true,'video':true,'priority':0},'senders':[]}";
 
     private final Catalogue catalogue = new Catalogue();
 
@@ -30,7 +31,8 @@ class ChoiceOperationTest {
                 + ",'audio':true,'video':true,'rid':'r1','priority':-2}]}";
 
         assertEquals(chosen, call("Choose",
-                ",'others':{'audio':false,'video':false,'rid':null},'senders':[" + SENDER + ",'rid':'r1','priority':-2}]"));
+                ",'others':{'audio':false,'video':false,'rid':null},'senders':[" + SENDER
+                        + ",'rid':'r1','priority':-2}]"));
         assertEquals(chosen, call("GetChoice", ""));
         assertEquals(ALL, call("Choose", ""));
     }

@@ -134,7 +134,8 @@ class RpcDispatcherTest {
         params.putArray("senders").addObject().put("connection_id", "0000000000000000000000000R").put("rid", "r2");
 
         assertEquals(
-                new RpcResult.Failed(RpcError.REFUSED, "rid: r2 (expected: one of this client's simulcast_rpc_rids, [r0])"),
+                new RpcResult.Failed(RpcError.REFUSED,
+                        "rid: r2 (expected: one of this client's simulcast_rpc_rids, [r0])"),
                 calls.call(receiver(List.of("r0")), RpcMethod.CHOOSE, params).toCompletableFuture().join());
         RpcResult done = calls.call(receiver(List.of("r2")), RpcMethod.CHOOSE, params).toCompletableFuture().join();
         assertEquals(CALLER.connectionId().value(), ((RpcResult.Done) done).value().path("connection_id").asText());

@@ -77,7 +77,8 @@ public final class ChannelJudge {
                 if (finding.trouble() == Trouble.NODE_OVERLOADED) {
                     busyNodes.computeIfAbsent(participant.node(), node -> new ArrayList<>()).add(finding);
                 } else {
-                    causes.computeIfAbsent(new Cause(finding.trouble(), culprit(finding), apart(participant, finding)), c -> new ArrayList<>())
+                    causes.computeIfAbsent(new Cause(finding.trouble(), culprit(finding), apart(participant, finding)),
+                            c -> new ArrayList<>())
                             .add(finding);
                 }
             }
@@ -120,7 +121,8 @@ public final class ChannelJudge {
         Optional<MediaKind> kind = Optional.of(DiagnosisText.isSound(wrong) ? MediaKind.AUDIO : MediaKind.VIDEO);
         boolean cut = receiver.findings().size() >= Finding.MAX_TOLD;
         return receiver.findings().stream().filter(finding -> finding.isFor(Withheld.CHOICE)).anyMatch(
-                finding -> cut || finding.other().equals(Optional.of(sender.connection())) && finding.media().equals(kind));
+                finding -> cut
+                        || finding.other().equals(Optional.of(sender.connection())) && finding.media().equals(kind));
     }
 
     /** Consequences of something else at the same end. */

@@ -45,7 +45,8 @@ public final class ChoiceJson {
         for (Fields sender : call.objects(SENDERS)) {
             String id = sender.any(CONNECTION_ID).asText();
             if (!ConnectionId.isValid(id)) {
-                sender.blame(CONNECTION_ID, "no connection id (expected: its 26 characters, as notify events tell them)");
+                sender.blame(CONNECTION_ID,
+                        "no connection id (expected: its 26 characters, as notify events tell them)");
             } else if (senders.put(new ConnectionId(id), taken(sender)) != null) {
                 sender.blame(CONNECTION_ID, id + " again (expected: one entry for a sender)");
             }
@@ -57,7 +58,8 @@ public final class ChoiceJson {
         Optional<Integer> encoding = Rid.encoding(of.any(RID).asText()).stream().boxed().findFirst();
         expect(of, RID, encoding.isPresent(), "r0, r1 or r2; for no picture, video: false");
         JsonNode priority = of.any(PRIORITY);
-        expect(of, PRIORITY, priority.canConvertToExactIntegral() && Math.abs(priority.asDouble()) <= Taken.MAX_PRIORITY,
+        expect(of, PRIORITY,
+                priority.canConvertToExactIntegral() && Math.abs(priority.asDouble()) <= Taken.MAX_PRIORITY,
                 "a whole number from " + -Taken.MAX_PRIORITY + " to " + Taken.MAX_PRIORITY);
         return new Taken(flag(of, AUDIO), flag(of, VIDEO), encoding, priority.asInt());
     }

@@ -233,8 +233,10 @@ class DiagnosisTest {
         call.withheld(BEN, picture(ANNA), Withheld.CHOICE).withheld(CEM, sound(ANNA), Withheld.CHOICE)
                 .withheld(ANNA, sound(BEN), Withheld.MODERATION);
 
-        assertEquals(List.of("true Anna gets no sound of Ben: the sender is muted for everybody, or has no right to send it.",
-                "true Ben gets no picture of Anna: it was not chosen.", "true Cem gets no sound of Anna: it was not chosen."),
+        assertEquals(List.of(
+                "true Anna gets no sound of Ben: the sender is muted for everybody, or has no right to send it.",
+                "true Ben gets no picture of Anna: it was not chosen.",
+                "true Cem gets no sound of Anna: it was not chosen."),
                 said().stream().sorted().toList());
     }
 
@@ -243,7 +245,8 @@ class DiagnosisTest {
         call.track(ANNA, picture(ANNA), losing(48)).withheld(BEN, picture(ANNA), Withheld.CHOICE).withheld(CEM,
                 sound(ANNA), Withheld.CHOICE);
 
-        assertTrue(said().get(0).endsWith("Z. Cem sees the picture stand still, and it is not their line."), said().get(0));
+        assertTrue(said().get(0).endsWith("Z. Cem sees the picture stand still, and it is not their line."),
+                said().get(0));
     }
 
     private List<String> said() {

@@ -101,7 +101,8 @@ final class Examiner {
             Optional<Stretch> flow = flows.latest(source);
             int together = expected.together(member.connectionId(), source.connection());
             boolean refused = flow.isEmpty() && !plays && together >= offered;
-            expected.withheld(member.connectionId(), source).or(() -> refused ? Optional.of(Withheld.CODEC) : Optional.empty())
+            expected.withheld(member.connectionId(), source)
+                    .or(() -> refused ? Optional.of(Withheld.CODEC) : Optional.empty())
                     .or(() -> flow.filter(sent -> isUnasked(source, sent)).map(
                             sent -> member.capabilities().spotlight() ? Withheld.SPOTLIGHT : Withheld.UNASKED))
                     .ifPresent(why -> withheld.put(source, new Witness.Kept(why, together)));

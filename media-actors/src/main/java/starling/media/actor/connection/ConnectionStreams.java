@@ -129,7 +129,8 @@ final class ConnectionStreams {
     private ChoiceCall.Outcome choose(Optional<Choice> next) {
         Set<ConnectionId> senders = senders();
         List<ConnectionId> missing = next.stream().flatMap(named -> named.senders().keySet().stream())
-                .filter(sender -> !senders.contains(sender) && !choice.senders().containsKey(sender) && !former.has(sender))
+                .filter(sender -> !senders.contains(sender) && !choice.senders().containsKey(sender)
+                        && !former.has(sender))
                 .sorted(Comparator.comparing(ConnectionId::value)).toList();
         if (next.isPresent() && missing.isEmpty()) {
             choice = next.get();

@@ -48,7 +48,8 @@ class ChosenTracksTest {
 
     private void peers(ConnectionId... senders) {
         streams.peersChanged(Stream.of(senders).flatMap(sender -> Stream.of(Codec.OPUS, Codec.VP8)
-                .map(codec -> new RemoteTrack(new TrackKey(sender, codec.kind()), CodecFormat.standard(codec)))).toList());
+                .map(codec -> new RemoteTrack(new TrackKey(sender, codec.kind()), CodecFormat.standard(codec))))
+                .toList());
     }
 
     private ChoiceCall.Outcome call(Optional<Choice> choice) {
@@ -101,8 +102,9 @@ class ChosenTracksTest {
     void shouldLeaveOutWhoIsNoPeerAnyMoreAsLongAsTheMediaHasHisTrack() {
         peers(ALICE);
         choose(Taken.ALL, Map.of(ALICE, SOUND));
-        streams.negotiated(new NegotiatedMedia(List.of(), List.of(new SendTrack(new TrackKey(ALICE, MediaKind.VIDEO), "0",
-                Codec.VP8, new RtpStream(96, 1), new RtpStream(97, 2), true, 0, "cname"))));
+        streams.negotiated(
+                new NegotiatedMedia(List.of(), List.of(new SendTrack(new TrackKey(ALICE, MediaKind.VIDEO), "0",
+                        Codec.VP8, new RtpStream(96, 1), new RtpStream(97, 2), true, 0, "cname"))));
 
         peers();
         assertBlocked(ALICE + "-video");
