@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import starling.core.media.Codec;
 import starling.core.media.SendTrack;
+import starling.core.media.WantedEncodings;
 import starling.core.rtp.RtpHeader;
 import starling.core.settings.SenderLimits;
 
@@ -85,6 +87,19 @@ class PausedVideoTest {
         assertEquals(0, after.get(0)[RtpHeader.FIXED_SIZE + 1], "begins with a key frame");
         assertEquals(RtpHeader.sequenceNumber(before.get(before.size() - 1), 0) + 1 & 0xFFFF,
                 RtpHeader.sequenceNumber(after.get(0), 0));
+    }
+
+    @Test
+    void shouldPauseTheFirstPictureWhenTheSecondGetsAHigherPriority() {
+        join(true);
+        send(8, LARGE);
+
+        receiver.session().orders().want(new WantedEncodings(2, Map.of(), Map.of(second.id, 1)), node.nowNanos());
+        send(8, LARGE);
+        receiver.media.clear();
+        send(2, LARGE);
+
+        assertEquals(List.of(0, 2 * SECOND), List.of(got(1_000).size(), got(2_000).size()));
     }
 
     /** Others watch both on good lines, so neither sender gives way. */
