@@ -22,29 +22,27 @@ function find(connectionId) {
 function refresh(tile) {
   const video = tile.querySelector('video');
   const stream = video.srcObject;
+  // A video element is silent until its first picture, and of some senders none comes.
+  const audio = tile.querySelector('audio');
+  if (audio.srcObject?.getTracks()[0] !== stream.getAudioTracks()[0]) {
+    audio.srcObject = new MediaStream(stream.getAudioTracks());
+  }
   tile.dataset.video = stream.getVideoTracks().length > 0 ? 'yes' : 'none';
   tile.dataset.audio = stream.getAudioTracks().length > 0 ? 'yes' : 'none';
   tile.querySelector('meter').hidden = tile.dataset.audio === 'none';
   tile.querySelector('select').hidden = tile.dataset.video === 'none';
 }
 
-// Pages without a click may not play sound: play without it and offer a button.
+// Pages without a click may not play sound: offer a button.
 async function play(tile) {
-  const video = tile.querySelector('video');
+  const audio = tile.querySelector('audio');
   const button = tile.querySelector('.unmute');
   try {
-    await video.play();
+    await audio.play();
+    button.hidden = true;
   } catch (e) {
-    if (e.name !== 'NotAllowedError') {
-      return;
-    }
-    video.muted = true;
-    button.hidden = false;
-    button.onclick = () => {
-      video.muted = false;
-      button.hidden = true;
-    };
-    await video.play().catch(() => {});
+    button.hidden = e.name !== 'NotAllowedError';
+    button.onclick = () => play(tile);
   }
 }
 
@@ -114,6 +112,7 @@ export function remove(connectionId) {
   const tile = find(connectionId);
   if (tile) {
     tile.querySelector('video').srcObject = null;
+    tile.querySelector('audio').srcObject = null;
     tile.remove();
   }
   nobody.hidden = container.querySelector('figure[data-connection-id]') !== null;

@@ -78,10 +78,14 @@ final class Attendee {
         return node.media.restrictions.getOrDefault(id, Sending.ALL);
     }
 
+    boolean isOffered(Attendee sender) {
+        return node.media.offered(id).contains(new TrackKey(sender.id, MediaKind.AUDIO));
+    }
+
     /** Whether packets of that one would reach it at this moment. */
     boolean gets(Attendee sender, MediaKind kind) {
         return id != null && sender.id != null && sender.sending().passes(kind)
-                && node.media.forwarded(id).contains(new TrackKey(sender.id, kind));
+                && isOffered(sender) && !node.media.blocked(id).contains(new TrackKey(sender.id, kind));
     }
 
     /** The latest event of this type about that one that is so. */

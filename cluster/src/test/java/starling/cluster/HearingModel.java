@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import starling.core.media.Choice;
 import starling.core.media.MediaKind;
 import starling.core.rights.Sending;
 
@@ -17,6 +18,7 @@ final class HearingModel {
     String filtered = "";
     /** Likewise by receivers' own. */
     final Map<Attendee, String> filteredFor = new HashMap<>();
+    final Map<Attendee, Choice> choices = new HashMap<>();
     boolean locked;
 
     Map<String, Boolean> rightsOf(String name) {
@@ -58,7 +60,12 @@ final class HearingModel {
     }
 
     boolean mayGet(Attendee receiver, Attendee sender, MediaKind kind) {
-        return !receiver.equals(sender) && receiver.role.receives() && sender.role.sends()
+        Choice choice = choices.getOrDefault(receiver, Choice.ALL);
+        Choice.Taken taken = sender.id == null
+                ? choice.others()
+                : choice.senders().getOrDefault(sender.id, choice.others());
+        return (kind == MediaKind.AUDIO ? taken.audio() : taken.video()) && !receiver.equals(sender)
+                && receiver.role.receives() && sender.role.sends()
                 && sending(sender).passes(kind) && !filtered.equals(sender.name)
                 && !sender.name.equals(filteredFor.get(receiver));
     }

@@ -225,6 +225,9 @@ final class ManyBranches {
         if (news instanceof HubNews.Moderation moderation) {
             return moderation.life();
         }
+        if (news instanceof HubNews.Sparing sparing) {
+            return sparing.life();
+        }
         if (news instanceof HubNews.Recording recording) {
             return recording.life();
         }

@@ -3,7 +3,6 @@ package starling.cluster;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -125,11 +124,9 @@ final class ScriptedMediaNode implements MediaNode {
         return true;
     }
 
-    /** The tracks that would be sent to a client. */
-    Set<TrackKey> forwarded(ConnectionId connection) {
-        Set<TrackKey> tracks = new HashSet<>(offered.getOrDefault(connection, Set.of()));
-        tracks.removeAll(blocked(connection));
-        return tracks;
+    /** The tracks that a client has agreed to get. */
+    Set<TrackKey> offered(ConnectionId connection) {
+        return offered.getOrDefault(connection, Set.of());
     }
 
     /** What each client is to get nothing of, as it was said last. */

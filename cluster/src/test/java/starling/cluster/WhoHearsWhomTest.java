@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -26,6 +27,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import starling.cluster.channel.ChannelActor;
 import starling.cluster.channel.FiltersChanged;
 import starling.core.id.ClientId;
+import starling.core.id.ConnectionId;
+import starling.core.media.Choice;
 import starling.core.media.MediaKind;
 import starling.core.member.FilterChange;
 import starling.core.member.FilterReader;
@@ -37,6 +40,7 @@ import starling.core.rights.Right;
 import starling.core.rights.Ruling;
 import starling.media.channel.BranchNews;
 import starling.media.channel.HubNews;
+import starling.media.members.ChoiceCall;
 import starling.media.members.ModerationOrder;
 
 /**
@@ -125,7 +129,23 @@ class WhoHearsWhomTest {
         }
     }
 
-    private void choose(Attendee receiver) {}
+    /** Of some who send to it, and of all others. */
+    private void choose(Attendee receiver) {
+        pass(50);
+        Supplier<Choice.Taken> taken = () -> new Choice.Taken(random.nextBoolean(), random.nextBoolean(),
+                Optional.empty(), 0);
+        Map<ConnectionId, Choice.Taken> named = present.stream()
+                .filter(sender -> receiver.isOffered(sender) && random.nextBoolean())
+                .collect(Collectors.toMap(sender -> sender.id, sender -> taken.get()));
+        Choice choice = random.nextInt(4) == 0 ? Choice.ALL : new Choice(taken.get(), named);
+
+        ChoiceCall.Outcome outcome = receiver.node.registry
+                .choose(new ChoiceCall(MovingNodes.ROOM, receiver.id, Optional.of(choice)))
+                .toCompletableFuture().join();
+
+        assertEquals(Optional.of(choice), outcome.choice(), scene);
+        model.choices.put(receiver, choice);
+    }
 
     private Attendee newcomer(String name) {
         MovingNodes.Node node = nodes.node(random.nextInt(MovingNodes.NODES));

@@ -37,6 +37,8 @@ class InvitationTest {
         JsonNode seen = ada.until("r.inbound.find((s) => s.kind === 'video' && s.framesDecoded >= 10)", LIMIT);
         TwoPeopleTest.until(grace, "document.querySelector('figure[data-connection-id] b')?.textContent === 'Ada'",
                 LIMIT);
+        TwoPeopleTest.until(grace, "document.querySelector('figure[data-connection-id] audio').currentTime > 0.5",
+                LIMIT);
         assertEquals("ada", ada.untilNotified("connection.created", ada, LIMIT).get("client_id").textValue());
 
         // The same token again: nobody gets a picture of its holder, and sound flows.
