@@ -13,6 +13,7 @@
 
   <properties>
     <test.forks>2C</test.forks>
+    <generator.skip>${skipTests}</generator.skip>
   </properties>
 
   <dependencies>
@@ -73,7 +74,7 @@
             <phase>process-test-resources</phase>
             <goals><goal>copy</goal></goals>
             <configuration>
-              <skip>${skipTests}</skip>
+              <skip>${generator.skip}</skip>
               <artifactItems>
                 <artifactItem><groupId>org.openapitools</groupId><artifactId>openapi-generator-cli</artifactId><version>7.27.0</version></artifactItem>
               </artifactItems>
@@ -121,7 +122,7 @@
             <phase>process-test-resources</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
-              <skip>${skipTests}</skip>
+              <skip>${generator.skip}</skip>
               <executable>sh</executable>
               <arguments>
                 <argument>${project.basedir}/../scripts/npm-ci</argument>

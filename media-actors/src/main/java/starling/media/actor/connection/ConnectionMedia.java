@@ -83,7 +83,7 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
     private volatile Optional<CompletionStage<Optional<FlowHistory<TrackKey>>>> lastFlows = Optional.empty();
 
     private boolean open;
-    private Effect.Connect connect;
+    private Effect.@Nullable Connect connect;
     private int maxMessageBytes;
     private final Queue<Message> messages = new ArrayDeque<>(1);
     private Effect.Restart restart;

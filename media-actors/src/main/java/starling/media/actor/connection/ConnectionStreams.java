@@ -35,6 +35,7 @@ final class ConnectionStreams {
     private WantedEncodings wanted;
     private List<RemoteTrack> peers = List.of();
 
+    @SuppressWarnings("NullAway.Init") // begin or resume comes before all else
     ConnectionStreams(ConnectionMedia media) {
         this.media = media;
         this.blocked = new BlockedTracks(media);
