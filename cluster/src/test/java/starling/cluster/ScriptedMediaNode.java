@@ -57,6 +57,9 @@ final class ScriptedMediaNode implements MediaNode {
     /** What goes on of those of whom that was said. */
     final Map<ConnectionId, Sending> restrictions = new ConcurrentHashMap<>();
 
+    /** Who need not send a picture that nobody takes. */
+    final Set<ConnectionId> spared = ConcurrentHashMap.newKeySet();
+
     /** The keys of the nodes where senders that have moved were said to be. */
     final Map<ConnectionId, Integer> located = new ConcurrentHashMap<>();
 
@@ -165,6 +168,16 @@ final class ScriptedMediaNode implements MediaNode {
     @Override
     public boolean restrict(ConnectionId connection, Sending sending) {
         restrictions.put(connection, sending);
+        return true;
+    }
+
+    @Override
+    public boolean spareUntaken(ConnectionId connection, boolean spares) {
+        if (spares) {
+            spared.add(connection);
+        } else {
+            spared.remove(connection);
+        }
         return true;
     }
 

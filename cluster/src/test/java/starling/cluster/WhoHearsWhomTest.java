@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -22,6 +23,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import starling.cluster.channel.ChannelActor;
@@ -94,6 +96,26 @@ class WhoHearsWhomTest {
                 }
             }
             expectNobodyToldTooMuch();
+        }
+    }
+
+    @Test
+    void shouldSpareSendersOnOtherNodesOnlyWhileSomebodyLeavesAPictureOut() {
+        try (MovingNodes opened = new MovingNodes(kit, 0, 500, SessionTerms.NONE)) {
+            nodes = opened;
+            model = new HearingModel();
+            Attendee sender = new Attendee(nodes, nodes.node(0), "sender", Role.SENDONLY, null);
+            enter(sender);
+            Attendee receiver = new Attendee(nodes, nodes.node(1), "receiver", Role.RECVONLY, null);
+            enter(receiver);
+
+            for (boolean takes : List.of(true, false, true)) {
+                Choice choice = new Choice(new Choice.Taken(false, takes, Optional.empty(), 0), Map.of());
+                receiver.node.registry.choose(new ChoiceCall(MovingNodes.ROOM, receiver.id, Optional.of(choice)));
+                nodes.pass(Duration.ofMinutes(1));
+
+                assertEquals(takes ? Set.of() : Set.of(sender.id), sender.node.media.spared);
+            }
         }
     }
 

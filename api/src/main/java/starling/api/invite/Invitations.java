@@ -49,6 +49,9 @@ public final class Invitations implements AuthPort {
 
     @Override
     public CompletionStage<AuthVerdict> authorize(AuthQuestion question, InetAddress client) {
+        if (!required && token(question.fields()).isEmpty()) {
+            return next.authorize(question, client);
+        }
         return queue.inTurn(client, () -> check(question, client),
                 () -> refuse(question, client, Refusal.of("BUSY too many wait to be checked: try again in a moment")));
     }

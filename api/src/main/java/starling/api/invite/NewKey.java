@@ -6,6 +6,7 @@ import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyPair;
 import java.security.SecureRandom;
@@ -33,15 +34,15 @@ public final class NewKey {
                         .orElseGet(() -> " HS256 " + secret());
         boolean exists = Files.exists(keysFile);
         String before = exists ? KeysFile.text(keysFile) : "";
-        String text = (before.isEmpty() || before.endsWith("\n") ? before : before + "\n") + line + "\n";
-        KeysFile.keys(keysFile, text);
+        String added = (before.isEmpty() || before.endsWith("\n") ? "" : "\n") + line + "\n";
+        KeysFile.keys(keysFile, before + added);
         if (privateKey.isPresent()) {
             write(privateKey.get(), true, "-----BEGIN PRIVATE KEY-----\n"
                     + Base64.getMimeEncoder(PEM_COLUMNS, new byte[]{'\n'})
                             .encodeToString(pair.orElseThrow().getPrivate().getEncoded())
                     + "\n-----END PRIVATE KEY-----\n");
         }
-        write(keysFile, !exists, text);
+        write(keysFile, !exists, added);
     }
 
     private static void write(Path file, boolean anew, String text) throws IOException {
@@ -50,7 +51,7 @@ public final class NewKey {
                 Files.createFile(file,
                         PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             }
-            Files.writeString(file, text);
+            Files.writeString(file, text, StandardOpenOption.APPEND); // a full disk must not take the other keys
         } catch (IOException e) {
             throw new IOException(file + ": cannot be written (expected: "
                     + (anew ? "a new name in a directory" : "a file") + " that this user may write to)", e);

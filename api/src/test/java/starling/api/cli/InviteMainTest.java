@@ -80,7 +80,7 @@ class InviteMainTest {
 
     @Test
     void shouldHaveCheckConfigFindAWeakSecretAndADoorForEverybody() throws Exception {
-        Files.writeString(conf, "invitation_required = false\ninvitation_keys_file = "
+        Files.writeString(conf, "invitation_optional = true\ninvitation_keys_file = "
                 + Files.writeString(dir.resolve("weak"), "a HS256 sesame"));
 
         assertEquals(CheckConfigMain.PROBLEMS,

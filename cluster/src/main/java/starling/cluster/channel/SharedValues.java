@@ -25,7 +25,7 @@ final class SharedValues {
         streaming = new StreamingDesk(book, send);
         moderation = new ModerationDesk(book, send);
         sparing = new SparingDesk(book, send);
-        all = List.of(moderation, filters, recording, spotlight, streaming, sparing);
+        all = List.of(moderation, filters, recording, spotlight, streaming);
     }
 
     FilterDesk filters() {
@@ -62,8 +62,8 @@ final class SharedValues {
             recording.heard(node, told);
         } else if (news instanceof BranchNews.Streaming told) {
             streaming.heard(node, told);
-        } else if (news instanceof BranchNews.Sparing told) {
-            sparing.heard(node, told);
+        } else if (news instanceof BranchNews.Sparing) {
+            sparing.heard(node);
         } else if (news instanceof BranchNews.ToListeners told) {
             streaming.heard(node, told);
         } else if (news instanceof BranchNews.OfSpotlight told) {

@@ -64,6 +64,7 @@ public final class LineAllocation {
             while (to < chosen.length && tracks.get(to).priority() == tracks.get(from).priority()) {
                 to++;
             }
+            long spare = spareKbps(tracks, chosen, to, paused);
             for (int step = -1; step < SourceKey.ENCODINGS; step++) {
                 for (int i = from; i < to; i++) {
                     TrackShare track = tracks.get(i);
@@ -75,13 +76,11 @@ public final class LineAllocation {
                     if (tried || fits(track, step + 1, more, targetKbps, nowNanos)) {
                         chosen[i]++;
                         total = more;
-                    } else if (to < chosen.length) {
-                        long spare = spareKbps(tracks, chosen, to, paused);
-                        if (fits(track, step + 1, more - spare, targetKbps, nowNanos)) {
-                            giveWay(tracks, chosen, to, paused);
-                            chosen[i]++;
-                            total = more - spare;
-                        }
+                    } else if (spare > 0 && fits(track, step + 1, more - spare, targetKbps, nowNanos)) {
+                        giveWay(tracks, chosen, to, paused);
+                        chosen[i]++;
+                        total = more - spare;
+                        spare = 0;
                     }
                 }
             }

@@ -364,8 +364,8 @@ final class SettingKeys {
             "Keys that sign invitations; starling invite --new-key makes the file, and changes count within 10 s. With it"
                     + " a client needs an invitation, before auth_webhook_url is asked.",
             Agreement.ALL_OR_NONE);
-    static final SettingKey<Boolean> INVITATION_REQUIRED = key("invitation_required", SettingTypes.bool(), "true",
-            "If false, auth_webhook_url alone decides on clients without a token signed by one of these keys.",
+    static final SettingKey<Boolean> INVITATION_OPTIONAL = key("invitation_optional", SettingTypes.bool(), "false",
+            "If true, auth_webhook_url alone decides on clients without a token signed by one of these keys.",
             Agreement.SAME_VALUE);
     static final SettingKey<Boolean> AUTH_WEBHOOK_LOG = key("auth_webhook_log", SettingTypes.bool(), "true",
             "Whether auth_webhook.jsonl is written. It is without auth_webhook_url, too.");

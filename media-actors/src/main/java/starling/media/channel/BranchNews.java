@@ -218,7 +218,7 @@ public sealed interface BranchNews {
         }
     }
 
-    /** Somebody in the session has chosen to leave a picture out, now or earlier; also answers {@link HubNews.Attached}. */
+    /** Somebody here has chosen to leave a picture out; said again every few seconds while that is so. */
     record Sparing(ChannelId channel, long life) implements BranchNews {
         public Sparing {
             requireNonNull(channel, "channel");

@@ -171,7 +171,7 @@ public sealed interface HubNews {
      */
     record Streaming(long life, long revision, boolean on) implements HubNews {}
 
-    /** What {@link BranchNews.Sparing} has told, which holds until the session ends; outside the numbered stream, too. */
+    /** What another branch has told by {@link BranchNews.Sparing}; outside the numbered stream, too. */
     record Sparing(long life) implements HubNews {}
 
     /** What was decided about the session's clients; outside the numbered stream, too. */

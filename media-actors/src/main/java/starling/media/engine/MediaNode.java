@@ -126,8 +126,8 @@ public interface MediaNode extends AutoCloseable {
     /** Of what the client sends only this goes on to anybody; all, until that is said. */
     boolean restrict(ConnectionId connection, Sending sending);
 
-    /** From now on the client is told to send next to nothing of its picture while nobody takes that. */
-    default boolean spareUntaken(ConnectionId connection) {
+    /** Whether the client is told to send next to nothing of its picture while nobody takes that. */
+    default boolean spareUntaken(ConnectionId connection, boolean spares) {
         return true;
     }
 

@@ -121,6 +121,7 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
                 .onMessage(FilterRequest.class, this::onFilterRequest)
                 .onMessage(BranchCommand.Moderate.class, this::onModerate)
                 .onMessage(BranchCommand.Chosen.class, this::onChosen)
+                .onMessage(BranchChoices.Timer.class, this::onChoicesTimer)
                 .onMessage(BranchCommand.Explain.class, this::onExplain)
                 .onMessage(Flush.class, this::onFlush)
                 .onMessage(UpdateDue.class, this::onUpdateDue)
@@ -285,6 +286,11 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
 
     private Behavior<BranchCommand> onChosen(BranchCommand.Chosen message) {
         choices.chosen(message);
+        return this;
+    }
+
+    private Behavior<BranchCommand> onChoicesTimer(BranchChoices.Timer message) {
+        choices.onTimer(message);
         return this;
     }
 

@@ -1,5 +1,6 @@
 package starling.media.actor.branch;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -13,11 +14,22 @@ import starling.media.channel.BranchNews;
 import starling.media.channel.HubNews;
 
 /**
- * What the members here have chosen, for who asks why something does not arrive, and whether anybody in the session has ever left a picture out: from
- * then on senders are spared what nobody takes. That has its price when somebody takes it again, which other sessions need not pay. Part of
- * {@link BranchActor}.
+ * What the members here have chosen, for who asks why something does not arrive. While anybody in the channel leaves a picture out, senders are
+ * spared what nobody takes; that has its price when somebody takes it again, which nobody is to pay at other times. Part of {@link BranchActor},
+ * whose timers it uses.
  */
 final class BranchChoices {
+    /** So often other branches hear that somebody here leaves a picture out, */
+    private static final Duration RENEWAL = Duration.ofSeconds(10);
+    /** and so long that counts: one word may be lost. */
+    private static final Duration LEASE = Duration.ofSeconds(25);
+
+    sealed interface Timer extends BranchCommand {}
+
+    private record Renew() implements Timer {}
+
+    private record Over() implements Timer {}
+
     private final BranchContext branch;
     private final ChannelMembers members;
     private final Map<ConnectionId, Choice> choices = new HashMap<>();
@@ -34,25 +46,42 @@ final class BranchChoices {
             return;
         }
         choices.put(message.receiver(), message.choice());
-        if (!sparing && message.choice().all().anyMatch(taken -> !taken.video())) {
-            sparing = true;
-            tellBookkeeping();
-            flush();
+        if (leavesAPictureOut(message.choice()) && !branch.timers().isTimerActive(Renew.class)) {
+            renew();
         }
+    }
+
+    private static boolean leavesAPictureOut(Choice choice) {
+        return choice.all().anyMatch(taken -> !taken.video());
     }
 
     /** Whatever the bookkeeping says. */
     void heard(HubNews news) {
         if (news instanceof HubNews.Sparing now && now.life() == branch.life()) {
-            sparing = true;
-            flush();
-        } else if (news instanceof HubNews.Attached && sparing) {
-            tellBookkeeping(); // it may be another one than before
+            spare();
         }
     }
 
-    private void tellBookkeeping() {
+    void onTimer(Timer timer) {
+        if (timer instanceof Over) {
+            sparing = false;
+            spared.forEach(entry -> entry.actor.tell(new StreamChange.Spared(false)));
+            spared.clear();
+        } else if (choices.values().stream().anyMatch(BranchChoices::leavesAPictureOut)) {
+            renew();
+        }
+    }
+
+    private void renew() {
         branch.node().cluster().tell(new BranchNews.Sparing(branch.channel(), branch.life()));
+        branch.later(new Renew(), RENEWAL);
+        spare();
+    }
+
+    private void spare() {
+        sparing = true;
+        branch.later(new Over(), LEASE);
+        flush();
     }
 
     /** Members may have come or gone. */
@@ -62,9 +91,10 @@ final class BranchChoices {
             return;
         }
         spared.removeIf(entry -> !entry.equals(members.here(entry.member.connectionId())));
-        for (ChannelMembers.Entry entry : members.all()) {
-            if (entry.member.sends(MediaKind.VIDEO) && spared.add(entry)) {
-                entry.actor.tell(new StreamChange.Spared());
+        for (ChannelMembers.Known sender : members.senders()) {
+            if (sender instanceof ChannelMembers.Entry entry && entry.member.sends(MediaKind.VIDEO)
+                    && spared.add(entry)) {
+                entry.actor.tell(new StreamChange.Spared(true));
             }
         }
     }

@@ -32,8 +32,8 @@ public sealed interface StreamChange extends ConnectionCommand {
     /** See {@link ChoiceCall}. */
     record Chosen(Optional<Choice> choice, CompletableFuture<ChoiceCall.Outcome> reply) implements StreamChange {}
 
-    /** Members of the channel leave pictures out: the client need not send one that nobody takes. */
-    record Spared() implements StreamChange {}
+    /** Whether members of the channel leave pictures out: then the client need not send one that nobody takes. */
+    record Spared(boolean spared) implements StreamChange {}
 
     /** The client's network has become better or worse. */
     record NetworkChanged(int unstableLevel) implements StreamChange {}

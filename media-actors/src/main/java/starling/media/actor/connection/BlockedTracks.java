@@ -19,6 +19,8 @@ final class BlockedTracks {
     private List<SendTrack> negotiated = List.of();
     /** As the media knows it. */
     private Set<TrackKey> blocked = Set.of();
+    /** Of the negotiation before: the media hears what is blocked first, while it still has those. */
+    private List<SendTrack> before = List.of();
 
     BlockedTracks(ConnectionMedia media) {
         this.media = media;
@@ -44,6 +46,7 @@ final class BlockedTracks {
 
     /** Before the media hears of these tracks. */
     void negotiated(List<SendTrack> tracks, Choice choice) {
+        before = negotiated;
         negotiated = tracks;
         follow(choice);
     }
@@ -61,7 +64,7 @@ final class BlockedTracks {
             return keptBack;
         }
         Stream<TrackKey> tracks = Stream.concat(peers.stream().map(RemoteTrack::source),
-                negotiated.stream().map(SendTrack::source));
+                Stream.concat(negotiated.stream(), before.stream()).map(SendTrack::source));
         return Stream.concat(keptBack.stream(), tracks.filter(track -> !choice.takes(track)))
                 .collect(Collectors.toUnmodifiableSet());
     }

@@ -92,7 +92,7 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
     private WantedEncodings want;
     private Integer limitVideo;
     private @Nullable Sending restrict;
-    private boolean spare;
+    private @Nullable Boolean spare;
     private NegotiatedMedia negotiate;
     private boolean close;
     private long blockedSinceNanos = Long.MAX_VALUE;
@@ -212,8 +212,8 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
     }
 
     /** See {@link MediaNode#spareUntaken}. */
-    void spareUntaken() {
-        spare = true;
+    void spareUntaken(boolean spares) {
+        spare = spares;
     }
 
     void close() {
@@ -241,7 +241,7 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
         want = null;
         limitVideo = null;
         restrict = null;
-        spare = false;
+        spare = null;
         negotiate = null;
     }
 
@@ -255,7 +255,7 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
             block = block != null && media.block(id, block) ? null : block;
             want = want != null && media.want(id, want) ? null : want;
             limitVideo = limitVideo != null && media.limitVideo(id, limitVideo) ? null : limitVideo;
-            spare = spare && !media.spareUntaken(id);
+            spare = spare != null && media.spareUntaken(id, spare) ? null : spare;
             boolean prepared = connect == null && block == null && want == null;
             negotiate = prepared && negotiate != null && media.negotiate(id, negotiate) ? null : negotiate;
             while (!messages.isEmpty() && send(messages.peek())) {
@@ -275,7 +275,7 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
 
     private boolean isHandedOver() {
         return connect == null && restart == null && lose == null && block == null && want == null && limitVideo == null
-                && restrict == null && !spare && negotiate == null && messages.isEmpty() && !close;
+                && restrict == null && spare == null && negotiate == null && messages.isEmpty() && !close;
     }
 
     private boolean begin(Effect.Connect answered) {

@@ -205,9 +205,9 @@ public final class LoopMessages {
 
     private @Nullable ClientMessage toListed(ClientMessage whole) {
         // By what the list says it has: ids that are nobody's take as long to read.
- spent += whole.bytes().length == 0 ? 0 : Byte.toUnsignedInt(whole.bytes()[0]) / IDS_PER_UNIT;
- ClientMessage message = whole.toListed();
- if (message != null) {
+        spent += whole.bytes().length == 0 ? 0 : Byte.toUnsignedInt(whole.bytes()[0]) / IDS_PER_UNIT;
+        ClientMessage message = whole.toListed();
+        if (message != null) {
             tools.counters().add(LoopCounter.MESSAGE_RECEIVERS_CHOSEN, message.receivers().count());
         }
         return message;

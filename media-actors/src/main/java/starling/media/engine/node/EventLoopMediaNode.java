@@ -341,8 +341,8 @@ public final class EventLoopMediaNode implements MediaNode {
     }
 
     @Override
-    public boolean spareUntaken(ConnectionId connection) {
-        return homes.command(connection, (loop, session) -> session.orders().spareUntaken());
+    public boolean spareUntaken(ConnectionId connection, boolean spares) {
+        return homes.command(connection, (loop, session) -> session.orders().spareUntaken(spares));
     }
 
     @Override

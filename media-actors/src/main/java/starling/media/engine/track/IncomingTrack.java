@@ -230,9 +230,9 @@ final class IncomingTrack {
         return flow == null ? limitKbps : cap.kbps(track.codec(), watched, flow.sent(), rates.kbps(), nowNanos);
     }
 
-    /** Whether it is a picture that no receiver, recording or other tap has taken for a while. */
-    boolean rests(long nowNanos) {
-        boolean taken = !isVideo() || prepared >= 0 && nowNanos < preparedUntilNanos;
+    /** Whether it is a picture that no receiver, recording or other tap has taken for a while in which it may. */
+    boolean rests(boolean may, long nowNanos) {
+        boolean taken = !may || !isVideo() || prepared >= 0 && nowNanos < preparedUntilNanos;
         for (IncomingEncoding encoding : encodings) {
             taken |= encoding.source().hasReceivers();
         }

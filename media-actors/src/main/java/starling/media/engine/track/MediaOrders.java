@@ -107,9 +107,9 @@ public final class MediaOrders {
         }
     }
 
-    /** From now on the client is to send next to nothing of a picture that nobody takes. */
-    public void spareUntaken() {
-        sparesUntaken = true;
+    /** Whether the client is to send next to nothing of a picture that nobody takes. */
+    public void spareUntaken(boolean spares) {
+        sparesUntaken = spares;
     }
 
     boolean sparesUntaken() {

@@ -165,7 +165,7 @@ public final class SessionMedia implements IncomingTrack.Feedback {
         for (IncomingTrack in : incoming.all()) {
             audioKbps += in.isVideo() ? 0 : in.kbps();
             int cap = in.isSimulcast() && !session.limits().watchedOnly() ? 0 : in.capKbps(nowNanos);
-            if (orders.sparesUntaken() && session.limits().watchedOnly() && in.rests(nowNanos)) {
+            if (in.rests(orders.sparesUntaken() && session.limits().watchedOnly(), nowNanos)) {
                 cap = UntakenPicture.KBPS;
             }
             kbps = cap > 0 && (kbps == 0 || cap < kbps) ? cap : kbps;

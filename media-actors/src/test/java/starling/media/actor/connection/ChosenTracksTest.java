@@ -110,6 +110,8 @@ class ChosenTracksTest {
         assertBlocked(ALICE + "-video");
 
         streams.negotiated(new NegotiatedMedia(List.of(), List.of()));
+        assertBlocked(ALICE + "-video");
+        streams.negotiated(new NegotiatedMedia(List.of(), List.of()));
         assertBlocked();
     }
 

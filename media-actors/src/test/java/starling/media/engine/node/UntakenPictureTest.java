@@ -15,7 +15,7 @@ class UntakenPictureTest extends SimulcastRoom {
     @Test
     void shouldRestWhileNobodyTakesItAndGoOnAtOnce() {
         SimulatedClient receiver = receiver(other, 0);
-        sender.client.session().orders().spareUntaken();
+        sender.client.session().orders().spareUntaken(true);
         send(8 * SECOND);
         assertTrue(sender.allowedBps > RESTING_BPS, "it is taken");
 
@@ -28,6 +28,18 @@ class UntakenPictureTest extends SimulcastRoom {
         want(receiver, 0);
         send(2);
         assertTrue(sender.allowedBps > RESTING_BPS, "it is taken again");
+    }
+
+    @Test
+    void shouldRestNoLongerWhenNobodyChoosesAnyMore() {
+        sender.client.session().orders().spareUntaken(true);
+        send(8 * SECOND);
+        assertEquals(RESTING_BPS, sender.allowedBps);
+
+        sender.client.session().orders().spareUntaken(false);
+        send(2 * SECOND);
+
+        assertTrue(sender.allowedBps > RESTING_BPS);
     }
 
     @Test
