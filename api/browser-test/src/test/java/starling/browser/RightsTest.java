@@ -103,11 +103,16 @@ class RightsTest {
         call(guest, "Unmute", aboutGuest());
         untilMore(guest, "audio");
 
-        api("SetRights", ",\"client_id\":\"guest\",\"rights\":{\"send_video\":false,\"send_messages\":false}");
+        ObjectNode nothing = aboutGuest();
+        nothing.putObject("rights").put("send_audio", false).put("send_video", false).put("send_messages", false);
+        call(host, "SetRights", nothing);
         untilTold(host, "rights.changed", "n.client_id === 'guest' && !n.rights.send_video");
         guest.say(CHAT, "forbidden", 1);
         expectNothing(guest, "video");
-        api("ResetRights", ",\"client_id\":\"guest\"");
+        expectNothing(guest, "audio");
+        expectRefused(guest, "ResetRights", aboutGuest());
+        api("SetRights", ",\"client_id\":\"guest\",\"rights\":{\"moderate\":true}");
+        call(guest, "ResetRights", aboutGuest());
         untilTold(guest, "rights.changed", "n.rights.send_messages");
         guest.say(CHAT, "allowed", 1);
         viewer.untilSees(guest, viewer.frames(guest) + 15, LIMIT);
