@@ -37,6 +37,10 @@ function refresh(tile) {
 async function play(tile) {
   const audio = tile.querySelector('audio');
   const button = tile.querySelector('.unmute');
+  if (tile.dataset.audio === 'none') {
+    button.hidden = true;
+    return;
+  }
   try {
     await audio.play();
     button.hidden = true;
@@ -88,6 +92,7 @@ export function showStream(stream) {
   }
   const video = tile.querySelector('video');
   if (video.srcObject !== stream) {
+    video.muted = true; // its sound comes by the audio element
     video.srcObject = stream;
   }
   refresh(tile);

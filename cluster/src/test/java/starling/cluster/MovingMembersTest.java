@@ -321,11 +321,7 @@ class MovingMembersTest {
 
             sender.move(nodes.node(1), () -> {});
             nodes.pass(Duration.ofMillis(nodes.random.nextInt(20)));
-            CompletableFuture<Integer> muted = nodes.moderate(nodes.node(2),
-                    new ModerationChange(ModerationChange.Kind.RULE,
-                            Optional.of(sender.member.clientId()), Ruling.mute(MediaKind.AUDIO, false),
-                            Optional.empty()),
-                    Optional.empty());
+            CompletableFuture<Integer> muted = mute(sender);
 
             for (int millis = 0; millis < 100; millis++) {
                 nodes.pass(Duration.ofMillis(1));
@@ -334,6 +330,31 @@ class MovingMembersTest {
             assertTrue(muted.isDone() && sender.moves == 1, scene);
             stopNodes();
         }
+    }
+
+    @Test
+    void shouldConfirmAtOnceWhatDoesNotConcernOneWhoseMoveHasStalled() {
+        begin(0, EVERYBODY, SessionTerms.NONE);
+        MovingClient mover = enter(0, Role.SENDRECV);
+        MovingClient other = enter(0, Role.SENDRECV);
+        enter(1, Role.SENDRECV);
+        mute(mover);
+        rest();
+        nodes.losing = news -> true;
+        mover.move(nodes.node(1), () -> {});
+        nodes.pass(MOMENT);
+
+        CompletableFuture<Integer> muted = mute(other);
+        nodes.pass(MOMENT);
+
+        assertEquals(1, mover.unfinished);
+        assertTrue(muted.isDone());
+    }
+
+    private CompletableFuture<Integer> mute(MovingClient client) {
+        return nodes.moderate(nodes.node(2), new ModerationChange(ModerationChange.Kind.RULE,
+                Optional.of(client.member.clientId()), Ruling.mute(MediaKind.AUDIO, false), Optional.empty()),
+                Optional.empty());
     }
 
     private void begin(int seed, int mostListed, SessionTerms terms) {

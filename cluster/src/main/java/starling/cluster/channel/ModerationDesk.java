@@ -41,7 +41,9 @@ final class ModerationDesk extends SharedValue<String> {
         if (changed) {
             put(outcome.moderation().text());
         }
-        if (outcome.problem().isPresent() || !changed && change.kind() == ModerationChange.Kind.UNMUTE) {
+        // The only call that every client may make is not to keep all nodes busy.
+        boolean idle = !changed && change.kind() == ModerationChange.Kind.UNMUTE && change.by().isPresent();
+        if (outcome.problem().isPresent() || idle) {
             return new ModerationChanged(session, outcome.problem(), Moderated.NONE, List.of());
         }
         return new ModerationChanged(session, Optional.empty(), new Moderated(revision(), value()),

@@ -8,7 +8,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import starling.core.id.ConnectionId;
 import starling.core.media.TrackKey;
 import starling.core.member.CloseReason;
 import starling.core.member.Member;
@@ -32,6 +34,8 @@ final class BranchModeration {
     private final ModerationEvents events;
     /** Answers that wait, with what they will say. Each ends by its time limit. */
     private final Map<CompletableFuture<Integer>, Integer> unconfirmed = new HashMap<>();
+    /** What went on of those who move when they set out. */
+    private final Map<ConnectionId, Sending> setOut = new HashMap<>();
     private Moderated moderated = Moderated.NONE;
     private Moderation now = Moderation.NONE;
 
@@ -84,10 +88,26 @@ final class BranchModeration {
     */
     void confirm(Supplier<Stream<Member>> moving) {
         unconfirmed.keySet().removeIf(CompletableFuture::isDone);
-        if (!unconfirmed.isEmpty() && moving.get().noneMatch(member -> now.rulings().containsKey(member.clientId()))) {
+        if (unconfirmed.isEmpty() && setOut.isEmpty()) {
+            return;
+        }
+        List<Member> underWay = moving.get().toList();
+        setOut.keySet().retainAll(underWay.stream().map(Member::connectionId).collect(Collectors.toSet()));
+        if (underWay.stream().noneMatch(this::isOutdated)) {
             unconfirmed.forEach(CompletableFuture::complete);
             unconfirmed.clear();
         }
+    }
+
+    private boolean isOutdated(Member mover) {
+        Sending sending = mover.standing(now).sending();
+        return now.of(mover.clientId()).bars() || !sending.equals(setOut.getOrDefault(mover.connectionId(), sending));
+    }
+
+    /** A member is about to move; returns what it takes along. */
+    Moderated describe(Member mover) {
+        setOut.put(mover.connectionId(), mover.standing(now).sending());
+        return moderated;
     }
 
     /** What ends the connection of one who may not enter; empty: he may. */

@@ -72,7 +72,8 @@ final class GoingMembers {
                 session.reports().createdAt(id).map(Instant::toString).orElse(""),
                 members.wanted(entry).stream().map(track -> track.source().connection()).distinct().toList(),
                 parts.filters().describe(id), branch.tally().share(bearer.equals(Optional.of(id))),
-                parts.hearing().remote().forgotten(), session.reports().past(now), session.moderation().moderated());
+                parts.hearing().remote().forgotten(), session.reports().past(now),
+                session.moderation().describe(entry.member));
         entry.actor.tell(new MemberMove.Described(entry.member.withFilters(parts.filters().ownFilters(id)),
                 new Belonging(branch.node().cluster().nodeName(), entry.moves() + 1, session.session(),
                         TimeUnit.NANOSECONDS.toMillis(entry.ageNanos(now)), branch.node().events().luggage(id), ties)));
