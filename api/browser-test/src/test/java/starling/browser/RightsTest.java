@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,6 +39,12 @@ class RightsTest {
         viewer.untilSees(guest, 5, LIMIT);
         viewer.untilHears(guest, LIMIT);
         viewer.untilHears(host, LIMIT);
+    }
+
+    /** Without a WebSocket a page that is just closed is a lost client to its node, which writes an error. */
+    @AfterEach
+    void leave() {
+        List.of(host, viewer).forEach(Participant::leave);
     }
 
     private Participant.Join as(String name, String role, int node, String rights) {
@@ -119,6 +126,7 @@ class RightsTest {
 
         assertEquals(List.of("allowed 0"), viewer.untilSaid(CHAT, 1, LIMIT));
         assertFalse(viewer.untilHeard("true", LIMIT).toString().contains("rights.changed"));
+        guest.leave();
     }
 
     @Test
@@ -149,5 +157,6 @@ class RightsTest {
         for (Participant other : List.of(host, guest, viewer)) {
             assertFalse(other.untilHeard("true", LIMIT).toString().contains(hidden.connectionId()));
         }
+        hidden.leave();
     }
 }
