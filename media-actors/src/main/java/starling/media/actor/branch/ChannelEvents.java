@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
 import starling.core.media.TransportKind;
@@ -124,10 +125,12 @@ final class ChannelEvents {
 
     /** There are more or fewer members, and no event tells of whom: one about somebody here has the new counts. */
     void recounted(SessionId session, long nowNanos) {
-        Collection<ChannelMembers.Entry> here = members.announcedHere().stream()
-                .filter(entry -> !entry.member.rights().hidden()).toList();
-        here.stream().filter(entry -> !entry.member.role().sends()).findFirst().or(() -> here.stream().findFirst())
+        visibleHere().filter(entry -> !entry.member.role().sends()).findFirst().or(() -> visibleHere().findFirst())
                 .ifPresent(entry -> updated(entry, true, session, nowNanos));
+    }
+
+    private Stream<ChannelMembers.Entry> visibleHere() {
+        return members.announcedHere().stream().filter(entry -> !entry.member.rights().hidden());
     }
 
     /** How long until {@link #update} or {@link #flush} has something to tell; {@link Long#MAX_VALUE}: they have not. */

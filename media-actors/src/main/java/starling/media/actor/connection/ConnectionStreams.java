@@ -33,7 +33,7 @@ final class ConnectionStreams {
     private WantedPictures pictures;
     /** As the media knows it. */
     private WantedEncodings wanted;
-    private List<RemoteTrack> peers = List.of();
+    private Set<ConnectionId> senders = Set.of();
 
     @SuppressWarnings("NullAway.Init") // begin or resume comes before all else
     ConnectionStreams(ConnectionMedia media) {
@@ -60,7 +60,7 @@ final class ConnectionStreams {
         blocked.resume(handover.media().orders());
         wanted = handover.media().orders().wanted();
         peersChanged(handover.signaling().peers());
-        tellMedia(senders());
+        tellMedia();
     }
 
     Handover.Wishes wishes() {
@@ -78,19 +78,14 @@ final class ConnectionStreams {
 
     /** @param tracks all that the client should receive */
     void peersChanged(List<RemoteTrack> tracks) {
-        Set<ConnectionId> before = senders();
-        peers = tracks;
-        Set<ConnectionId> senders = senders();
+        Set<ConnectionId> before = senders;
+        senders = tracks.stream().map(track -> track.source().connection()).collect(Collectors.toSet());
         former.changed(before, senders);
         blocked.peersChanged(tracks, choice);
         if (pictures.differ()) {
             pictures.retain(senders);
-            tellMedia(senders);
+            tellMedia();
         }
-    }
-
-    private Set<ConnectionId> senders() {
-        return peers.stream().map(track -> track.source().connection()).collect(Collectors.toSet());
     }
 
     /** @return the notify event by which the client hears of it, if it does */
@@ -107,11 +102,10 @@ final class ConnectionStreams {
             media.restrict(restricted.sending());
         } else if (change instanceof StreamChange.Focused focused) {
             pictures.focus(focused.speakers());
-            tellMedia(senders());
+            tellMedia();
         } else if (change instanceof StreamChange.Wished wished) {
-            Set<ConnectionId> senders = senders();
             EncodingWish.Outcome outcome = pictures.wish(wished.wish(), senders);
-            tellMedia(senders);
+            tellMedia();
             wished.reply().complete(outcome);
         } else if (change instanceof StreamChange.NetworkChanged changed) {
             return Optional.of(Notify.networkStatus(changed.unstableLevel(), now));
@@ -128,7 +122,6 @@ final class ConnectionStreams {
      * named, as the SDK tells an application nothing of a refusal but that it is one.
      */
     private ChoiceCall.Outcome choose(Optional<Choice> next) {
-        Set<ConnectionId> senders = senders();
         List<ConnectionId> missing = next.stream().flatMap(named -> named.senders().keySet().stream())
                 .filter(sender -> !senders.contains(sender) && !choice.senders().containsKey(sender)
                         && !former.has(sender))
@@ -137,12 +130,12 @@ final class ConnectionStreams {
             choice = next.get();
             blocked.follow(choice);
             pictures.choose(choice);
-            tellMedia(senders);
+            tellMedia();
         }
         return new ChoiceCall.Outcome(Optional.of(choice.among(senders)), missing);
     }
 
-    private void tellMedia(Set<ConnectionId> senders) {
+    private void tellMedia() {
         WantedEncodings now = pictures.among(senders);
         if (!now.equals(wanted)) {
             wanted = now;
