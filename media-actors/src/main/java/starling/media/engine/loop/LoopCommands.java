@@ -60,6 +60,14 @@ public final class LoopCommands {
         return run(inner) + run(fromOutside);
     }
 
+    /** The loop's thread: runs all that was offered before now, however much that is. */
+    public void catchUp() {
+        int waiting = fromOutside.size();
+        while (waiting > 0 && !fromOutside.isEmpty()) {
+            waiting -= run(fromOutside);
+        }
+    }
+
     private int run(Queue<Runnable> queue) {
         int n = 0;
         for (Runnable command = queue.poll(); command != null; command = queue.poll()) {

@@ -14,6 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import starling.core.buffer.PacketBuffer;
 import starling.core.settings.MediaIpv6;
+import starling.core.stun.StunHeader;
+import starling.core.stun.StunType;
 import starling.media.engine.LoopCounter;
 import starling.media.engine.MachineAddresses;
 import starling.media.engine.MediaCloseReason;
@@ -26,7 +28,6 @@ import starling.media.engine.relay.RelayNode;
 import starling.media.engine.route.LoopExchange;
 import starling.media.engine.route.SourceTable;
 import starling.media.engine.session.SessionTable;
-import starling.media.engine.way.FlowTable;
 import starling.media.engine.wire.BatchingUdpPort;
 import starling.media.engine.wire.ClientPorts;
 import starling.media.engine.wire.DatagramPort;
@@ -267,9 +268,22 @@ final class MediaLoop implements Runnable {
                 return n;
             }
             current.arrivalNanos = nowNanos;
+            if (asksForAllocation(current) && !tools.commands().isEmpty()) {
+                sources.flush(); // commands find nothing half forwarded, as at the beginning of a turn
+                tools.commands().catchUp();
+            }
             handle(port, source, nowNanos);
         }
         return AT_ONCE;
+    }
+
+    /**
+     * Offers do not wait for the loop, so the command that opens the client's session may not have run yet; and who is refused an
+     * allocation does not ask again. A connection over TCP needs no such care: it comes by a later command.
+     */
+    private static boolean asksForAllocation(PacketBuffer packet) {
+        return packet.length >= StunHeader.LENGTH
+                && StunHeader.type(packet.bytes, packet.offset) == StunType.ALLOCATE_REQUEST;
     }
 
     /** The same from clients that came over TCP. */

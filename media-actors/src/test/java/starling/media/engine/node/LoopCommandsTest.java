@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static starling.media.engine.node.Tracks.opus;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -64,6 +65,17 @@ class LoopCommandsTest {
         sending.turn();
         assertTrue(crossed > 0);
         assertEquals(crossed, sending.counters().get(LoopCounter.CROSS_LOOP_PACKETS));
+    }
+
+    /** The offer does not wait for the loop, and a client that is refused its allocation gives up. */
+    @Test
+    void shouldAllocateForAClientThatIsQuickerThanTheCommandThatOpensItsSession() {
+        for (int i = 0; i < 2_000; i++) {
+            receiving.loop().commands().offer(() -> {});
+        }
+        receiving.opening = receiving.loop().commands()::offer;
+
+        assertTrue(receiving.reach(new InetSocketAddress("127.0.0.9", 9), true, "00").isReached());
     }
 
     /** 40 sender reports in one packet. */

@@ -102,10 +102,12 @@ final class SimulatedClient implements IcePath {
         this.own = IceCredentials.random(random);
         this.session = new MediaSession(id, new ChannelId("room"), server, id.value(), node.certificate(),
                 node.loop().sessions(), new Events());
-        node.loop().sessions().open(session, "secret");
-        session.connect(new RemoteTransport(own.ufrag(), own.password(), "sha-256", fingerprint,
-                DataChannels.LOCAL_PORT, node.maxMessageBytes, node.roles), node.offers, node.messaging,
-                node.nowNanos());
+        node.opening.execute(() -> {
+            node.loop().sessions().open(session, "secret");
+            session.connect(new RemoteTransport(own.ufrag(), own.password(), "sha-256", fingerprint,
+                    DataChannels.LOCAL_PORT, node.maxMessageBytes, node.roles), node.offers, node.messaging,
+                    node.nowNanos());
+        });
         this.ice = newIce();
         if (relayed) {
             allocate();

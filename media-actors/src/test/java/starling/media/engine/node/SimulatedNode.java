@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import starling.core.cert.DtlsCertificate;
 import starling.core.datachannel.ChannelOffer;
@@ -78,6 +79,8 @@ final class SimulatedNode implements LoopHost, AutoCloseable {
     List<ChannelOffer> offers = List.of();
     /** Which of them are for messages to each other. */
     Optional<MessagingTerms> messaging = Optional.empty();
+    /** Opens the sessions of clients that come. */
+    Executor opening = Runnable::run;
     /** Of clients that come. */
     TransportRoles roles = TransportRoles.ANSWERED;
     /** What such clients say that they take. */
