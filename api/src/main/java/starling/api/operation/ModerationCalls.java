@@ -71,8 +71,7 @@ record ModerationCalls(ModerationOperations moderation) {
 
             @Override
             public CompletionStage<JsonNode> answer(ObjectNode body, Member client) {
-                return change(parameters.echo(body), read,
-                        Optional.of(new ModerationChange.Caller(client.clientId(), client.rights())));
+                return change(parameters.echo(body), read, caller(client));
             }
         };
     }
@@ -96,6 +95,32 @@ record ModerationCalls(ModerationOperations moderation) {
                     }
                     return wanted.kind() == Kind.READ ? body.setAll(done.outcome().moderation().json()) : body;
                 });
+    }
+
+    /**
+     * An operation of the application that moderators may call, too. They name nothing but their channel, and are told nothing of the
+     * node.
+     */
+    Operation alsoForModerators(Operation operation) {
+        return new Operation(operation.target(), operation.reads(), operation.parameters(), new Operation.Call() {
+            @Override
+            public CompletionStage<JsonNode> answer(ObjectNode body, String caller) {
+                return operation.call().answer(body, caller);
+            }
+
+            @Override
+            public CompletionStage<JsonNode> answer(ObjectNode body, Member client) {
+                ObjectNode channel = Ids.OF_CHANNEL.echo(body);
+                // Only moderators may read what was decided, and only the bookkeeping knows who is one now.
+                return change(channel.deepCopy(), any -> new Wanted(Kind.READ, Ruling.NONE), caller(client))
+                        .thenCompose(permitted -> operation.call().answer(channel.deepCopy(), ""))
+                        .thenApply(done -> channel);
+            }
+        });
+    }
+
+    private static Optional<ModerationChange.Caller> caller(Member client) {
+        return Optional.of(new ModerationChange.Caller(client.clientId(), client.rights()));
     }
 
     private static OperationException refusal(ModerationChange.Problem problem) {

@@ -39,14 +39,15 @@ record RecordingCalls(Owner owner, AllMembers members, RecordingOperations recor
     private static final String STOP = "StopRecording";
     private static final int MOST_NAMED = 10;
 
-    List<Operation> all() {
+    List<Operation> all(ModerationCalls moderation) {
         Parameters start = Parameters.of(Ids.CHANNEL,
                 Parameters.Parameter.optional("expire_time", Parameters.Type.INTEGER),
                 Parameters.Parameter.optional("split_duration", Parameters.Type.INTEGER),
                 Parameters.Parameter.optional("split_only", Parameters.Type.BOOLEAN),
                 Parameters.Parameter.optional("metadata", Parameters.Type.ANY),
                 Parameters.Parameter.oneOfOrNone("format", RecordingFormat.texts()));
-        return List.of(changing(TODAY + START, start, this::start), changing(TODAY + STOP, Ids.OF_CHANNEL, this::stop),
+        return List.of(moderation.alsoForModerators(changing(TODAY + START, start, this::start)),
+                moderation.alsoForModerators(changing(TODAY + STOP, Ids.OF_CHANNEL, this::stop)),
                 legacy(START, start), legacy(STOP, Ids.OF_CHANNEL));
     }
 

@@ -58,16 +58,17 @@ public final class TargetDispatcher {
         Owner owner = new Owner(channels, node);
         AllMembers members = channels.members();
         InstantSource clock = InstantSource.system();
+        ModerationCalls moderation = new ModerationCalls(channels.moderation());
         return Stream.of(new ClusterCalls(cluster, node).all(), new DrainCalls(node.drain()).all(),
                 new ConnectionCalls(owner, members).all(), new SessionCalls(owner, members).all(),
                 new PictureCalls(owner, members, channels.filters(), node).all(),
                 new SpotlightCalls(owner, channels).all(), new ChoiceCalls(owner, members).all(),
                 new FilterCalls(owner, channels.filters()).all(), new MetadataCalls(owner, members, node).all(),
-                new RecordingCalls(owner, members, channels.recordings(), clock).all(),
+                new RecordingCalls(owner, members, channels.recordings(), clock).all(moderation),
                 new ForwardingCalls(owner, node.forwarding()).all(), new CaptureCalls(members).all(),
                 new AudioStreamingCalls(owner, channels, node.streams()).all(),
                 new StatisticsCalls(owner, members, node, clock).all(), new RtcStatsCalls(owner, members, node).all(),
-                new DiagnosisCalls(members, clock).all(), new ModerationCalls(channels.moderation()).all(),
+                new DiagnosisCalls(members, clock).all(), moderation.all(),
                 List.of(new MoveCalls(channels).operation(), new StatsReport(cluster, node, webhooks).operation()))
                 .flatMap(List::stream).toList();
     }

@@ -96,4 +96,24 @@ class ModerationOperationTest {
         callAs(new Rights(true, true, true, true, false), RpcMethod.MUTE, alice);
         assertTrue(decided().contains("{'client_id':'alice','muted':{'audio'"), this::decided);
     }
+
+    @Test
+    void shouldLetOnlyModeratorsRecordAndOnlyAsTheNodeDoesIt() {
+        Rights moderator = new Rights(true, true, true, true, false);
+        ObjectNode wishes = Json.object().put("split_duration", 1).put("channel_id", "elsewhere");
+        RpcResult done = new RpcResult.Done(Json.object().put("channel_id", "room"));
+
+        assertTrue(callAs(Rights.USUAL, RpcMethod.START_RECORDING, wishes).toString().contains("no moderator"));
+        assertEquals(done, callAs(moderator, RpcMethod.START_RECORDING, wishes));
+        assertTrue(callAs(Rights.USUAL, RpcMethod.STOP_RECORDING, wishes).toString().contains("no moderator"));
+        JsonNode recording = api.call("Sora_20231220.StopRecording",
+                Optional.of("{\"channel_id\":\"room\"}".getBytes(StandardCharsets.UTF_8))).toCompletableFuture().join()
+                .body();
+        assertTrue(recording.has("recording_id") && !recording.has("split_duration"), recording::toString);
+
+        callAs(moderator, RpcMethod.START_RECORDING, wishes);
+        assertEquals(done, callAs(moderator, RpcMethod.STOP_RECORDING, wishes));
+        call("SetRights", ",'client_id':'bob','rights':{'moderate':false}");
+        assertTrue(callAs(moderator, RpcMethod.START_RECORDING, wishes).toString().contains("no moderator"));
+    }
 }

@@ -24,7 +24,9 @@ public enum RpcMethod {
     RESET_RIGHTS("starling/ResetRights", "Starling_20261226.ResetRights"), //
     REMOVE_CLIENT("starling/RemoveClient", "Starling_20261226.RemoveClient"), //
     LOCK_CHANNEL("starling/LockChannel", "Starling_20261226.LockChannel"), //
-    GET_MODERATION("starling/GetModeration", "Starling_20261226.GetModeration");
+    GET_MODERATION("starling/GetModeration", "Starling_20261226.GetModeration"), //
+    START_RECORDING("starling/StartRecording", "Sora_20231220.StartRecording"), //
+    STOP_RECORDING("starling/StopRecording", "Sora_20231220.StopRecording");
 
     private final String name;
     private final String target;
