@@ -34,6 +34,7 @@
   <build>
     <resources>
       <resource><directory>src/main/resources</directory><filtering>true</filtering></resource>
+      <resource><directory>src/main/pages</directory><targetPath>pages</targetPath></resource>
     </resources>
     <plugins>
       <plugin>

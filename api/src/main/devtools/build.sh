@@ -9,6 +9,8 @@ out=$target/classes/devtools
 "$src/../../../../scripts/npm-ci" "$src" "$npm_dir"
 rm -rf "$out"
 mkdir -p "$out/vendor"
-cp "$src"/*.html "$src"/*.css "$src"/*.js "$src"/*.svg "$out/"
+cp "$src"/*.html "$src"/*.css "$src"/*.js "$src/ja.json" "$out/"
+# Others may have linked to it here.
+cp "$src/../pages/shared/icon.svg" "$out/"
 cp "$npm_dir/node_modules/sora-js-sdk/dist/sora.js" "$out/vendor/sora.js"
 cp "$npm_dir/node_modules/sora-js-sdk/LICENSE" "$out/vendor/sora.LICENSE.txt"

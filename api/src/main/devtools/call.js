@@ -1,15 +1,16 @@
 // One call from connect to its end. It outlives the node that serves it: then it goes on through another one.
 
 import * as channel from './channel.js';
-import * as endings from './endings.js';
 import * as figures from './figures.js';
 import * as line from './line.js';
 import * as log from './log.js';
 import * as messages from './messages.js';
-import * as nodes from './nodes.js';
 import * as own from './own.js';
 import * as reach from './reach.js';
 import { connectionFor } from './sdk.js';
+import * as endings from './shared/endings.js';
+import * as nodes from './shared/nodes.js';
+import { t } from './shared/words.js';
 import { byId, say, setState, setText } from './show.js';
 import * as sources from './sources.js';
 import { Sampler } from './stats.js';
@@ -29,7 +30,7 @@ export const current = () => (call?.connection ? { connection: call.connection, 
 
 export async function start(wanted) {
   say('');
-  setState('connecting', 'connecting…');
+  setState('connecting', t('connecting…'));
   const mine = { wanted, source: null, connection: null, attempts: 0, stop: () => {} };
   call = mine;
   messages.clear();
@@ -38,7 +39,7 @@ export async function start(wanted) {
     mine.source = wanted.sends ? await sources.open(wanted) : null;
   } catch (e) {
     if (call === mine) {
-      end('failed', e.name === 'NotAllowedError' ? 'The browser did not allow the camera or microphone.' : e.message);
+      end('failed', e.name === 'NotAllowedError' ? t('The browser did not allow the camera or microphone.') : e.message);
     }
     return;
   }
@@ -54,10 +55,10 @@ export async function start(wanted) {
 /** Says goodbye first, so that the others need not wait for a timeout. */
 export async function leave() {
   const mine = call;
-  if (mine === null) {
+  if (mine === null || byId('state').dataset.state === 'disconnecting') {
     return;
   }
-  setState('disconnecting', 'disconnecting…');
+  setState('disconnecting', t('disconnecting…'));
   mine.stop();
   const { connection } = mine;
   mine.connection = null;
@@ -132,22 +133,22 @@ function onIce(mine, ice) {
 }
 
 function up(mine, connection) {
-  setState('connected');
+  setState('connected', t('connected'));
   const [contacted, served] = [connection.contactSignalingUrl, connection.connectedSignalingUrl].map((url) => new URL(url));
-  setText('node', contacted.host === served.host ? served.host : `${served.host}, redirected from ${contacted.host}`);
+  setText('node', contacted.host === served.host ? served.host : t('{served}, redirected from {contacted}', { served: served.host, contacted: contacted.host }));
   byId('node').title = served.href;
   setText('connection-id', connection.connectionId);
   own.setId(connection.connectionId);
   byId('nobody').textContent = mine.wanted.role === 'sendonly'
-    ? 'Sending only: the others are not shown.'
-    : 'Nobody else is here. Open this page in a second window, or send the link to somebody.';
+    ? t('Sending only: the others are not shown.')
+    : t('Nobody else is here. Open this page in a second window, or send the link to somebody.');
   if (mine.lostAt !== undefined) {
-    say(`Connected again after ${((performance.now() - mine.lostAt) / 1000).toFixed(1)} s, by ${served.host}.`, 'info');
+    say(t('Connected again after {seconds} s, by {node}.', { seconds: ((performance.now() - mine.lostAt) / 1000).toFixed(1), node: served.host }), 'info');
   }
   Object.assign(mine, { attempts: 0, lostAt: undefined, isUp: true });
   const [sampler, node] = [new Sampler(connection.pc), new line.NodeView(connection, mine.wanted.api)];
   const timer = setInterval(() => refresh(mine, connection, sampler, node), 1000);
-  const unfollow = nodes.follow(served.href);
+  const unfollow = nodes.follow(served.href, 'devtools');
   mine.stop = () => {
     clearInterval(timer);
     unfollow();
@@ -179,8 +180,8 @@ function over(mine, connection, { text, again, normal, unreached }) {
   }
   clear(mine);
   mine.lostAt ??= performance.now();
-  setState('connecting', 'connecting again…');
-  say(`${words} Connecting again…`, 'info');
+  setState('connecting', t('connecting again…'));
+  say(`${words} ${t('Connecting again…')}`, 'info');
   const wait = WAITS[Math.min(mine.attempts++, WAITS.length - 1)];
   const timer = setTimeout(() => enter(mine, nodes.urls(mine.wanted.urls)), wait);
   mine.stop = () => clearTimeout(timer);
@@ -194,7 +195,7 @@ function clear(mine) {
   figures.clear();
   messages.close();
   own.setId('');
-  byId('nobody').textContent = 'Not connected.';
+  byId('nobody').textContent = t('Not connected.');
 }
 
 function end(state, words, kind) {
@@ -202,6 +203,6 @@ function end(state, words, kind) {
   call.source?.stop();
   call = null;
   own.hide();
-  setState(state, 'not connected');
+  setState(state, t('not connected'));
   say(words, kind);
 }

@@ -1,7 +1,8 @@
 // What the server tells of the channel: who is there, how many, whether it is recorded.
 
 import * as focus from './focus.js';
-import { nameOf } from './names.js';
+import { nameOf } from './shared/names.js';
+import { t } from './shared/words.js';
 import { byId, setText } from './show.js';
 import * as tiles from './tiles.js';
 
@@ -13,9 +14,9 @@ function setRecording(id) {
 
 /** In words, also for who cannot see the pictures. */
 function showFocus(connectionId) {
-  const names = focus.all().map((id) => (id === connectionId ? 'you' : tiles.nameFor(id)));
+  const names = focus.all().map((id) => (id === connectionId ? t('you') : tiles.nameFor(id)));
   byId('focus').hidden = false;
-  byId('focus').querySelector('b').textContent = names.join(', ') || 'nobody';
+  byId('focus').querySelector('b').textContent = names.join(', ') || t('nobody');
 }
 
 /** @param connectionId one's own */

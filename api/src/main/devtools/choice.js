@@ -1,6 +1,7 @@
 // Whose sound and picture this browser takes: the switches on the tiles are the choice, which the server is told as a whole.
 
 import * as api from './api.js';
+import { t } from './shared/words.js';
 
 const container = document.getElementById('tiles');
 const tiles = () => [...container.querySelectorAll('figure[data-connection-id]')];
@@ -28,13 +29,13 @@ async function tell(connection, apiUrl, choice) {
   const method = connection.rpcMethods.find((name) => /[/.]Choose$/.test(name));
   if (method) {
     await connection.rpc(method, choice).catch(() => {
-      throw new Error('The server has not taken the choice: try again.'); // the SDK does not pass on why
+      throw new Error(t('The server has not taken the choice: try again.')); // the SDK does not pass on why
     });
     return;
   }
   const body = { channel_id: connection.channelId, connection_id: connection.connectionId, ...choice };
   await api.call(api.urlFor(connection, apiUrl), 'Starling_20261226.Choose', body).catch((e) => {
-    throw new Error(`The auth webhook's rpc_methods does not name starling/Choose, and ${e.message}`);
+    throw new Error(t('rpc_methods of the auth webhook does not name {method}, and {why}', { method: 'starling/Choose', why: e.message }));
   });
 }
 

@@ -1,6 +1,7 @@
 // Asks the server to send somebody's picture in another simulcast encoding.
 
 import * as api from './api.js';
+import { t } from './shared/words.js';
 
 const OPERATION = 'RequestSimulcastRid';
 
@@ -15,6 +16,6 @@ export async function request(connection, apiUrl, sender, rid) {
     channel_id: connection.channelId, receiver_connection_id: connection.connectionId, sender_connection_id: sender, rid,
   };
   await api.call(api.urlFor(connection, apiUrl), `Sora_20251217.${OPERATION}`, body).catch((e) => {
-    throw new Error(`Choose before you connect: the auth webhook's rpc_methods does not name ${OPERATION}, and ${e.message}`);
+    throw new Error(t("Choose before you connect: the auth webhook's rpc_methods does not name {method}, and {why}", { method: OPERATION, why: e.message }));
   });
 }

@@ -1,6 +1,7 @@
 // The tables below the pictures, and a few words on each picture, from the statistics of the last second.
 
 import * as line from './line.js';
+import { t } from './shared/words.js';
 import { byId } from './show.js';
 import { summaries } from './stats.js';
 import * as tiles from './tiles.js';
@@ -11,17 +12,17 @@ const percent = (value) => (value === undefined ? '' : `${(value * 100).toFixed(
 const rate = (value) => (value === undefined ? '–' : `${value.toFixed(0)} kbit/s`);
 
 export function showTransport(transport, pc) {
-  const facts = [['state', `${pc.connectionState}, ICE ${pc.iceConnectionState}`]];
+  const facts = [[t('state'), `${pc.connectionState}, ICE ${pc.iceConnectionState}`]];
   if (transport) {
     facts.push(
-      ['transport', transport.way],
-      ['round trip', milliseconds(transport.rtt) || '–'],
-      ['sending', rate(transport.sent)],
-      ['receiving', rate(transport.received)],
-      ['may send', rate(transport.available)],
-      ['TURN server', transport.server || '–'],
-      ['from', transport.local],
-      ['to', transport.remote],
+      [t('transport'), transport.way],
+      [t('round trip'), milliseconds(transport.rtt) || '–'],
+      [t('sending'), rate(transport.sent)],
+      [t('receiving'), rate(transport.received)],
+      [t('may send'), rate(transport.available)],
+      [t('TURN server'), transport.server || '–'],
+      [t('from'), transport.local],
+      [t('to'), transport.remote],
       ['DTLS', transport.dtls || '–'],
       ['SRTP', transport.srtp?.replace('SRTP_', '') || '–'],
     );
@@ -45,7 +46,7 @@ export function showStreams(streams, pictures) {
     row.dataset.kind = s.kind;
     row.title = s.detail;
     const cells = [
-      s.direction === 'out' ? '▶' : '◀', s.direction === 'out' ? 'you' : tiles.nameFor(s.participant), [s.kind, s.rid].filter(Boolean).join(' '), s.codec,
+      s.direction === 'out' ? '▶' : '◀', s.direction === 'out' ? t('you') : tiles.nameFor(s.participant), [s.kind, s.rid].filter(Boolean).join(' '), s.codec,
       digits(s.kbps), digits(s.fps), s.picture, digits(s.packets), digits(s.lost), percent(s.loss), milliseconds(s.jitter),
       milliseconds(s.rtt), digits(s.nack), digits(s.pli), digits(s.freezes),
     ];

@@ -1,5 +1,7 @@
 // Who has the focus in a channel with spotlight, as the server said it last.
 
+import { t } from './shared/words.js';
+
 /** By connection id: the word for it. */
 const focused = new Map();
 
@@ -17,7 +19,7 @@ function markAll() {
 
 export function onNotify(event) {
   if (event.event_type === 'spotlight.focused') {
-    focused.set(event.connection_id, event.fixed ? 'focus, fixed' : 'focus');
+    focused.set(event.connection_id, event.fixed ? t('focus, fixed') : t('focus'));
   } else {
     focused.delete(event.connection_id);
   }

@@ -1,6 +1,7 @@
 // The line from the node to this browser over the last minute: what the node thinks that it carries, and what arrives.
 
 import * as api from './api.js';
+import { t } from './shared/words.js';
 
 const SAMPLES = 60;
 /** Failures in a row; then the node does not let this page ask. */
@@ -8,12 +9,12 @@ const PATIENCE = 3;
 /** Of the most that has arrived: a line that carries more than this is drawn at the top. */
 const AMPLE = 2.5;
 const WORDS = {
-  asked: 'as asked',
+  asked: t('as asked'),
   no_simulcast: '',
-  not_sent: 'no larger sent',
-  line: 'thin line',
-  waiting_for_key_frame: 'awaits key frame',
-  nothing_asked: 'not asked for',
+  not_sent: t('no larger sent'),
+  line: t('thin line'),
+  waiting_for_key_frame: t('awaits key frame'),
+  nothing_asked: t('not asked for'),
 };
 
 const DEFAULT_SIGNALING_PORT = '5000';

@@ -1,5 +1,7 @@
 // The signaling log: every message of the SDK, newest at the bottom, at most 500 of them.
 
+import { t } from './shared/words.js';
+
 const LIMIT = 500;
 const list = document.getElementById('log');
 const count = document.getElementById('log-count');
@@ -53,7 +55,7 @@ export function add(way, title, data, transport = '') {
   while (list.childElementCount > LIMIT) {
     list.firstElementChild.remove();
   }
-  count.textContent = `${++total} messages`;
+  count.textContent = t('{count} messages', { count: ++total });
   if (atEnd) {
     list.scrollTop = list.scrollHeight;
   }

@@ -8,6 +8,7 @@ import * as log from './log.js';
 import * as messages from './messages.js';
 import * as own from './own.js';
 import * as settings from './settings.js';
+import { offerOther, t } from './shared/words.js';
 import { byId, say } from './show.js';
 import * as tiles from './tiles.js';
 import * as whip from './whip.js';
@@ -52,10 +53,10 @@ function take(input) {
   choice.change(input, connection, api).then(() => say(''), (e) => say(e.message));
 }
 
-async function copy(text, what) {
+async function copy(text, done) {
   try {
     await navigator.clipboard.writeText(text);
-    say(`${what} copied.`, 'info');
+    say(done, 'info');
   } catch {
     say(text, 'info');
   }
@@ -67,9 +68,9 @@ byId('form').addEventListener('submit', (event) => {
 });
 byId('form').addEventListener('change', settings.adapt);
 byId('form').addEventListener('input', whip.show);
-byId('whip-copy').addEventListener('click', () => copy(byId('whip-url').value, 'Server'));
+byId('whip-copy').addEventListener('click', () => copy(byId('whip-url').value, t('Server copied.')));
 byId('disconnect').addEventListener('click', call.leave);
-byId('share').addEventListener('click', () => copy(settings.link(), 'Link'));
+byId('share').addEventListener('click', () => copy(settings.link(), t('Link copied.')));
 byId('tiles').addEventListener('change', (e) => (e.target.closest('.takes') ? take(e.target) : choose(e.target)));
 byId('mute-audio').addEventListener('click', (e) => own.toggle(e.currentTarget, 'audio'));
 byId('mute-video').addEventListener('click', (e) => own.toggle(e.currentTarget, 'video'));
@@ -78,14 +79,15 @@ byId('say').addEventListener('submit', (event) => {
   messages.send(call.current()?.connection);
 });
 byId('log-clear').addEventListener('click', log.clear);
-byId('log-copy').addEventListener('click', () => copy(log.text(), 'Log'));
+byId('log-copy').addEventListener('click', () => copy(log.text(), t('Log copied.')));
 addEventListener('pagehide', call.leave);
 
+offerOther(byId('language'));
 codecs.mark();
 const { connect: atOnce } = settings.preset(location.search);
 settings.adapt();
 whip.show();
-byId('nobody').textContent = 'Not connected.';
+byId('nobody').textContent = t('Not connected.');
 // Says what is wrong with an address before anybody presses a button.
 const read = wanted();
 if (atOnce && read) {

@@ -1,6 +1,7 @@
 // What clients say to each other by data channel.
 
 import { clock } from './log.js';
+import { t } from './shared/words.js';
 import { byId, say } from './show.js';
 import * as tiles from './tiles.js';
 
@@ -28,7 +29,7 @@ function readable(bytes) {
   try {
     return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
   } catch {
-    return `${bytes.byteLength} bytes that are no text`;
+    return t('{count} bytes that are no text', { count: bytes.byteLength });
   }
 }
 
@@ -48,7 +49,7 @@ export function open(offered, labels) {
 export function onMessage({ label, data }) {
   const header = channels.get(label)?.header?.[0].length ?? 0;
   const sender = readable(data.slice(0, header));
-  add(label, header > 0 ? tiles.nameFor(sender) : 'somebody', readable(data.slice(header)));
+  add(label, header > 0 ? tiles.nameFor(sender) : t('somebody'), readable(data.slice(header)));
 }
 
 /** What stands in the panel. */
@@ -57,10 +58,10 @@ export async function send(connection) {
   try {
     await connection.sendMessage(label, new TextEncoder().encode(text));
   } catch (e) {
-    say(`Not sent on ${label}: ${e.message}`);
+    say(t('Not sent on {label}: {why}', { label, why: e.message }));
     return;
   }
-  add(label, 'you', text);
+  add(label, t('you'), text);
   byId('say-text').value = '';
 }
 

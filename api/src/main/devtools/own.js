@@ -1,8 +1,11 @@
 // The tile with one's own picture.
 
 import * as focus from './focus.js';
+import { t } from './shared/words.js';
 import { byId } from './show.js';
 
+/** While it is on, and while it is off. */
+const TEXTS = { audio: [t('mute'), t('unmute')], video: [t('stop picture'), t('start picture')] };
 const tile = byId('own');
 let stream = null;
 
@@ -10,12 +13,17 @@ export function show(source, wanted) {
   stream = source?.stream ?? null;
   tile.hidden = !wanted.sends;
   tile.querySelector('video').srcObject = stream;
-  tile.querySelector('figcaption b').textContent = wanted.name === '' ? 'You' : `You (${wanted.name})`;
+  tile.querySelector('figcaption b').textContent = wanted.name === '' ? t('You') : t('You ({name})', wanted);
   tile.dataset.video = wanted.video ? 'yes' : 'none';
-  for (const [id, on] of [['mute-audio', wanted.audio], ['mute-video', wanted.video]]) {
-    byId(id).setAttribute('aria-pressed', 'false');
-    byId(id).hidden = !on;
+  for (const kind of Object.keys(TEXTS)) {
+    mark(byId(`mute-${kind}`), kind, false);
+    byId(`mute-${kind}`).hidden = !wanted[kind];
   }
+}
+
+function mark(button, kind, off) {
+  button.toggleAttribute('data-off', off);
+  button.textContent = TEXTS[kind][Number(off)];
 }
 
 export function setId(connectionId) {
@@ -31,9 +39,9 @@ export function hide() {
 
 /** Sends silence or a black picture, or no longer. */
 export function toggle(button, kind) {
-  const off = button.getAttribute('aria-pressed') !== 'true';
-  button.setAttribute('aria-pressed', String(off));
-  stream?.getTracks().filter((t) => t.kind === kind).forEach((t) => {
-    t.enabled = !off;
+  const off = !button.hasAttribute('data-off');
+  mark(button, kind, off);
+  stream?.getTracks().filter((track) => track.kind === kind).forEach((track) => {
+    track.enabled = !off;
   });
 }

@@ -1,5 +1,7 @@
 // Where the server wants the browser's media, in words for whoever looks after its firewall.
 
+import { t } from './shared/words.js';
+
 function ports(offer) {
   return offer.config.iceServers.flatMap((server) => server.urls).map((url) => {
     const [, scheme, port, transport] = /^(turns?):(.+)\?transport=(.+)$/.exec(url);
@@ -9,11 +11,11 @@ function ports(offer) {
 
 /** ICE has failed, or the server has heard nothing. */
 export function unreached(offer) {
-  return `No media gets through: the browser has tried ${ports(offer)}. Open these ports in the firewall of the server, or correct its ipv4_address. `
-    + 'On another machine, starling check-address tells which of them are closed.';
+  return [t('No media gets through: the browser has tried {ports}. Open these ports in the firewall of the server, or correct its ipv4_address.', { ports: ports(offer) }),
+    t('On another machine, starling check-address tells which of them are closed.')].join(' ');
 }
 
 /** ICE has failed in the middle of a call. */
 export function lost(offer) {
-  return `Connection lost: nothing comes from the server any more. Its media ports are ${ports(offer)}.`;
+  return t('Connection lost: nothing comes from the server any more. Its media ports are {ports}.', { ports: ports(offer) });
 }

@@ -1,5 +1,7 @@
 // The form's fields, and their places in the page's address: every field can be preset by a query parameter.
 
+import { t } from './shared/words.js';
+
 const TEXT = ['channel', 'name', 'codec', 'bitrate', 'size', 'fps', 'audioBitrate', 'simulcastRequestRid', 'spotlightNumber', 'spotlightFocusRid',
   'spotlightUnfocusRid', 'dataChannelSignaling', 'ignoreDisconnectWebSocket', 'labels', 'api', 'clientId', 'bundleId', 'metadata'];
 /** Of these, what tells who one is. */
@@ -58,7 +60,7 @@ function parsed(metadata) {
   try {
     return metadata === '' ? undefined : JSON.parse(metadata);
   } catch (e) {
-    throw new Error(`The metadata is no JSON: ${metadata} (${e.message})`);
+    throw new Error(t('The metadata is no JSON: {metadata} ({why})', { metadata, why: e.message }));
   }
 }
 

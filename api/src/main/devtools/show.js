@@ -12,10 +12,19 @@ export function setState(name, text) {
   state.dataset.state = name;
   state.querySelector('b').textContent = text ?? name;
   const open = name !== 'idle' && name !== 'failed';
+  const [gone, there] = (open ? ['connect', 'disconnect'] : ['disconnect', 'connect']).map(byId);
+  const hadFocus = byId('form').contains(document.activeElement);
+  if (open !== byId('fields').disabled) {
+    byId('asked').open = !open;
+  }
   byId('fields').disabled = open;
-  byId('connect').hidden = open;
-  byId('disconnect').hidden = !open;
-  byId('disconnect').disabled = name === 'disconnecting';
+  document.body.toggleAttribute('data-open', open);
+  there.hidden = false;
+  if (hadFocus && !gone.hidden) {
+    there.focus({ preventScroll: true });
+    scrollTo(0, 0);
+  }
+  gone.hidden = true;
 }
 
 /** @param kind 'error' or 'info' */
@@ -24,4 +33,7 @@ export function say(text, kind = 'error') {
   message.hidden = text === '';
   message.dataset.kind = kind;
   message.textContent = text;
+  if (kind === 'error' && text !== '') {
+    message.scrollIntoView({ block: 'nearest' });
+  }
 }

@@ -1,5 +1,7 @@
 // Where the outgoing picture and sound come from: a camera and microphone, or a generated picture and tone.
 
+import { t } from './shared/words.js';
+
 const COLOURS = ['#f5f5f5', '#e9d94a', '#45cfd8', '#54c255', '#c350c0', '#d64541', '#3557c7'];
 
 // A worker's timer keeps its rate when the page is in the background.
@@ -96,7 +98,7 @@ function testTone() {
 
 async function camera(settings) {
   if (!navigator.mediaDevices) {
-    throw new Error('The browser gives a camera only to pages from https:// or localhost. Use the test picture here.');
+    throw new Error(t('The browser gives a camera only to pages from https:// or localhost. Use the test picture here.'));
   }
   const stream = await navigator.mediaDevices.getUserMedia({
     video: settings.video && {
@@ -110,7 +112,7 @@ async function camera(settings) {
       autoGainControl: settings.processing,
     },
   });
-  return { stream, stop: () => stream.getTracks().forEach((t) => t.stop()) };
+  return { stream, stop: () => stream.getTracks().forEach((track) => track.stop()) };
 }
 
 /** Opens the chosen source: `{ stream, stop() }`. A stream without tracks stands for "sends nothing". */

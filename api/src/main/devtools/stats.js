@@ -1,5 +1,7 @@
 // Turns two getStats() reports a second apart into the figures on the page.
 
+import { t } from './shared/words.js';
+
 function codecName(report, id) {
   const codec = id && report.get(id);
   return codec ? codec.mimeType.split('/')[1] : '';
@@ -133,7 +135,7 @@ export function summaries(streams) {
   return streams.filter((s) => s.kbps !== undefined).map((s) => {
     const name = s.rid ?? s.codec;
     if (s.rid && s.kbps === 0) {
-      return `${name} is not sent`;
+      return t('{name} is not sent', { name });
     }
     const picture = s.kind === 'video' ? ` ${s.picture} ${s.fps?.toFixed(0) ?? 0} fps` : '';
     return `${name}${picture} ${s.kbps.toFixed(0)} kbit/s`;

@@ -2,6 +2,7 @@
 
 import * as choice from './choice.js';
 import * as focus from './focus.js';
+import { t } from './shared/words.js';
 
 const container = document.getElementById('tiles');
 const template = document.getElementById('tile');
@@ -12,7 +13,7 @@ const rids = new Map();
 let asked = '';
 
 function nameOf(connectionId) {
-  return names.get(connectionId) ?? 'Guest';
+  return names.get(connectionId) ?? t('Guest');
 }
 
 function find(connectionId) {

@@ -118,6 +118,26 @@ const commands = {
     await page(name).click(selector);
   },
 
+  async press({ page: name, keys }) {
+    await page(name).keyboard.press(keys);
+  },
+
+  async type({ page: name, text }) {
+    await page(name).keyboard.type(text);
+  },
+
+  async emulate({ page: name, width, height, dark }) {
+    await page(name).setViewportSize({ width, height });
+    await page(name).emulateMedia({ colorScheme: dark ? 'dark' : 'light' });
+  },
+
+  /** What axe finds against WCAG and its own good practice, a line each. */
+  async axe({ page: name }) {
+    await page(name).evaluate(load('axe-core').source);
+    const { violations } = await page(name).evaluate(() => globalThis.axe.run({ preload: false, resultTypes: ['violations'] }));
+    return violations.flatMap(({ impact, id, nodes }) => nodes.map((node) => `${impact} ${id} ${node.target}: ${node.failureSummary}`));
+  },
+
   async screenshot({ page: name, path }) {
     await page(name).screenshot({ path });
   },

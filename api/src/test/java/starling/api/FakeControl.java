@@ -205,7 +205,7 @@ public final class FakeControl implements NodeControl {
     public CompletionStage<List<NodeOverview>> overview() {
         return CompletableFuture.completedStage(List.of(new NodeOverview("node-01@127.0.0.1", "2026.1.0",
                 NodeStatus.State.READY, NodeMode.NORMAL, false,
-                new NodeOverview.Clients(7, 10, 1, List.of(new NodeOverview.ChannelShare("<b>room</b>", 7))),
+                new NodeOverview.Clients(7, 10, 1, List.of(new NodeOverview.ChannelShare("<b>room</b>", 7, false))),
                 new NodeOverview.LedgerShare("leader", 3, 12, "node-01@127.0.0.1"),
                 List.of(new NodeOverview.RelayEdge("node-02@127.0.0.2", 1, 2, 3, 4, 5, 6, 7)))));
     }

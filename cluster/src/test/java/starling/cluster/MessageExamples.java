@@ -127,7 +127,7 @@ final class MessageExamples {
 
     private static final NodeOverview OVERVIEW = new NodeOverview("node-01@127.0.0.1", "2026.1.0",
             NodeStatus.State.READY, NodeMode.NORMAL, true,
-            new NodeOverview.Clients(17, 5000, 1, List.of(new NodeOverview.ChannelShare("sora", 17))),
+            new NodeOverview.Clients(17, 5000, 1, List.of(new NodeOverview.ChannelShare("sora", 17, true))),
             new NodeOverview.LedgerShare("leader", 3, 12, "node-01"),
             List.of(new NodeOverview.RelayEdge("node-02@127.0.0.2", 1, 2, 3, 4, 5, 6, 7)));
 

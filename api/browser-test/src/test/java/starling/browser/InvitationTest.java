@@ -29,7 +29,7 @@ class InvitationTest {
         NodeProcess node = stage.node("invitation", "127.0.0.141", "invitation_keys_file = " + keys + "\n");
         String adas = invite(node, "room", "--client-id", "ada", "--name", "Ada", "--rights", "send_video=false")
                 .get(0);
-        String link = invite(node, "room", "--client-id", "grace").get(2);
+        String link = invite(node, "room", "--client-id", "grace").get(4);
         String old = invite(node, "room", "--from", "2020-01-01T00:00Z").get(0);
 
         Participant ada = stage.participant().join(with(node, adas).named("Mallory"));
@@ -67,7 +67,7 @@ class InvitationTest {
         }
     }
 
-    /** The token, a line for people, the link. */
+    /** The token; then a line for people and a link, for the call page and for the devtools. */
     private static List<String> invite(NodeProcess node, String... arguments) throws Exception {
         assertEquals(0, node.command("invite", arguments).waitFor());
         return Files.readAllLines(node.directory().resolve("invite.log"));

@@ -28,6 +28,10 @@ record NodeAddress(int number, String host, int signalingPort, int apiPort, int 
         return "http://" + host + ":" + signalingPort + "/devtools/";
     }
 
+    String callUrl() {
+        return "http://" + host + ":" + signalingPort + "/call/";
+    }
+
     String apiUrl() {
         return "http://" + host + ":" + apiPort + "/";
     }

@@ -43,6 +43,26 @@ final class Page implements AutoCloseable {
         driver.command("click", parameters().put("selector", selector));
     }
 
+    /** @param keys as in {@code Enter} or {@code Shift+Tab} */
+    void press(String keys) {
+        driver.command("press", parameters().put("keys", keys));
+    }
+
+    /** Into whatever has the focus. */
+    void type(String text) {
+        driver.command("type", parameters().put("text", text));
+    }
+
+    /** Chromium only. */
+    void emulate(int width, int height, boolean dark) {
+        driver.command("emulate", parameters().put("width", width).put("height", height).put("dark", dark));
+    }
+
+    /** What keeps people with disabilities from using it as it is now, as far as axe can tell. */
+    JsonNode barriers() {
+        return driver.command("axe", parameters());
+    }
+
     void screenshot(Path file) {
         driver.command("screenshot", parameters().put("path", file.toAbsolutePath().toString()));
     }

@@ -6,12 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -68,6 +71,32 @@ class RoamingTest {
         other.untilSees(again, 30, LIMIT);
         again.untilSees(other, 30, LIMIT);
         other.untilNotified("connection.destroyed", phone, Duration.ofSeconds(20));
+    }
+
+    /** No packet of the old connection gets through again, and the server misses it only later. */
+    @Test
+    void shouldComeBackOnTheCallPageWhenTheNetworkDoes(Stage stage, @TempDir Path dir) throws Exception {
+        TestNetwork network = stage.closeAfterTest(TestNetwork.add("roaming"));
+        String page = stage.node("roaming", HOST, "api_loopback_address_only = false\n").address().callUrl();
+        List<String> arguments = new ArrayList<>(List.of(FakeDevices.write(dir, "phone", 1).arguments()));
+        arguments.add("--unsafely-treat-insecure-origin-as-secure=" + page);
+        String[] trusting = arguments.toArray(String[]::new);
+        Guest phone = Guest
+                .at(stage.launchIn("starling-phone", Browser.Kind.CHROMIUM, "phone", trusting), page + "?channel=train")
+                .join("Phone");
+        Guest other = Guest.at(stage.launch("other", trusting), page + "?channel=train").join("Other").sees("Phone");
+
+        network.tell("tunnel");
+        other.seesMarked("Phone", "bad line", true);
+        phone.reader().reads("#notice", "Connecting again");
+        network.tell("move");
+        long moved = System.nanoTime();
+        network.tell("daylight");
+
+        phone.isIn().sees("Other");
+        other.sees("Phone").reader().reads("#count", "2");
+        System.out.println("network back: on /call/ again after "
+                + Duration.ofNanos(System.nanoTime() - moved).toMillis() + " ms");
     }
 
     @Test

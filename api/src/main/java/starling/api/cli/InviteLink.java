@@ -9,7 +9,7 @@ import starling.core.json.Json;
 import starling.core.settings.IpLiteral;
 import starling.core.settings.NodeSettings;
 
-/** The address at which the devtools page joins with an invitation. */
+/** The addresses at which the pages join with an invitation. */
 final class InviteLink {
     private InviteLink() {}
 
@@ -24,12 +24,24 @@ final class InviteLink {
                 settings.network().signalingPort()));
     }
 
-    /** @param node the URL of the node, of its signaling or of its page */
-    static String of(String node, ObjectNode claims, String token) {
+    /**
+     * Behind {@code #} the token reaches no proxy and no log.
+     *
+     * @param node the URL of the node, of its signaling or of one of its pages
+     */
+    static String call(String node, String token) {
+        return server(node) + "/call/#token=" + token;
+    }
+
+    static String devtools(String node, ObjectNode claims, String token) {
         String role = claims.at("/rights/hidden").asBoolean() ? "recvonly" : claims.at("/role/0").asText("sendrecv");
-        return node.replaceFirst("^ws", "http").replaceFirst("(/signaling|/devtools)?/?$", "")
+        return server(node)
                 + "/devtools/?connect=1&channel=" + encoded(claims.path("channel_id").asText()) + "&role=" + role
                 + "&metadata=" + encoded(Json.write(Json.object().put("access_token", token)));
+    }
+
+    private static String server(String node) {
+        return node.replaceFirst("^ws", "http").replaceFirst("(/signaling|/devtools|/call)?/?$", "");
     }
 
     private static String encoded(String text) {

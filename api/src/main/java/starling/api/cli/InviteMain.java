@@ -100,9 +100,13 @@ record InviteMain(Path root, PrintStream out, PrintStream err, Instant now) {
         }
         String token = Inviter.token(claims, keys, options.text("--key"), options.path("--private-key"));
         out.println(token);
+        String node = options.text("--url").orElse(InviteLink.node(settings));
         err.println("Valid until " + Instant.ofEpochSecond(claims.path("exp").longValue()) + ". To join"
-                + (settings.devtools() ? "" : ", once the node has devtools = true") + ":\n"
-                + InviteLink.of(options.text("--url").orElse(InviteLink.node(settings)), claims, token));
+                + (settings.callPage() ? "" : ", once the node has call_page = true") + ":\n"
+                + InviteLink.call(node, token));
+        if (settings.devtools()) {
+            err.println("With the devtools:\n" + InviteLink.devtools(node, claims, token));
+        }
     }
 
     private void newKey(InviteOptions options, Path keys, Path data) throws CommandException, IOException {

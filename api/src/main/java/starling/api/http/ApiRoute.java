@@ -32,6 +32,7 @@ final class ApiRoute {
     private static final long MAX_DRAINED_BYTES = 8 * MAX_BODY_BYTES;
 
     private final TargetDispatcher dispatcher;
+    private final PassedCalls passed;
     private final ReadRoute reading;
     private final WebPages pages;
     private final CrossOrigin crossOrigin;
@@ -39,9 +40,10 @@ final class ApiRoute {
     private final Duration bodyTimeout;
     private final Materializer materializer;
 
-    ApiRoute(TargetDispatcher dispatcher, ReadRoute reading, WebPages pages, CrossOrigin crossOrigin, ApiToken token,
+    ApiRoute(PassedCalls passed, ReadRoute reading, WebPages pages, CrossOrigin crossOrigin, ApiToken token,
             Duration bodyTimeout, Materializer materializer) {
-        this.dispatcher = dispatcher;
+        this.dispatcher = passed.dispatcher();
+        this.passed = passed;
         this.reading = reading;
         this.pages = pages;
         this.crossOrigin = crossOrigin;
@@ -56,7 +58,7 @@ final class ApiRoute {
             return answerByPath(request, inPath.get());
         }
         boolean ping = SignalingRoute.isPing(request);
-        if (!request.getUri().path().equals("/") && !ping || isForPeople(request)) {
+        if (!request.getUri().path().equals("/") && !isOfPage(request) && !ping || isForPeople(request)) {
             discard(request);
             return reading.answer(request);
         }
@@ -106,7 +108,7 @@ final class ApiRoute {
             return done(JsonResponse.of(refused.get()));
         }
         if (request.entity().isKnownEmpty()) {
-            return dispatcher.call(target.get(), Optional.empty(), caller(request)).thenApply(JsonResponse::of);
+            return call(request, target.get(), Optional.empty());
         }
         if (request.entity().getContentLengthOption().orElse(0) > MAX_BODY_BYTES) {
             discard(request);
@@ -114,8 +116,17 @@ final class ApiRoute {
         }
         return read(request).thenCompose(body -> body.refusal != null
                 ? done(JsonResponse.of(body.refusal))
-                : dispatcher.call(target.get(), Optional.of(body.bytes.toByteArray()), caller(request))
-                        .thenApply(JsonResponse::of));
+                : call(request, target.get(), Optional.of(body.bytes.toByteArray())));
+    }
+
+    private CompletionStage<HttpResponse> call(HttpRequest request, String target, Optional<byte[]> body) {
+        return isOfPage(request)
+                ? passed.call(request, target, body, caller(request))
+                : dispatcher.call(target, body, caller(request)).thenApply(JsonResponse::of);
+    }
+
+    private static boolean isOfPage(HttpRequest request) {
+        return request.getUri().path().equals(PassedCalls.PATH);
     }
 
     /** The address that the connection has come from, which may be a proxy's. */

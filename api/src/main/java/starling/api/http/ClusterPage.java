@@ -1,6 +1,5 @@
 package starling.api.http;
 
-import akka.http.javadsl.model.HttpResponse;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -14,22 +13,16 @@ import starling.cluster.ClusterNode;
 import starling.cluster.StarlingNode;
 import starling.cluster.overview.NodeOverview;
 
-/** The operator's page at {@value #PATH}, which asks for {@value #STATE_PATH} once a second. Any thread may call. */
+/** What the operator's page of the cluster asks for once a second, at {@value #STATE_PATH}. Any thread may call. */
 final class ClusterPage {
-    static final String PATH = "/cluster/";
     static final String STATE_PATH = "/cluster/state.json";
 
     private final StarlingNode node;
     private final InstantSource clock;
-    private final OperatorPage page = new OperatorPage("cluster.html");
 
     ClusterPage(StarlingNode node, InstantSource clock) {
         this.node = node;
         this.clock = clock;
-    }
-
-    HttpResponse page() {
-        return page.response();
     }
 
     /** What the page shows: every node known here, with what it tells about itself. */
@@ -81,7 +74,7 @@ final class ClusterPage {
                 .put("version", seen.version());
         ArrayNode channels = json.putArray("largest_channels");
         clients.largest().forEach(channel -> channels.addObject().put("channel_id", channel.channelId())
-                .put("connections", channel.connections()));
+                .put("connections", channel.connections()).put("recorded", channel.recorded()));
         json.putObject("ledger")
                 .put("role", seen.ledger().role())
                 .put("term", seen.ledger().term())

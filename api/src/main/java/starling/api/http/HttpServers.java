@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -65,18 +64,19 @@ public final class HttpServers {
         Entrance entrance = Entrance.create(addresses);
         Forwarded forwarded = new Forwarded(addresses);
         SignalingRoute signalingRoute = new SignalingRoute(node::accept, entrance,
-                settings.devtools() ? Optional.of(new DevtoolsFiles(node.cluster()::listNodes)) : Optional.empty());
+                new ClientPages(settings.devtools(), settings.callPage(), node.cluster()::listNodes));
         WebPages pages = new WebPages(settings.network().apiCorsOrigins(), OwnNames.of(settings), forwarded);
         TargetDispatcher dispatcher = TargetDispatcher.create(node.cluster(), node.channels(), node.control(),
                 counters);
         ApiToken token = new ApiToken(settings.network().apiToken(), settings.apiReading().networks(),
                 dispatcher::reads);
         node.answerCalls(new RpcDispatcher(dispatcher));
-        ApiRoute apiRoute = new ApiRoute(dispatcher,
+        ApiRoute apiRoute = new ApiRoute(
+                new PassedCalls(dispatcher, settings.nodeName(), node.cluster()::listNodes, system),
                 new ReadRoute(dispatcher, node::status, disks,
                         () -> NodeMetricsText.of(node, counters, logs.get(), disks.get(), entrance.counts(),
                                 uploads.get()),
-                        OperatorPage.front(settings), new ClusterPage(node, InstantSource.system()),
+                        new OperatorPages(settings), new ClusterPage(node, InstantSource.system()),
                         new RecordingsPage(node, InstantSource.system()), token, pages),
                 pages, new CrossOrigin(settings.network().apiCorsOrigins(), token.asked()), token, BODY_TIMEOUT,
                 materializer);

@@ -24,7 +24,7 @@ import starling.cluster.node.NodeStatus;
 
 /**
  * What can be read on {@code api_port}: for load balancers {@code /health} and {@code /ready}, open to everybody; for tools
- * {@code /openapi.json}, for Prometheus {@code /metrics}, for people {@code /}, {@code /cluster/} and {@code /recordings/}. Any thread may call.
+ * {@code /openapi.json}, for Prometheus {@code /metrics}, for people the {@link OperatorPages}. Any thread may call.
  */
 final class ReadRoute {
     private static final Set<HttpMethod> METHODS = Set.of(HttpMethods.GET, HttpMethods.HEAD, HttpMethods.OPTIONS);
@@ -34,22 +34,20 @@ final class ReadRoute {
     private final Supplier<NodeStatus> status;
     private final Supplier<List<DiskRoom>> disks;
     private final Supplier<String> metrics;
-    private final OperatorPage frontPage;
+    private final OperatorPages operatorPages;
     private final ClusterPage clusterPage;
     private final RecordingsPage recordings;
-    /** Asks by operations, as a program would. */
-    private final OperatorPage whyPage = new OperatorPage("why.html");
     private final ApiToken token;
     private final WebPages pages;
 
     ReadRoute(TargetDispatcher dispatcher, Supplier<NodeStatus> status, Supplier<List<DiskRoom>> disks,
-            Supplier<String> metrics, OperatorPage frontPage, ClusterPage clusterPage, RecordingsPage recordings,
+            Supplier<String> metrics, OperatorPages operatorPages, ClusterPage clusterPage, RecordingsPage recordings,
             ApiToken token, WebPages pages) {
         this.dispatcher = dispatcher;
         this.status = status;
         this.disks = disks;
         this.metrics = metrics;
-        this.frontPage = frontPage;
+        this.operatorPages = operatorPages;
         this.clusterPage = clusterPage;
         this.recordings = recordings;
         this.token = token;
@@ -67,17 +65,11 @@ final class ReadRoute {
                 NodeStatus now = status.get();
                 yield done(JsonResponse.of(now.ready() ? 200 : 503, describe(request, now)));
             }
-            case "/" -> done(frontPage.response());
-            case "/cluster", "/recordings", "/why" ->
-                done(SignalingRoute.goTo(request.getUri().path().substring(1) + "/"));
-            case ClusterPage.PATH -> done(clusterPage.page());
-            case RecordingsPage.PATH -> done(recordings.page());
-            case "/why/" -> done(whyPage.response());
             case "/openapi.json", ClientDescription.PATH, "/metrics", ClusterPage.STATE_PATH -> inside(request);
             case RecordingsPage.CHANNELS_PATH, RecordingsPage.NEWEST_PATH, RecordingsPage.FILES_PATH -> inside(request);
             default -> request.getUri().path().startsWith(RecordingsPage.FILE_PATH)
                     ? recordings.file(request)
-                    : done(SignalingRoute.notFound());
+                    : done(operatorPages.answer(request.getUri().path()).orElseGet(SignalingRoute::notFound));
         };
     }
 

@@ -38,7 +38,6 @@ final class RecordingsPage {
     private static final int READERS = 4;
     private static final int IDLE_SECONDS = 10;
 
-    private final OperatorPage page = new OperatorPage("recordings.html");
     private final StarlingNode node;
     private final ArchiveDirectory archives;
     private final FileLinks links;
@@ -60,10 +59,6 @@ final class RecordingsPage {
                 });
         threads.allowCoreThreadTimeOut(true);
         return threads;
-    }
-
-    HttpResponse page() {
-        return page.response();
     }
 
     /** The answer to one of the page's questions; the caller may know everything. */

@@ -7,7 +7,6 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.RemoteAddress;
 import akka.http.javadsl.model.headers.RawHeader;
 import java.net.InetAddress;
-import java.util.Optional;
 import java.util.function.Function;
 import starling.api.websocket.Visitor;
 import starling.api.websocket.WebSocketLimits;
@@ -15,20 +14,17 @@ import starling.api.websocket.WebSocketUpgrade;
 import starling.media.port.SignalingInput;
 import starling.media.port.SignalingSocket;
 
-/** What is served on {@code signaling_port}: the WebSocket and, if switched on, the page for people. */
+/** What is served on {@code signaling_port}: the WebSocket and, if switched on, the pages for people and for engineers. */
 final class SignalingRoute {
-    private static final String DEVTOOLS = "/devtools/";
-
     private final Function<SignalingSocket, SignalingInput> acceptor;
     private final Entrance entrance;
-    private final Optional<DevtoolsFiles> devtools;
+    private final ClientPages pages;
 
-    /** @param devtools empty: not switched on */
     SignalingRoute(Function<SignalingSocket, SignalingInput> acceptor, Entrance entrance,
-            Optional<DevtoolsFiles> devtools) {
+            ClientPages pages) {
         this.acceptor = acceptor;
         this.entrance = entrance;
-        this.devtools = devtools;
+        this.pages = pages;
     }
 
     HttpResponse answer(HttpRequest request) {
@@ -41,15 +37,7 @@ final class SignalingRoute {
                     .orElseGet(() -> plain(426, "This is a WebSocket endpoint.\n")
                             .addHeader(RawHeader.create("Upgrade", "websocket")));
         }
-        if (devtools.isPresent() && isRead(request)) {
-            if (path.equals("/devtools") || path.equals("/")) {
-                return goTo(DEVTOOLS.substring(1));
-            }
-            if (path.startsWith(DEVTOOLS)) {
-                return devtools.get().answer(path.substring(DEVTOOLS.length())).orElseGet(SignalingRoute::notFound);
-            }
-        }
-        return notFound();
+        return isRead(request) ? pages.answer(request.getUri()).orElseGet(SignalingRoute::notFound) : notFound();
     }
 
     /** Who asks. */

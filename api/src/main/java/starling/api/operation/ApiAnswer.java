@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Optional;
 import starling.api.request.DispatchError;
+import starling.cluster.node.ClusterError;
 
 /**
  * One answer of the HTTP API.
@@ -42,6 +43,11 @@ public record ApiAnswer(int status, JsonNode body, Optional<String> location) {
     static ApiAnswer refused(String errorType, String message) {
         return new ApiAnswer(400,
                 object().put("error_type", errorType).set("error_reason", message(message)));
+    }
+
+    /** The node whose call it is could not be asked. */
+    public static ApiAnswer unreachable(String message) {
+        return refused(ClusterError.NODE_UNREACHABLE.text(), message);
     }
 
     /** The answer to a caller who does not show the token. */

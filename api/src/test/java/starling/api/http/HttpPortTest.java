@@ -18,7 +18,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -84,7 +83,8 @@ class HttpPortTest {
         long bytes = (long) SOCKETS * Entrance.SOCKET_BYTES;
         entrance = new Entrance(new ClientAddresses(SettingsReader.read("trusted_proxies = " + PROXY, "1").settings()
                 .network().trustedProxies()), new SharedBudget(bytes));
-        SignalingRoute route = new SignalingRoute(HttpPortTest::welcome, entrance, Optional.empty());
+        SignalingRoute route = new SignalingRoute(HttpPortTest::welcome, entrance,
+                new ClientPages(false, false, List::of));
         port = HttpPort.bind(kit.system(), new InetSocketAddress("127.0.0.1", 0),
                 ServerSettings.create(kit.system().settings().config()),
                 new ConnectionGuard.Limits(headTimeout, 32 * 1024, idle), entrance, tls(),

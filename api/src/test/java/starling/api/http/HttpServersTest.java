@@ -270,12 +270,13 @@ class HttpServersTest {
         assertEquals(200, page.statusCode());
         assertEquals("text/html; charset=UTF-8", page.headers().firstValue("content-type").orElse(""));
         assertTrue(page.headers().firstValue("content-security-policy").orElse("").contains("default-src 'none'"));
-        assertTrue(page.body().contains("ask('state.json')"), page.body());
+        String script = get(api("/cluster/main.js")).body();
+        assertTrue(script.contains("ask('state.json')"), script);
         assertEquals(200, state.statusCode());
         assertTrue(state.body().contains("\"nodes\":[{\"node_name\":\"node-01@127.0.0.1\",\"connected\":true,"
                 + "\"state\":\"ready\",\"mode\":\"normal\",\"draining\":false,\"connections\":7,"
                 + "\"max_connections\":10,\"load\":0.7,\"channels\":1"), state.body());
-        assertTrue(page.body().contains("byId('open').hidden = !state.open"), page.body());
+        assertTrue(script.contains("byId('open').hidden = !state.open"), script);
         assertTrue(state.body().contains("\"open\":true,"), state.body());
         assertTrue(state.body().contains("\"ledger\":{\"role\":\"leader\",\"term\":3,\"commit_index\":12"),
                 state.body());
@@ -380,7 +381,7 @@ class HttpServersTest {
                         List.of("http://127.0.0.1:5000"), Optional.empty(), List.of()),
                 s.media(), s.signaling(), s.cluster(), s.journal(), s.webhooks(), s.eventWebhook(),
                 new TlsSettings(Optional.empty(), Optional.of(freePort())), s.recording(), s.forwarding(),
-                s.logs(), s.apiReading(), s.capture(), s.audioStreaming(), s.invitations());
+                s.logs(), s.apiReading(), s.capture(), s.audioStreaming(), s.invitations(), true);
     }
 
     private static HttpResponse<String> get(URI uri) throws Exception {

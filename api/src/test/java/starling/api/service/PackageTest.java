@@ -60,7 +60,7 @@ class PackageTest {
         assertTrue(Files.exists(tree.resolve("docs/installation.md")));
         assertFalse(Files.readString(tree.resolve("docs/operations.md")).contains("scripts/starling"));
         String readme = Files.readString(tree.resolve("README.md"));
-        assertTrue(readme.contains("bin/starling foreground --config try.conf\n"), readme);
+        assertTrue(readme.contains("bin/starling demo\n"), readme);
         assertTrue(readme.contains("\n## What there is\n") && !readme.contains("scripts/demo"), readme);
     }
 

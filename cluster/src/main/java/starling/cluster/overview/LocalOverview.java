@@ -6,7 +6,7 @@ import starling.cluster.ledger.LedgerStatus;
 import starling.cluster.membership.LocalNode;
 import starling.cluster.node.NodeStatus;
 import starling.media.engine.RelayPeerStats;
-import starling.media.port.Branch;
+import starling.media.members.ListedChannel;
 
 /** What this node tells about itself. Thread safe. */
 public final class LocalOverview {
@@ -18,11 +18,13 @@ public final class LocalOverview {
 
     /** This moment. */
     public NodeOverview describe(NodeStatus.State state, LedgerStatus ledger) {
-        List<NodeOverview.ChannelShare> channels = node.registry().branches().stream()
+        List<NodeOverview.ChannelShare> channels = node.registry().channels().stream()
                 .filter(branch -> branch.connections() > 0)
-                .sorted(Comparator.comparingInt(Branch::connections).reversed()
+                .sorted(Comparator.comparingInt(ListedChannel::connections).reversed()
                         .thenComparing(branch -> branch.channel().value()))
-                .map(branch -> new NodeOverview.ChannelShare(branch.channel().value(), branch.connections())).toList();
+                .map(branch -> new NodeOverview.ChannelShare(branch.channel().value(), branch.connections(),
+                        branch.recording().isPresent()))
+                .toList();
         LocalNode local = node.facts();
         NodeOverview.Clients clients = new NodeOverview.Clients(local.connections().count(), local.connections().max(),
                 channels.size(), channels.subList(0, Math.min(NodeOverview.LISTED_CHANNELS, channels.size())));

@@ -2,6 +2,7 @@ package starling.cluster.overview;
 
 import static java.util.Objects.requireNonNull;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.List;
 import starling.cluster.node.NodeMode;
@@ -35,8 +36,9 @@ public record NodeOverview(String nodeName, String version, NodeStatus.State sta
         }
     }
 
-    /** A channel's members on the node. */
-    public record ChannelShare(String channelId, int connections) {}
+    /** A channel's members on the node, and whether it is recorded. */
+    public record ChannelShare(String channelId, int connections,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean recorded) {}
 
     /** @param role {@code leader}, {@code follower}, {@code candidate}, {@code listener} or {@code none} */
     public record LedgerShare(String role, long term, long commitIndex, String leader) {}

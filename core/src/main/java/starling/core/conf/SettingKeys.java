@@ -253,6 +253,9 @@ final class SettingKeys {
             "So often a ping asks for the client's statistics (stats: true).");
     static final SettingKey<Boolean> DEVTOOLS = key("devtools", SettingTypes.bool(), "false",
             "Whether the page for trying out calls is served under /devtools/ of the signaling port.");
+    static final SettingKey<Boolean> CALL_PAGE = key("call_page", SettingTypes.bool(), "",
+            "Whether the page on which people meet is served under /call/ of the signaling port; without it, as devtools says."
+                    + " Its chat, and its marks for who is muted, need data_channel_messaging.");
     static final SettingKey<String> LOG_DIR = key("log_dir", SettingTypes.path("directory"), "log",
             "Directory of the log files, relative to where the node was started.");
     static final SettingKey<Integer> LOG_ROTATE_MAX_SIZE = key("log_rotate_max_size",

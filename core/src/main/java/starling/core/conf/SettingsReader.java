@@ -111,7 +111,8 @@ public final class SettingsReader {
                 new LogSettings(conf.get(SettingKeys.RTC_STATS_LOG), conf.get(SettingKeys.LOG_ROTATE_MAX_SIZE),
                         conf.get(SettingKeys.LOG_ROTATE_DAILY), conf.get(SettingKeys.LOG_ROTATE_MAX_BACKUPS)),
                 new ApiReadSettings(conf.find(SettingKeys.API_READ_NETWORKS).orElse(List.of())),
-                new CaptureSettings(conf.get(SettingKeys.CAPTURE_DECRYPTED)), audioStreaming(), invitations());
+                new CaptureSettings(conf.get(SettingKeys.CAPTURE_DECRYPTED)), audioStreaming(), invitations(),
+                conf.find(SettingKeys.CALL_PAGE).orElse(conf.get(SettingKeys.DEVTOOLS)));
     }
 
     private InvitationSettings invitations() throws InvalidSettingException {

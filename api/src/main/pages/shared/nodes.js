@@ -11,10 +11,11 @@ let known = [];
  * that is cut off knows of no other.
  *
  * @param served its signaling URL
+ * @param page the directory of the page that asks
  * @returns what ends that
  */
-export function follow(served) {
-  const url = new URL('devtools/nodes.json', served.replace(/^ws/, 'http'));
+export function follow(served, page) {
+  const url = new URL(`${page}/nodes.json`, served.replace(/^ws/, 'http'));
   const ask = async () => {
     try {
       const told = await (await fetch(url)).json();
@@ -28,7 +29,7 @@ export function follow(served) {
   return () => clearInterval(timer);
 }
 
-/** @param given by the form */
+/** @param given those that the page knows by itself */
 export function urls(given) {
   return [...new Set([...given, ...known])];
 }

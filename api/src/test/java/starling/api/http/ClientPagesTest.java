@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import akka.http.javadsl.model.HttpEntity;
 import akka.http.javadsl.model.HttpResponse;
+import akka.http.javadsl.model.Uri;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import starling.cluster.ClusterNode;
 import starling.cluster.node.NodeMembership;
@@ -21,7 +23,7 @@ import starling.cluster.node.NodePlaces;
 import starling.cluster.node.NodeUrls;
 import starling.core.member.CloseReason;
 
-class DevtoolsFilesTest {
+class ClientPagesTest {
     private static final String FIRST = "ws://127.0.0.1:5000/signaling";
     private static final String SECOND = "wss://node-02.example.com/signaling";
 
@@ -29,7 +31,7 @@ class DevtoolsFilesTest {
     @Test
     void shouldTellThePageWhichNodesThereAreNow() {
         AtomicReference<List<ClusterNode>> nodes = new AtomicReference<>(List.of());
-        DevtoolsFiles files = new DevtoolsFiles(nodes::get);
+        ClientPages files = new ClientPages(true, true, nodes::get);
 
         assertEquals("[]", text(files));
         nodes.set(List.of(node(FIRST), node(SECOND), new ClusterNode("node-03@127.0.0.3", false, Optional.empty()),
@@ -44,13 +46,29 @@ class DevtoolsFilesTest {
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"TYPE_DISCONNECT", "REDIRECTED", "WEBSOCKET_CLOSED",
             "AUTH_WEBHOOK_REFUSED"})
     void shouldHaveWordsForEveryEnd(CloseReason reason) throws Exception {
-        Path words = Path.of(System.getProperty("basedir", "."), "src/main/devtools/endings.js");
+        Path words = Path.of(System.getProperty("basedir", "."), "src/main/pages/shared/endings.js");
 
         assertTrue(Files.readString(words).contains("\n  '" + reason.text() + "': ["), reason.text());
     }
 
-    private static String text(DevtoolsFiles files) {
-        HttpResponse response = files.answer("nodes.json").orElseThrow();
+    @ParameterizedTest
+    @CsvSource({"true, true, /, 302 devtools/", "false, true, /, 302 call/", "false, false, /, none",
+            "false, true, /call?channel=a, 302 call/?channel=a", "false, true, /call/, 200",
+            "true, false, /call/, none",
+            "false, true, /call/vendor/sora.js, 200", "false, true, /call/shared/design.css, 200",
+            "false, true, /call/nodes.json, 200", "false, true, /devtools/, none",
+            "false, true, /devtools/nodes.json, none",
+            "true, false, /devtools/shared/design.css, 200", "true, true, /call/shared/..%2Fcluster%2Fmain.js, none",
+            "true, true, /shared/design.css, none"})
+    void shouldServeEachPageWholeAndOnlyIfItIsSwitchedOn(boolean devtools, boolean call, String path, String expected) {
+        assertEquals(expected, new ClientPages(devtools, call, List::of).answer(Uri.create(path))
+                .map(answer -> answer.status().intValue()
+                        + answer.getHeader("location").map(to -> " " + to.value()).orElse(""))
+                .orElse("none"));
+    }
+
+    private static String text(ClientPages files) {
+        HttpResponse response = files.answer(Uri.create("/devtools/nodes.json")).orElseThrow();
         assertEquals("*", response.getHeader("Access-Control-Allow-Origin").orElseThrow().value());
         return ((HttpEntity.Strict) response.entity()).getData().utf8String();
     }

@@ -1,0 +1,173 @@
+package starling.browser;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The page on which people meet, by keyboard alone. */
+@Tag("slow")
+@ExtendWith(Stage.Extension.class)
+class CallPageTest {
+    @TempDir
+    Path dir;
+
+    private static String link(Stage stage, int node, String channel) {
+        return stage.spread().node(node).address().callUrl() + "?channel=" + channel;
+    }
+
+    @Test
+    void shouldShowHearAndMarkEverybody(Stage stage) throws Exception {
+        Browser browser = Guest.browser(stage, dir);
+        Guest ada = Guest.at(browser, stage.spread().node(1).address().callUrl()).sees("You");
+        ada.reader().assertUsable().use("#audio");
+        String channel = ada.reader().page().call("() => new URLSearchParams(location.search).get('channel')")
+                .textValue();
+        ada.join("Ada");
+
+        Guest grace = Guest.at(browser, link(stage, 2, channel)).join("Grace").sees("Ada");
+        grace.seesMarked("Ada", "muted", true);
+        ada.sees("Grace").seesMarked("Grace", "speaks", true).reader().reads("#count", "2")
+                .until("document.querySelector('#sounds audio').currentTime > 0.5").assertUsable().use("#audio");
+        grace.seesMarked("Ada", "speaks", true).seesMarked("Ada", "muted", false);
+
+        ada.reader().page().call(
+                "() => { window.camera = document.querySelector('[data-id=own] video').srcObject.getTracks()[0]; }");
+        ada.reader().use("#video").until("camera.readyState === 'ended'");
+        grace.seesMarked("Ada", "no camera", true);
+        ada.reader().use("#video");
+        grace.sees("Ada");
+
+        ada.reader().use("#chat-button").write("#say-text", "<b>hello</b>");
+        grace.reader().reads("#chat-button .unread", "1").use("#chat-button").reads("#said p", "<b>hello</b>")
+                .reads("#said b", "Ada").assertUsable();
+
+        ada.reader().use("#screen");
+        grace.sees("Screen of Ada").reader().sees("#large [data-screen]").reads("#count", "2");
+        assertTrue(ada.sees("Your screen").reader().is(Guest.tiles("Screen of Ada") + ".length === 0"));
+
+        ada.reader().use("#leave").reads("#notice", "You have left the call").assertUsable();
+        grace.reader().until("document.querySelectorAll('.tile').length === 1");
+        ada.reader().use("#again");
+        grace.sees("Ada");
+        for (Guest each : List.of(ada, grace)) {
+            each.reader().use("#leave").assertNoErrors();
+        }
+    }
+
+    @Test
+    void shouldChooseDevicesWithAPreview(Stage stage) {
+        Browser browser = stage.launch("devices", "--use-fake-device-for-media-stream=device-count=2,fps=5");
+        Reader reader = Guest.at(browser, link(stage, 1, stage.channel())).sees("You").reader();
+        String shown = "document.getElementById('preview').srcObject?.getTracks()[0].label === 'fake_device_%d'";
+
+        reader.use("#settings-button").until(shown.formatted(0))
+                .until("document.getElementById('videoinput').length === 2").assertUsable();
+        reader.reach("#videoinput").page().press("ArrowDown");
+        reader.until(shown.formatted(1)).until("document.getElementById('level').value > 0").reach("#audiooutput")
+                .page().press("ArrowDown");
+        reader.until("localStorage.starling_speaker === document.getElementById('audiooutput').options[1].value").page()
+                .press("Escape");
+
+        reader.until("document.activeElement.id === 'settings-button'").assertNoErrors();
+    }
+
+    @Test
+    void shouldMeetFirefox(Stage stage) throws Exception {
+        assumeTrue(Files.isExecutable(Browser.Kind.FIREFOX.executable()), "Firefox is not installed");
+        String channel = stage.channel();
+        Guest ada = Guest.at(Guest.browser(stage, dir), link(stage, 1, channel)).join("Ada");
+        Guest fox = Guest.at(stage.launch(Browser.Kind.FIREFOX, "firefox"), link(stage, 2, channel)).join("Fox");
+
+        fox.sees("Ada").seesMarked("Ada", "speaks", true).reader().use("#audio");
+        ada.sees("Fox").seesMarked("Fox", "muted", true);
+
+        assertEquals("[]", fox.reader().page().barriers().toString());
+        List.of(ada, fox).forEach(each -> each.reader().use("#leave"));
+    }
+
+    /** The link of who comes second does not say that the first has chosen spotlight. */
+    @Test
+    void shouldShowLargeWhoHasTheFocus(Stage stage) throws Exception {
+        Browser browser = Guest.browser(stage, dir);
+        String channel = stage.channel();
+        Guest ada = Guest.at(browser, link(stage, 1, channel) + "&spotlight=1").join("Ada");
+        Guest grace = Guest.at(browser, link(stage, 3, channel));
+        grace.reader().use("#audio");
+
+        grace.join("Grace").sees("Ada").reader().reads("#large b", "Ada")
+                .until("document.querySelector('#large video').videoWidth === 640");
+
+        assertTrue(ada.sees("Grace").reader().is("document.getElementById('large').hidden"));
+        List.of(ada, grace).forEach(each -> each.reader().use("#leave"));
+    }
+
+    @Test
+    void shouldLetWhoHasRefusedTheCameraTakePart(Stage stage) throws Exception {
+        String channel = stage.channel();
+        Guest ada = Guest.at(Guest.browser(stage, dir), link(stage, 1, channel)).join("Ada");
+        Guest shy = Guest.at(stage.launch("shy", "--use-fake-ui-for-media-stream=deny"), link(stage, 1, channel));
+
+        shy.reader().reads("[data-id=own] .problem", "The browser may not use your camera or microphone. Allow it")
+                .assertUsable();
+        shy.join("Shy").sees("Ada");
+
+        ada.seesMarked("Shy", "no camera", true).seesMarked("Shy", "muted", true);
+        List.of(ada, shy).forEach(each -> each.reader().use("#leave"));
+    }
+
+    @Test
+    void shouldDoWhatInvitationsAndModeratorsSay(Stage stage) throws Exception {
+        Path keys = dir.resolve("keys");
+        assertEquals(0, new ProcessBuilder(Directories.root().resolve("scripts/starling").toString(), "invite",
+                "--new-key", "--keys", keys.toString()).start().waitFor());
+        NodeProcess node = stage.node("call-page", "127.0.0.142", "invitation_keys_file = " + keys + "\n");
+        Browser browser = Guest.browser(stage, dir);
+        Guest host = Guest.at(browser, invite(node, "--client-id", "ada", "--name", "Ada", "--rights", "moderate"));
+        host.reader().use("#join");
+        Guest guest = Guest.at(browser, invite(node, "--client-id", "grace")).join("Grace").sees("Ada");
+        assertEquals(node.address().callUrl() + "?channel=room",
+                host.reader().page().call("async () => (await import('/call/room.js')).link()").textValue());
+
+        host.reader().use("#record").confirm();
+        guest.reader().sees("#recording").reads("#toast", "This call is being recorded.");
+        assertTrue(guest.reader().is("document.getElementById('record').hidden"));
+        Reader viewer = Guest.at(browser, invite(node, "--role", "recvonly")).join("Late").sees("Grace").reader()
+                .sees("#recording");
+        viewer.use("#chat-button").reads("#chat", "This server has no chat").use("#leave");
+        host.reader().use("#record").confirm();
+        guest.reader().reads("#toast", "The recording has ended.");
+
+        String grace = "{\"channel_id\": \"room\", \"client_id\": \"grace\"%s}";
+        node.operation("Starling_20261226.Mute", grace.formatted(", \"may_unmute\": false"));
+        guest.reader().reads("#audio", "Unmute").use("#audio").reads("#toast", "Only a host can allow that.");
+        host.seesMarked("Grace", "muted", true);
+        node.operation("Starling_20261226.Mute", grace.formatted(""));
+        guest.reader().use("#audio");
+        host.seesMarked("Grace", "speaks", true);
+        node.operation("Starling_20261226.RemoveClient", grace.formatted(""));
+        guest.reader().reads("#notice", "You were removed from the call");
+
+        Guest.at(browser, invite(node, "--from", "2020-01-01T00:00Z")).reader().use("#join")
+                .reads("#stage #notice", "The invitation has run out")
+                .until("document.activeElement.id === 'again'").assertUsable();
+        Guest.at(browser, node.address().callUrl() + "?channel=room&lang=ja").reader().use("#join").reads("#notice",
+                "この通話には招待が必要です");
+        host.reader().use("#leave");
+    }
+
+    /** The link. */
+    private static String invite(NodeProcess node, String... arguments) throws Exception {
+        assertEquals(0,
+                node.command("invite", Stream.concat(Stream.of("room"), Stream.of(arguments)).toArray(String[]::new))
+                        .waitFor());
+        return Files.readAllLines(node.directory().resolve("invite.log")).get(2);
+    }
+}

@@ -1,0 +1,81 @@
+package starling.browser;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What holds for every page of a node. */
+@Tag("slow")
+@ExtendWith(Stage.Extension.class)
+class PagesTest {
+    private static final int MOST_BYTES = 300_000;
+    private static final String LOADED = "() => [...performance.getEntriesByType('navigation'), ...performance.getEntriesByType('resource')]"
+            + ".reduce((sum, entry) => sum + entry.transferSize, 0)";
+
+    /** In Japanese, for which there is most to load. */
+    @ParameterizedTest
+    @CsvSource({"true, '', #pages, 録画", "true, cluster/, #nodes .badge, 稼働中", "true, why/, #which, 調べる",
+            "true, recordings/, #when, 保存先", "false, call/, #audio, ミュート", "false, devtools/, #nobody, 接続していません"})
+    void shouldBeLightAndUsableByEverybody(boolean forOperators, String path, String part, String words, Stage stage) {
+        NodeAddress node = stage.cluster().node(1).address();
+        String server = forOperators ? node.apiUrl() : node.callUrl().replace("call/", "");
+
+        Reader reader = new Reader(stage.launch("pages").open(server + path + "?lang=ja")).reads(part, words);
+
+        int bytes = reader.page().call(LOADED).intValue();
+        System.out.println("/" + path + ": " + bytes + " bytes");
+        assertTrue(bytes > 0 && bytes < MOST_BYTES, bytes + " bytes");
+        reader.assertUsable().assertNoErrors();
+    }
+
+    @Test
+    void shouldFoldTheFormOfTheDevtoolsAwayAndKeepTheFocus(Stage stage) {
+        String url = stage.cluster().node(1).address().devtoolsUrl() + "?size=320x180&fps=10&channel="
+                + stage.channel();
+        stage.page(url + "&connect=1");
+        Reader reader = new Reader(stage.page(url));
+
+        reader.use("#connect").sees("figure[data-connection-id]").until("document.activeElement.id === 'disconnect'")
+                .assertUsable();
+        reader.page().emulate(360, 640, false);
+
+        assertTrue(reader.is("document.getElementById('own').getBoundingClientRect().bottom < innerHeight"));
+        reader.use("#mute-audio").reads("#mute-audio", "unmute").use("#disconnect").sees("#channel");
+    }
+
+    @Test
+    void shouldPlayARecordingToWhoKnowsTheToken(Stage stage) throws Exception {
+        NodeProcess node = stage.node("pages", "127.0.0.143", "");
+        stage.page(node.address().devtoolsUrl() + "?connect=1&size=320x180&fps=10&channel=film&name=Ada");
+        Reader reader = new Reader(stage.page(node.address().apiUrl() + "recordings/"));
+        reader.use("#channels button").confirm().reads("#channels .badge", "since");
+        Path archive = node.directory().resolve("archive");
+        node.await("write pictures", () -> {
+            try (Stream<Path> files = Files.walk(Files.createDirectories(archive))) {
+                return files.anyMatch(file -> file.toFile().isFile() && file.toFile().length() > 20_000);
+            }
+        });
+        reader.use("#channels button").confirm().reads("#newest td:nth-child(4)", "1");
+        node.stop();
+        node.awaitStopped();
+        reader.reads("#when.stale", "what follows is old");
+
+        NodeAddress was = node.address();
+        NodeProcess closed = NodeProcess
+                .start(new NodeAddress(was.number(), was.host(), was.signalingPort(), was.apiPort(),
+                        was.clusterPort(), was.mediaPort(), "api_token = the-token-of-this-test\n"), node.directory());
+        stage.closeAfterTest(closed::kill);
+        reader.write("#token", "another").reads("#when", "This is not the api_token").assertUsable().write("#token",
+                "the-token-of-this-test");
+
+        reader.use("#newest button").reads("#players b", "Ada")
+                .until("document.querySelector('#players video').videoWidth > 0").assertUsable();
+    }
+}

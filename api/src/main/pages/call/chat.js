@@ -1,0 +1,67 @@
+// The panel with what people write. Nothing of it is kept anywhere: who comes later reads what is written from then on.
+
+import { label } from './icons.js';
+import { toast } from './notices.js';
+import { byId, h } from './shared/dom.js';
+import { locale, t } from './shared/words.js';
+import * as talk from './talk.js';
+
+const KEPT = 500;
+const [panel, list, button, field] = ['chat', 'said', 'chat-button', 'say-text'].map(byId);
+
+let unread = 0;
+
+function mark() {
+  label(button, 'chat', t('Chat'), ...(unread > 0 ? [h('span', { class: 'unread' }, Math.min(unread, 99))] : []));
+}
+
+function toggle(open) {
+  panel.hidden = !open;
+  button.setAttribute('aria-expanded', open);
+  if (unread > 0) {
+    toast('');
+  }
+  unread = 0;
+  mark();
+  list.scrollTop = list.scrollHeight;
+  (open && !byId('say').hidden ? field : button).focus();
+}
+
+export function add(who, text, own = false) {
+  const atEnd = list.scrollHeight - list.scrollTop - list.clientHeight < 40;
+  list.append(h('p', {}, h('small', {}, h('b', {}, who), ' ', new Date().toLocaleTimeString(locale, { timeStyle: 'short' })), text));
+  if (list.childElementCount > KEPT) {
+    list.firstElementChild.remove();
+  }
+  if (atEnd || own) {
+    list.scrollTop = list.scrollHeight;
+  }
+  if (panel.hidden) {
+    unread++;
+    mark();
+    toast(`${who}: ${text}`);
+  }
+}
+
+/** Whether the server carries messages between clients. */
+export function offer(offered) {
+  byId('no-chat').hidden = offered;
+  byId('say').hidden = !offered;
+}
+
+button.addEventListener('click', () => toggle(panel.hidden));
+panel.addEventListener('keydown', (event) => event.key === 'Escape' && !event.isComposing && toggle(false));
+byId('say').addEventListener('submit', async (event) => {
+  event.preventDefault();
+  const text = field.value.trim();
+  try {
+    if (text !== '') {
+      await talk.chat(text);
+      add(t('You'), text, true);
+    }
+    field.value = '';
+  } catch {
+    toast(t('Not sent: there is no connection at the moment. Send it again in a moment.'));
+  }
+});
+mark();

@@ -1,0 +1,66 @@
+// The buttons, as things are now.
+
+import * as devices from './devices.js';
+import { icon, label } from './icons.js';
+import * as meeting from './meeting.js';
+import * as moderation from './moderation.js';
+import { toast } from './notices.js';
+import * as people from './people.js';
+import { link, room } from './room.js';
+import * as screen from './screen.js';
+import * as settings from './settings.js';
+import { byId, render } from './shared/dom.js';
+import { t } from './shared/words.js';
+
+/** Icon and text while it is on, and while it is off. */
+const SWITCHES = {
+  audio: [['microphone', t('Mute')], ['muted', t('Unmute')]],
+  video: [['camera', t('Stop video')], ['noCamera', t('Start video')]],
+};
+
+export function show() {
+  for (const [kind, [on, off]] of Object.entries(SWITCHES)) {
+    label(byId(kind), ...(devices.isWanted(kind) ? on : off));
+    byId(kind).toggleAttribute('data-off', !devices.isWanted(kind));
+  }
+  label(byId('screen'), 'screen', screen.track() ? t('Stop sharing') : t('Share screen'));
+  byId('screen').toggleAttribute('data-on', screen.track() !== undefined);
+  label(byId('record'), ...(moderation.isRecorded() ? ['stop', t('Stop recording')] : ['record', t('Record')]));
+  byId('record').hidden = !moderation.mayRecord(meeting.connection());
+  byId('recording').hidden = !moderation.isRecorded();
+  render(byId('count'), [icon('people', t('People')), new Text(people.count())]);
+}
+
+async function invite() {
+  const url = link();
+  try {
+    if (navigator.share && matchMedia('(pointer: coarse)').matches) {
+      await navigator.share({ url });
+    } else {
+      await navigator.clipboard.writeText(url);
+      toast(room.isPersonal
+        ? t('The link is copied, without your own invitation. The server may ask others for theirs.')
+        : t('The link is copied. Send it to whoever is to join.'));
+    }
+  } catch (e) {
+    if (e.name !== 'AbortError') {
+      toast(t('Send this link to whoever is to join: {url}', { url }), 30_000);
+    }
+  }
+}
+
+/** @param name what one is called now */
+export function wire(name) {
+  for (const kind of Object.keys(SWITCHES)) {
+    byId(kind).hidden = room.role === 'recvonly';
+    byId(kind).addEventListener('click', () => (devices.isWanted(kind) ? devices.turn(kind, false) : moderation.switchOn(kind, meeting.connection())));
+  }
+  byId('screen').hidden = !screen.canShare;
+  byId('screen').addEventListener('click', () => (screen.track() ? screen.stop() : screen.start(name())));
+  byId('record').addEventListener('click', () => moderation.toggleRecording(meeting.connection()));
+  label(byId('invite'), 'invite', t('Invite'));
+  byId('invite').addEventListener('click', invite);
+  label(byId('settings-button'), 'settings', t('Devices'));
+  byId('settings-button').addEventListener('click', settings.open);
+  label(byId('leave'), 'leave', t('Leave'));
+}

@@ -1,0 +1,153 @@
+// A connection to the channel that comes back by itself, through any node, when its node or the network has changed.
+
+import { room, setSpotlight } from './room.js';
+import * as endings from './shared/endings.js';
+import * as nodes from './shared/nodes.js';
+import * as sizes from './sizes.js';
+import Sora from './vendor/sora.js';
+
+export const LABEL = '#call';
+/** Before each attempt to connect again, in ms; the last one before all further ones, too. */
+const WAITS = [0, 250, 500, 1000, 2000];
+/** After the browser has noticed that nothing comes, which takes it five seconds or more. The SDK would wait ten. */
+const SILENCE = 1500;
+/** For all that makes a connection: an attempt that began in the old network would take a minute to fail. */
+const CONNECT_LIMIT = 15_000;
+const KBPS = 2500;
+/** Beside this page's directory, also below a prefix that a proxy cuts off. */
+const OWN_NODE = new URL('../signaling', location).href.replace(/^http/, 'ws');
+
+export class Link {
+  /** The SDK's; null while there is none. */
+  connection = null;
+  isUp = false;
+  #what;
+  #wasUp = false;
+  #attempts = 0;
+  #timer;
+  #unfollow;
+  /** Changes of what is sent, one after the other. */
+  #changing = Promise.resolve();
+
+  /**
+   * @param what `role`, `name`, whether it is a `screen`, `tracks()` to send now, `people()`; `on`, by the SDK's events; `up()`, `lost()`
+   *   while it tries again, `over(ending)` when it does not
+   */
+  constructor(what) {
+    this.#what = what;
+    this.#enter();
+  }
+
+  /** Says goodbye, so that the others need not wait for a timeout. */
+  async close() {
+    await this.#drop();
+  }
+
+  /** Sends what there is to send now, in the sizes that fit. */
+  refresh() {
+    // A connection that ends meanwhile refuses; the next one begins with what there is.
+    this.#changing = this.#changing.then(() => this.#change()).catch(() => {});
+  }
+
+  async #change() {
+    const { connection } = this;
+    const { tracks, people, screen } = this.#what;
+    for (const track of this.isUp ? tracks() : []) {
+      const sender = connection.pc.getSenders().find((each) => each.track?.kind === track.kind);
+      if (sender && sender.track !== track) {
+        await sender.replaceTrack(track);
+      }
+      if (sender && track.kind === 'video') {
+        await sizes.adapt(connection, sender, { people: people(), spotlight: room.spotlight, screen });
+      }
+    }
+  }
+
+  #options(stream) {
+    const { role, name, screen } = this.#what;
+    const sending = {
+      audio: stream.getAudioTracks().length > 0, videoCodecType: 'VP8', videoBitRate: KBPS, simulcast: sizes.canSimulcast,
+    };
+    return {
+      clientId: room.person,
+      bundleId: room.person,
+      signalingNotifyMetadata: { person: room.person, ...(name && { name }), ...(screen && { screen }) },
+      // With both, a node that is drained hands the call on, and nobody notices.
+      dataChannelSignaling: true,
+      ignoreDisconnectWebSocket: true,
+      connectionTimeout: CONNECT_LIMIT,
+      ...(!screen && { dataChannels: [{ label: LABEL, direction: 'sendrecv', header: [{ type: 'sender_connection_id' }] }] }),
+      ...(role !== 'recvonly' && sending),
+      ...(room.spotlight && { spotlight: true, spotlightFocusRid: 'r1', spotlightUnfocusRid: 'r0' }),
+    };
+  }
+
+  async #enter() {
+    const { role, tracks, on } = this.#what;
+    const [urls, stream] = [nodes.urls([OWN_NODE]), new MediaStream(tracks())];
+    const connection = Sora.connection(urls)[role](room.channel, room.token ? { access_token: room.token } : null, this.#options(stream));
+    this.connection = connection;
+    const own = {
+      disconnect: (event) => this.#ended(endings.ofEvent(event)),
+      timeline: (event) => event.type === 'oniceconnectionstatechange' && this.#onIce(event.data.iceConnectionState),
+    };
+    for (const [name, listener] of Object.entries({ ...on, ...own })) {
+      connection.on(name, (event) => this.connection === connection && listener(event, connection));
+    }
+    try {
+      await connection.connect(stream);
+    } catch (e) {
+      if (this.connection === connection) {
+        this.#ended(endings.ofError(e, urls));
+      }
+      return;
+    }
+    if (this.connection === connection) {
+      this.#up();
+    } else {
+      connection.disconnect(); // somebody has left before it came up
+    }
+  }
+
+  #up() {
+    this.isUp = true;
+    this.#wasUp = true;
+    this.#attempts = 0;
+    this.#unfollow = nodes.follow(this.connection.connectedSignalingUrl, 'call');
+    this.refresh();
+    this.#what.up();
+  }
+
+  #onIce(state) {
+    clearTimeout(this.#timer);
+    if (state === 'disconnected' || state === 'failed') {
+      this.#timer = setTimeout(() => this.#ended({ word: 'MEDIA-NOT-REACHED', text: `ICE ${state}`, again: true }), SILENCE);
+    }
+  }
+
+  #drop() {
+    const { connection } = this;
+    clearTimeout(this.#timer);
+    this.#unfollow?.();
+    this.connection = null;
+    this.isUp = false;
+    return connection?.disconnect().catch(() => {});
+  }
+
+  /** Only of a call that was up is known that another attempt is worth it. */
+  #ended(ending) {
+    this.#drop();
+    // Who came first has decided, and a link may not say so.
+    const differs = ending.word === 'SPOTLIGHT-CONFLICT' && (this.#wasUp || this.#attempts < 2);
+    if (differs) {
+      setSpotlight(!room.spotlight);
+    } else if (!this.#wasUp || !ending.again) {
+      this.#what.over(ending);
+      return;
+    }
+    this.#timer = setTimeout(() => this.#enter(), WAITS[Math.min(this.#attempts++, WAITS.length - 1)]);
+    if (this.#wasUp) {
+      this.#what.lost();
+    }
+  }
+}

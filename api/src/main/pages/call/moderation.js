@@ -1,0 +1,68 @@
+// What moderators decide about this person, and the recording: everybody is told of it, and moderators begin and end it.
+
+import * as devices from './devices.js';
+import { toast } from './notices.js';
+import { confirmed } from './shared/question.js';
+import { t } from './shared/words.js';
+
+const RIGHTS = { audio: 'send_audio', video: 'send_video' };
+
+/** By kind: whether this person may undo the mute. No entry: not muted. */
+let mutes = new Map();
+let rights = {};
+let recorded = false;
+
+export const isRecorded = () => recorded;
+export const mayRecord = (connection) => rights.moderate === true && Boolean(connection?.rpcMethods.includes('starling/StartRecording'));
+
+/** The next connection is told all that is not as usual. */
+export function clear() {
+  mutes = new Map();
+  rights = {};
+  recorded = false;
+}
+
+/** The server passes nothing on; that the device is off, too, is what people rely on. */
+function switchOff(kind) {
+  if (devices.isWanted(kind)) {
+    devices.turn(kind, false);
+    toast(kind === 'audio' ? t('A host has turned off your microphone.') : t('A host has turned off your camera.'), 10_000);
+  }
+}
+
+/** @param id of one's own connection */
+export function onNotify(event, id) {
+  const type = event.event_type;
+  if (type === 'recording.started' || type === 'recording.stopped') {
+    recorded = type === 'recording.started';
+    toast(recorded ? t('This call is being recorded.') : t('The recording has ended.'), 10_000);
+  } else if (type === 'mute.changed' && event.connection_id === id) {
+    mutes.delete(event.kind);
+    if (event.muted) {
+      mutes.set(event.kind, event.may_unmute);
+      switchOff(event.kind);
+    }
+  } else if (type === 'rights.changed' && event.connection_id === id) {
+    ({ rights } = event);
+    Object.keys(RIGHTS).filter((kind) => rights[RIGHTS[kind]] === false).forEach(switchOff);
+  }
+}
+
+/** Turns on a device, if that is allowed. */
+export async function switchOn(kind, connection) {
+  const undo = () => connection.rpc('starling/Unmute', { client_id: connection.clientId, kind }).then(() => true, () => false);
+  if (rights[RIGHTS[kind]] === false || (mutes.has(kind) && !await undo())) {
+    toast(t('Only a host can allow that.'));
+  } else {
+    devices.turn(kind, true);
+  }
+}
+
+export async function toggleRecording(connection) {
+  const [method, ...question] = recorded
+    ? ['StopRecording', t('Stop the recording?'), t('What was recorded stays on the server.'), t('Stop recording')]
+    : ['StartRecording', t('Record this call?'), t('All that is said and shown is written to files on the server. Everybody is told.'), t('Record')];
+  if (await confirmed(...question)) {
+    await connection.rpc(`starling/${method}`, {}).catch(() => toast(t('The server has not done it. Try again.')));
+  }
+}

@@ -1,0 +1,67 @@
+// Why a connection is over, or was not let in, in words for engineers: { word, text, again, normal, unreached }. `word`: the server's, or
+// APPLICATION, or UNANSWERED; `again`: another attempt, or another node, may fare better; `unreached`: the server has heard no media.
+
+import { t } from './words.js';
+
+/** By the server's own words (docs/signaling.md, "How a connection ends"). */
+const SERVER = {
+  'SERVER-SHUTDOWN': [t('The node stops.'), true],
+  'CLUSTER-NO-MAJORITY': [t('The node is in no cluster yet, or does not reach most of the others: starling cluster list shows them.'), true],
+  'CHANNEL-UNAVAILABLE': [t("The channel's node does not answer. If it has died, others take its channels over in about 10 s."), true],
+  'BLOCKED-NEW-SESSION': [t('No node begins new sessions at the moment: starling cluster mode normal lets them in.'), true],
+  'BLOCKED-NEW-CONNECTION': [t('No node takes new connections at the moment: starling cluster mode normal lets them in.'), true],
+  'MEDIA-NOT-REACHED': [t('Nothing of this browser has come to these ports of the server'), true],
+  'SIGNALING-TIMEOUT': [t('The server has waited in vain for an answer of this browser, or for its media.'), true],
+  'ICE-CONNECTION-STATE-FAILED': [t('Nothing came from this browser any more.'), true],
+  'DATA-CHANNEL-FAILED': [t('The data channels between browser and server have failed.'), true],
+  'DATA-CHANNEL-UNREAD': [t('Others say more than this browser reads, or than its line carries, by data channel'), true],
+  'CONNECTION-LIMIT': [t('There is no room: max_connections of the node, or what your application allows for the session, is reached.'), false],
+  'CHANNEL-LOCKED': [t('A moderator, or your application, has closed the channel to newcomers: ask them to open it.'), false],
+  'LICENSE-EXPIRED': [t('The node takes no new connections: license_expired_at in its sora.conf is over.'), false],
+  'AUTH-WEBHOOK-ERROR': [t('Your application gave no usable answer at auth_webhook_url: auth_webhook_error.jsonl of the node has it.'), false],
+  'SESSION-WEBHOOK-ERROR': [t('Your application gave no usable answer at session_webhook_url: session_webhook_error.jsonl of the node has it.'), false],
+  'SPOTLIGHT-CONFLICT': [t('All in a channel have spotlight, or nobody: choose it as the others do.'), false],
+  'SPOTLIGHT-NUMBER-CONFLICT': [t('The channel has another number for spotlight: leave it empty to take that.'), false],
+  'INVALID-CONNECT': [t('The server does not take what the form says'), false],
+  'INVALID-JSON': [t('The server does not understand this browser'), false],
+  'MESSAGE-TOO-LARGE': [t('The browser has sent too much at once. Is the metadata that long?'), false],
+  'LIFETIME-EXPIRED': [t('The time that your application gave to this connection is over.'), false],
+  'DISCONNECTED-API': [t('Your application, or its operator, has ended the connection.'), false],
+  'REMOVED': [t('A moderator, or your application, has removed you from the channel'), false],
+  'DATA-CHANNEL-CLOSED': [t('This browser has closed its data channels.'), false],
+};
+
+function ofClose(code, reason) {
+  const normal = code === 1000;
+  const [word, ...detail] = reason.split(' ');
+  if (Object.hasOwn(SERVER, word)) {
+    const [text, again] = SERVER[word];
+    return { word, text: detail.length === 0 ? text : `${text}: ${detail.join(' ')}`, again, normal, unreached: word === 'MEDIA-NOT-REACHED' };
+  }
+  const text = normal ? t('Ended by your application: {reason}', { reason }) : t('Refused by your application: {reason}', { reason });
+  return { word: word.startsWith('INVITATION-') ? word : 'APPLICATION', text, again: word === 'INVITATION-BUSY', normal };
+}
+
+/**
+ * Of a connection that did not come up.
+ *
+ * @param error of the SDK, which keeps code and reason in nothing but the text once there was a redirect
+ */
+export function ofError(error, urls) {
+  const [, code, reason] = /CloseEventCode:(\d+) CloseEventReason:'(.*)'/s.exec(error.message) ?? [];
+  if (reason) {
+    return ofClose(Number(code), reason);
+  }
+  const unanswered = code !== undefined || error.message.includes('candidates failed');
+  return unanswered
+    ? { word: 'UNANSWERED', text: t('No signaling server answered at {urls}.', { urls: urls.join(', ') }), again: true, normal: false }
+    : { text: error.message, again: true, normal: false };
+}
+
+/** Of one that was up: the SDK's event. Codes from 4999 on are its own, and so are titles. */
+export function ofEvent({ code, reason, title }) {
+  if (reason && code < 4999) {
+    return ofClose(code, reason);
+  }
+  return { text: t('The connection broke off ({why}).', { why: [title, code].filter(Boolean).join(' ') }), again: true, normal: false };
+}
