@@ -37,5 +37,6 @@ export function observe(pc, members, now) {
       .map((track) => receivers.has(track) && look(receivers.get(track), now));
     member.speaking = speaks(member, audio ? audio.level : 0, now);
     member.stalled = video && video.quiet > STALLED;
+    member.silent = !audio || audio.quiet > STALLED;
   }
 }

@@ -1,6 +1,7 @@
 // The panel with what people write. Nothing of it is kept anywhere: who comes later reads what is written from then on.
 
 import { label } from './icons.js';
+import { mayWrite } from './moderation.js';
 import { toast } from './notices.js';
 import { byId, h } from './shared/dom.js';
 import { locale, t } from './shared/words.js';
@@ -54,6 +55,10 @@ panel.addEventListener('keydown', (event) => event.key === 'Escape' && !event.is
 byId('say').addEventListener('submit', async (event) => {
   event.preventDefault();
   const text = field.value.trim();
+  if (!mayWrite()) {
+    toast(t('Only a host can allow that.'));
+    return;
+  }
   try {
     if (text !== '') {
       await talk.chat(text);

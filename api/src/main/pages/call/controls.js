@@ -49,6 +49,16 @@ async function invite() {
   }
 }
 
+function toggleScreen(name) {
+  if (screen.track()) {
+    screen.stop();
+  } else if (moderation.mayShow()) {
+    screen.start(name);
+  } else {
+    toast(t('Only a host can allow that.'));
+  }
+}
+
 /** @param name what one is called now */
 export function wire(name) {
   for (const kind of Object.keys(SWITCHES)) {
@@ -56,7 +66,7 @@ export function wire(name) {
     byId(kind).addEventListener('click', () => (devices.isWanted(kind) ? devices.turn(kind, false) : moderation.switchOn(kind, meeting.connection())));
   }
   byId('screen').hidden = !screen.canShare;
-  byId('screen').addEventListener('click', () => (screen.track() ? screen.stop() : screen.start(name())));
+  byId('screen').addEventListener('click', () => toggleScreen(name()));
   byId('record').addEventListener('click', () => moderation.toggleRecording(meeting.connection()));
   label(byId('invite'), 'invite', t('Invite'));
   byId('invite').addEventListener('click', invite);

@@ -32,8 +32,18 @@ function take(track) {
   const own = state[track.kind];
   Object.assign(own, { track, problem: undefined });
   track.enabled = own.wanted;
-  // It was pulled out: there may be another one.
-  track.addEventListener('ended', () => own.track === track && open([track.kind]));
+  track.addEventListener('ended', () => own.track === track && lost(track.kind));
+}
+
+/** It was pulled out. A headset's place is taken by the next microphone, but another camera would show what nobody has chosen to show. */
+function lost(kind) {
+  if (kind === 'audio') {
+    open([kind]);
+    return;
+  }
+  release(kind);
+  Object.assign(state.video, { wanted: false, problem: 'Ended' });
+  changed();
 }
 
 /**

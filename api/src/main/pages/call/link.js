@@ -13,6 +13,9 @@ const WAITS = [0, 250, 500, 1000, 2000];
 const SILENCE = 1500;
 /** For all that makes a connection: an attempt that began in the old network would take a minute to fail. */
 const CONNECT_LIMIT = 15_000;
+/** Refusals that pass after a loss: one's own old connection has the last place, or all ask the backend at once. For about a minute. */
+const PASSING = ['CONNECTION-LIMIT', 'AUTH-WEBHOOK-ERROR', 'SESSION-WEBHOOK-ERROR'];
+const PASSING_ATTEMPTS = 32;
 const KBPS = 2500;
 /** Beside this page's directory, also below a prefix that a proxy cuts off. */
 const OWN_NODE = new URL('../signaling', location).href.replace(/^http/, 'ws');
@@ -57,7 +60,8 @@ export class Link {
       if (sender && sender.track !== track) {
         await sender.replaceTrack(track);
       }
-      if (sender && track.kind === 'video') {
+      // While it answers a re-offer the SDK sets the same parameters, and two at once fail.
+      if (sender && track.kind === 'video' && connection.pc.signalingState === 'stable') {
         await sizes.adapt(connection, sender, { people: people(), spotlight: room.spotlight, screen });
       }
     }
@@ -114,6 +118,7 @@ export class Link {
     this.#wasUp = true;
     this.#attempts = 0;
     this.#unfollow = nodes.follow(this.connection.connectedSignalingUrl, 'call');
+    this.connection.pc.addEventListener('signalingstatechange', () => this.refresh());
     this.refresh();
     this.#what.up();
   }
@@ -139,9 +144,10 @@ export class Link {
     this.#drop();
     // Who came first has decided, and a link may not say so.
     const differs = ending.word === 'SPOTLIGHT-CONFLICT' && (this.#wasUp || this.#attempts < 2);
+    const passes = PASSING.includes(ending.word) && this.#attempts < PASSING_ATTEMPTS;
     if (differs) {
       setSpotlight(!room.spotlight);
-    } else if (!this.#wasUp || !ending.again) {
+    } else if (!this.#wasUp || !(ending.again || passes)) {
       this.#what.over(ending);
       return;
     }

@@ -38,7 +38,7 @@ export function marks() {
 }
 
 function announce({ connection_id: id }, text) {
-  if (!people.isOwn(id) && people.present().some((one) => one.id === id && !one.screen) && people.count() <= ANNOUNCED) {
+  if (!people.isOwn(id) && people.present().some((one) => one.id === id && people.isPerson(one)) && people.count() <= ANNOUNCED) {
     toast(text({ name: people.nameFor(id) }));
   }
 }
@@ -54,6 +54,8 @@ function onNotify(event, { connectionId }) {
     announce(event, (values) => t('{name} has joined.', values));
   } else if (type === 'network.status') {
     unstable = event.unstable_level;
+  } else if (type === 'rights.changed' && event.connection_id === connectionId) {
+    talk.tell(); // what was said without the right to has reached nobody
   }
   if (type === 'connection.created' || type === 'connection.destroyed') {
     link.refresh();

@@ -2,6 +2,7 @@
 
 import * as devices from './devices.js';
 import { toast } from './notices.js';
+import * as screen from './screen.js';
 import { confirmed } from './shared/question.js';
 import { t } from './shared/words.js';
 
@@ -13,6 +14,8 @@ let rights = {};
 let recorded = false;
 
 export const isRecorded = () => recorded;
+export const mayWrite = () => rights.send_messages !== false;
+export const mayShow = () => rights.send_video !== false && !mutes.has('video');
 export const mayRecord = (connection) => rights.moderate === true && Boolean(connection?.rpcMethods.includes('starling/StartRecording'));
 
 /** The next connection is told all that is not as usual. */
@@ -24,6 +27,9 @@ export function clear() {
 
 /** The server passes nothing on; that the device is off, too, is what people rely on. */
 function switchOff(kind) {
+  if (kind === 'video') {
+    screen.stop();
+  }
   if (devices.isWanted(kind)) {
     devices.turn(kind, false);
     toast(kind === 'audio' ? t('A host has turned off your microphone.') : t('A host has turned off your camera.'), 10_000);
@@ -53,7 +59,7 @@ export async function switchOn(kind, connection) {
   const undo = () => connection.rpc('starling/Unmute', { client_id: connection.clientId, kind }).then(() => true, () => false);
   if (rights[RIGHTS[kind]] === false || (mutes.has(kind) && !await undo())) {
     toast(t('Only a host can allow that.'));
-  } else {
+  } else if (connection?.pc !== null) { // else the call has ended while the server was asked
     devices.turn(kind, true);
   }
 }

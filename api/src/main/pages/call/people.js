@@ -5,7 +5,7 @@ import { t } from './shared/words.js';
 
 /**
  * By connection id: `name`, `person` (the same for all connections of one page of ours), `screen`, `stream`; what its page has `said`, and what
- * moderators have `muted`; `focused`, `unplayable`; and from activity.js `speaking` and `stalled`.
+ * moderators have `muted`; `focused`, `unplayable`; and from activity.js `speaking`, `stalled` and `silent`.
  */
 const members = new Map();
 /** This page's connections, also those from before a change of network, which the server misses only later. */
@@ -29,17 +29,20 @@ export function hear(id, said) {
   get(id).said = said;
 }
 
-/** Its person has come back by another one. Anybody can claim to be that person, so one from which pictures come is never that. */
-const isLeftOver = (one, others) => one.person !== undefined && one.stalled
-  && others.some((other) => other.person === one.person && other.screen === one.screen && other.order > one.order);
+/** Its person has come back by another one. Anybody can claim to be that person, so one from which anything comes is never that. */
+const isLeftOver = (one, others) => one.person !== undefined && one.stalled && one.silent && !one.muted.video
+  && others.some((other) => other.stream && other.person === one.person && other.screen === one.screen && other.order > one.order);
 
 export function present() {
   const others = all();
   return others.filter((one) => !isLeftOver(one, others));
 }
 
+/** Who only says that he is a screen must not listen uncounted. */
+export const isPerson = (one) => !one.screen || !one.stream;
+
 /** People, oneself among them. */
-export const count = () => present().filter((one) => !one.screen).length + 1;
+export const count = () => present().filter(isPerson).length + 1;
 
 let arrivals = 0;
 
@@ -65,6 +68,11 @@ export function onNotify(event) {
     case 'spotlight.focused':
     case 'spotlight.unfocused':
       get(id).focused = event.event_type === 'spotlight.focused';
+      break;
+    case 'rights.changed':
+      if (event.rights.send_messages === false) {
+        get(id).said = {}; // it could not be taken back
+      }
       break;
     case 'track.refused':
       get(event.source_connection_id).unplayable ||= event.kind === 'video';

@@ -1,7 +1,11 @@
 // What the page's address says: /call/?channel=NAME, or /call/#token=INVITATION. With neither it makes up a channel that nobody can guess.
 
+import './shared/words.js'; // it reads the address before that is written anew here
+
 /** Without the letters that people take for others. */
 const LETTERS = 'abcdefghjkmnpqrstuvwxyz23456789';
+/** Claims that tell nothing of a person. */
+const OF_GUESTS = ['channel_id', 'exp', 'nbf', 'iat', 'role', 'rights', 'connection_lifetime'];
 
 const random = (length) => [...crypto.getRandomValues(new Uint32Array(length))].map((number) => LETTERS[number % LETTERS.length]).join('');
 
@@ -15,61 +19,60 @@ function claimsOf(token) {
   }
 }
 
-/** It outlasts a reload, so that a mute and a place in a locked channel do. */
-function personId() {
-  const made = random(20);
+/** What this tab keeps over a reload, if it may. @param value to be kept; undefined: what was kept */
+function ofTab(name, value) {
   try {
-    sessionStorage.starling_person ??= made;
-    return sessionStorage.starling_person;
+    if (value !== undefined) {
+      sessionStorage.setItem(`starling_${name}`, value);
+    }
+    return sessionStorage.getItem(`starling_${name}`) ?? undefined;
   } catch {
-    return made;
+    return value;
   }
 }
 
 const address = new URL(location);
-const token = new URLSearchParams(address.hash.slice(1)).get('token') || undefined;
+const behind = new URLSearchParams(address.hash.slice(1));
+const asked = address.searchParams.get('channel');
+const token = behind.get('token') || ofTab(`token ${asked}`);
 const claims = claimsOf(token);
-const named = address.searchParams.get('channel') || claims.channel_id;
+const named = asked || claims.channel_id;
 const roles = claims.rights?.hidden ? ['recvonly'] : [claims.role ?? ['sendrecv', 'sendonly']].flat();
+const isGuests = claims.channel_id !== undefined && Object.keys(claims).every((claim) => OF_GUESTS.includes(claim))
+  && !claims.rights?.moderate && !claims.rights?.hidden;
 
 export const room = {
   channel: String(named ?? (token ? 'invitation' : [4, 4, 4].map(random).join('-'))),
   /** Nobody else has its link yet. */
   isNew: !named && !token,
-  spotlight: address.searchParams.get('spotlight') === '1',
+  spotlight: (address.searchParams.get('spotlight') ?? behind.get('spotlight')) === '1',
   token,
   /** As the invitation has it; then it cannot be changed. */
   name: typeof claims.name === 'string' ? claims.name : undefined,
   role: ['sendrecv', 'sendonly'].find((role) => roles.includes(role)) ?? 'recvonly',
   roles,
-  person: personId(),
-  /** An invitation that says who one is, or gives more than a guest has, is not for passing on. */
-  isPersonal: token !== undefined && (claims.channel_id === undefined || Boolean(claims.sub || claims.name || claims.rights?.moderate || claims.rights?.hidden)),
+  /** It outlasts a reload, so that a mute and a place in a locked channel do. */
+  person: ofTab('person') ?? ofTab('person', random(20)),
+  /** A token that says who one is, or gives more than a guest has, is not for passing on. */
+  isPersonal: token !== undefined && !isGuests,
 };
 
-export function setSpotlight(on) {
-  room.spotlight = on;
-  address.searchParams.delete('spotlight');
-  if (on) {
-    address.searchParams.set('spotlight', '1');
-  }
-  history.replaceState(null, '', address);
-}
-
-/** For somebody else. */
+/** The address is the link for somebody else, too: people copy it from there, and a shared screen shows it. */
 export function link() {
   const shared = new URL(address);
-  shared.searchParams.delete('lang');
-  if (room.isPersonal) {
-    shared.hash = '';
-    shared.searchParams.set('channel', room.channel);
-  }
+  shared.search = new URLSearchParams({ channel: room.channel, ...(room.spotlight && { spotlight: 1 }) });
+  shared.hash = token && isGuests ? new URLSearchParams({ token }) : '';
   return shared.href;
 }
 
-if (room.isNew) {
-  address.searchParams.set('channel', room.channel);
-  history.replaceState(null, '', address);
+export function setSpotlight(on) {
+  room.spotlight = on;
+  history.replaceState(null, '', link());
 }
-// Another invitation in the same tab differs only there.
+
+if (room.isPersonal) {
+  ofTab(`token ${room.channel}`, token);
+}
+history.replaceState(null, '', link());
+// Another invitation in the same tab may differ only there.
 addEventListener('hashchange', () => location.reload());

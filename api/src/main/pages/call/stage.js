@@ -37,16 +37,16 @@ function tileOf(member, screens) {
     track,
     screen,
     large: screens ? screen : member.focused,
-    marks: screen ? { noCamera } : { speaking: member.speaking && !isMuted, muted: isMuted, noCamera, badLine },
+    marks: screen ? {} : { speaking: member.speaking && !isMuted, muted: isMuted, noCamera, badLine },
     problem: member.unplayable ? t('This browser cannot show this picture.') : undefined,
   };
 }
 
 /** @param own `name`, `marks`, and the track of one's `screen` */
 export function show(own) {
-  const senders = people.present().filter(({ stream }) => stream?.getTracks().length > 0);
+  const senders = people.present().filter(({ stream, screen, muted }) => stream?.getTracks().length > 0 && !(screen && muted.video));
   const screens = senders.some(({ screen }) => screen);
   tiles.show([...(room.role === 'recvonly' ? [] : ownTiles(own)), ...senders.map((member) => tileOf(member, screens))]);
-  sound.play(new Map(senders.map(({ id, stream }) => [id, stream.getAudioTracks()[0]]).filter(([, track]) => track)));
+  sound.play(new Map(people.all().map(({ id, stream }) => [id, stream?.getAudioTracks()[0]]).filter(([, track]) => track)));
   return senders.length;
 }

@@ -13,9 +13,10 @@ let marks = {};
 let told = '';
 let timer = null;
 
-const send = (message) => open.sendMessage(LABEL, new TextEncoder().encode(JSON.stringify(message)));
+const send = async (message) => open.sendMessage(LABEL, new TextEncoder().encode(JSON.stringify(message)));
 
-function tell(hello) {
+/** Says the marks. @param hello asks the others for theirs */
+export function tell(hello) {
   clearTimeout(timer);
   timer = null;
   told = JSON.stringify(marks);
@@ -41,7 +42,7 @@ export function setMarks({ muted, noCamera, badLine }) {
 }
 
 /** Fails if it was not sent. */
-export const chat = async (text) => send({ chat: text });
+export const chat = (text) => send({ chat: text });
 
 /** What a message says: `from`, and `chat` or `marks`. Other clients may send anything. */
 export function read({ label, data }, people) {

@@ -43,6 +43,8 @@ function ofDevice(problem, device) {
       return t('Browsers give camera and microphone only to pages whose address begins with https. You can still watch and listen.');
     case 'NotAllowedError':
       return t('The browser may not use your {device}. Allow it beside the address of this page, then press the red button below.', { device });
+    case 'Ended':
+      return t('Your camera is gone. To go on with another one, press the red button below.');
     case 'NotFoundError':
     case 'OverconstrainedError':
       return t('No {device} was found. You can take part without.', { device });

@@ -49,7 +49,7 @@ export function moveButton(channel, nodes, parts, done) {
     }
     const to = h('select', { id: 'to' }, names.map((name) => h('option', {}, name)));
     if (await confirmed(t('Move {channel}?', { channel }), t('People go on talking, after a pause of less than a second. A client that cannot move stays where it is.'),
-      t('Move'), h('label', {}, t('To'), to))) {
+      t('Move'), h('label', {}, t('To the node'), to))) {
       say(t('Moving…'), 'info');
       const answer = await call('Starling_20261225.MoveChannel', { channel_id: channel, node_name: to.value }, PATH);
       say(t('Moved to {node_name}: {moved}; there already: {already_there}; stayed: {stayed}.', answer) + reasonsOf(answer), answer.stayed ? 'warn' : 'info');

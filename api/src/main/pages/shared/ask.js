@@ -6,8 +6,10 @@ import { t } from './words.js';
 
 /** Kept by this tab, and gone with it. */
 const TOKEN = 'starling_api_token';
-/** More than the node waits for another one. */
-const PATIENCE = 20_000;
+/** More than the slowest operation takes: a move is answered after 35 s at the latest. */
+const PATIENCE = 40_000;
+/** Of a look that is answered at once by a node that is well. */
+const LOOK_PATIENCE = 10_000;
 
 const field = h('input', { id: 'token', type: 'password', required: '', autocomplete: 'off', size: 30 });
 const form = h('form', { id: 'ask', class: 'row card', hidden: '' }, h('label', {}, 'api_token', field), h('button', { class: 'primary' }, t('Show')));
@@ -39,16 +41,17 @@ form.addEventListener('submit', (event) => {
   waiting.splice(0).forEach((resume) => resume());
 });
 
-/** What the node answers, once it has been told the token. Its refusals are errors, with the `type` that it names. */
+/** What the node answers, once it has been told the token. Its refusals are errors. */
 export async function ask(path, options = {}) {
   for (;;) {
     const token = sessionStorage.getItem(TOKEN);
     const headers = { ...options.headers, ...(token && { authorization: `Bearer ${token}` }) };
-    const answer = await fetch(path, { cache: 'no-store', signal: AbortSignal.timeout(PATIENCE), ...options, headers });
+    const signal = AbortSignal.timeout(options.method === 'POST' ? PATIENCE : LOOK_PATIENCE);
+    const answer = await fetch(path, { cache: 'no-store', signal, ...options, headers });
     if (answer.status !== 401) {
       const json = await answer.json().catch(() => ({}));
       if (!answer.ok) {
-        throw Object.assign(new Error(json.error_reason?.message ?? `HTTP ${answer.status}`), { type: json.error_type });
+        throw new Error(json.error_reason?.message ?? `HTTP ${answer.status}`);
       }
       return json;
     }

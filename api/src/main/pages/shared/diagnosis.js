@@ -70,12 +70,14 @@ const figures = ({ kbps, lost_percent: lost }) => (lost ? t('{kbps} kbit/s, {los
 function flows(history, direction, names, span) {
   const tracks = history.tracks.filter((track) => track.direction === direction && track.stretches.length);
   const lost = (track) => track.stretches[0].lost_percent ?? 0;
-  const more = tracks.length > TRACKS && h('small', {}, t('And {count} more.', { count: tracks.length - TRACKS }));
-  return h('div', { class: 'tracks' }, (more ? tracks.sort((a, b) => lost(b) - lost(a)) : tracks).slice(0, TRACKS).map(({ kind, sender_connection_id: sender, stretches }) => {
+  const drawn = (tracks.length > TRACKS ? tracks.sort((a, b) => lost(b) - lost(a)) : tracks).map(({ kind, sender_connection_id: sender, stretches }) => {
     const values = { kind: KINDS[kind], sender: names.get(sender) ?? `${sender?.slice(0, 6)}…`, figures: figures(stretches[0]) };
     return h('div', {}, h('small', {}, direction === 'sent' ? t('sends {kind}: {figures}', values) : t('gets {kind} of {sender}: {figures}', values)),
       graph(stretches, Date.parse(history.timestamp), span));
-  }), more);
+  });
+  const more = drawn.splice(TRACKS);
+  return h('div', { class: 'tracks' }, drawn,
+    more.length > 0 && h('details', {}, h('summary', {}, t('And {count} more.', { count: more.length })), h('div', { class: 'tracks' }, more)));
 }
 
 /** @param actions what can be done with a person */

@@ -46,7 +46,8 @@ function adapt(there, node) {
     }
     return;
   }
-  there.getAttributeNames().filter((name) => !node.hasAttribute(name)).forEach((name) => there.removeAttribute(name));
+  // What the reader has unfolded stays so.
+  there.getAttributeNames().filter((name) => !node.hasAttribute(name) && name !== 'open').forEach((name) => there.removeAttribute(name));
   node.getAttributeNames().filter((name) => there.getAttribute(name) !== node.getAttribute(name))
     .forEach((name) => there.setAttribute(name, node.getAttribute(name)));
   there.onclick = node.onclick;

@@ -5,7 +5,9 @@ import { keep, kept } from './kept.js';
 const NAMES = { en: 'English', ja: '日本語' };
 const ATTRIBUTES = ['aria-label', 'placeholder', 'title'];
 
-export const language = [new URLSearchParams(location.search).get('lang'), kept('language'), ...navigator.languages]
+const inAddress = [location.search, location.hash].map((part) => new URLSearchParams(part.slice(1)).get('lang'));
+
+export const language = [...inAddress, kept('language'), ...navigator.languages]
   .map((tag) => tag?.slice(0, 2)).find((tag) => Object.hasOwn(NAMES, tag)) ?? 'en';
 
 /** For times and numbers: as the reader's country writes them. */

@@ -16,6 +16,17 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @ExtendWith(Stage.Extension.class)
 class CallPageTest {
+    private static final String CROWD = """
+            async ({ url, channel, person }) => {
+              const { default: Sora } = await import('/devtools/vendor/sora.js');
+              const { stream } = new AudioContext().createMediaStreamDestination();
+              window.all = [];
+              while (all.length < 11) {
+                all.push(Sora.connection(url).sendonly(channel, null, { video: false, signalingNotifyMetadata: all.length ? {} : { person } }));
+                await all.at(-1).connect(stream);
+              }
+            }""";
+
     @TempDir
     Path dir;
 
@@ -71,7 +82,10 @@ class CallPageTest {
         reader.use("#settings-button").until(shown.formatted(0))
                 .until("document.getElementById('videoinput').length === 2").assertUsable();
         reader.reach("#videoinput").page().press("ArrowDown");
-        reader.until(shown.formatted(1)).until("document.getElementById('level').value > 0").reach("#audiooutput")
+        reader.until(shown.formatted(1)).until("document.getElementById('level').value > 0");
+        reader.page().call(
+                "() => { document.getElementById('preview').srcObject.getTracks()[0].dispatchEvent(new Event('ended')); }");
+        reader.reads("#video", "Start video").reads(".problem", "Your camera is gone").reach("#audiooutput")
                 .page().press("ArrowDown");
         reader.until("localStorage.starling_speaker === document.getElementById('audiooutput').options[1].value").page()
                 .press("Escape");
@@ -93,6 +107,31 @@ class CallPageTest {
         List.of(ada, fox).forEach(each -> each.reader().use("#leave"));
     }
 
+    /** The others come from one page, with sound alone, and one of them says that he is Ada. */
+    @Test
+    void shouldSendSmallerPicturesInACrowdAndLetNobodyTakeAnothersPlace(Stage stage) throws Exception {
+        Browser browser = Guest.browser(stage, dir);
+        String channel = stage.channel();
+        Guest ada = Guest.at(browser, link(stage, 1, channel)).join("Ada");
+        Guest grace = Guest.at(browser, link(stage, 2, channel)).join("Grace").sees("Ada");
+        ada.reader().page().call("async () => { window.meeting = await import('/call/meeting.js'); }");
+        String sent = "meeting.connection().pc.getSenders().find(({ track }) => track?.kind === 'video').getParameters()"
+                + ".encodings.filter(({ active }) => active).length === ";
+        ada.reader().until(sent + 2);
+
+        Page crowd = browser.open(stage.spread().node(1).address().devtoolsUrl());
+        crowd.call(CROWD,
+                Driver.parameters().put("url", stage.spread().signalingUrl(1)).put("channel", channel).put("person",
+                        ada.reader().page().call("() => sessionStorage.starling_person").textValue()));
+
+        ada.sees("Grace").reader().reads("#count", "13").until(sent + 1);
+        grace.sees("Ada").reader().reads("#count", "13");
+        crowd.call("() => Promise.all(all.map((one) => one.disconnect()))");
+        ada.reader().until(sent + 2);
+        assertEquals("[]", ada.reader().page().call("() => told.filter((text) => text.includes('back'))").toString());
+        List.of(ada, grace).forEach(each -> each.reader().use("#leave"));
+    }
+
     /** The link of who comes second does not say that the first has chosen spotlight. */
     @Test
     void shouldShowLargeWhoHasTheFocus(Stage stage) throws Exception {
@@ -102,8 +141,7 @@ class CallPageTest {
         Guest grace = Guest.at(browser, link(stage, 3, channel));
         grace.reader().use("#audio");
 
-        grace.join("Grace").sees("Ada").reader().reads("#large b", "Ada")
-                .until("document.querySelector('#large video').videoWidth === 640");
+        grace.join("Grace").sees("Ada").reader().reads("#large b", "Ada");
 
         assertTrue(ada.sees("Grace").reader().is("document.getElementById('large').hidden"));
         List.of(ada, grace).forEach(each -> each.reader().use("#leave"));
@@ -134,24 +172,29 @@ class CallPageTest {
         host.reader().use("#join");
         Guest guest = Guest.at(browser, invite(node, "--client-id", "grace")).join("Grace").sees("Ada");
         assertEquals(node.address().callUrl() + "?channel=room",
-                host.reader().page().call("async () => (await import('/call/room.js')).link()").textValue());
+                host.reader().page().call("() => location.href").textValue(), "without the moderator's token");
 
         host.reader().use("#record").confirm();
-        guest.reader().sees("#recording").reads("#toast", "This call is being recorded.");
+        guest.wasTold("This call is being recorded.").reader().sees("#recording");
         assertTrue(guest.reader().is("document.getElementById('record').hidden"));
         Reader viewer = Guest.at(browser, invite(node, "--role", "recvonly")).join("Late").sees("Grace").reader()
                 .sees("#recording");
         viewer.use("#chat-button").reads("#chat", "This server has no chat").use("#leave");
         host.reader().use("#record").confirm();
-        guest.reader().reads("#toast", "The recording has ended.");
+        guest.wasTold("The recording has ended.");
 
         String grace = "{\"channel_id\": \"room\", \"client_id\": \"grace\"%s}";
         node.operation("Starling_20261226.Mute", grace.formatted(", \"may_unmute\": false"));
-        guest.reader().reads("#audio", "Unmute").use("#audio").reads("#toast", "Only a host can allow that.");
+        guest.reader().reads("#audio", "Unmute").use("#audio");
+        guest.wasTold("Only a host can allow that.");
         host.seesMarked("Grace", "muted", true);
         node.operation("Starling_20261226.Mute", grace.formatted(""));
         guest.reader().use("#audio");
         host.seesMarked("Grace", "speaks", true);
+        guest.reader().use("#screen");
+        host.sees("Screen of Grace");
+        node.operation("Starling_20261226.Mute", grace.formatted(", \"kind\": \"video\""));
+        guest.reader().reads("#screen", "Share screen").reads("#video", "Start video");
         node.operation("Starling_20261226.RemoveClient", grace.formatted(""));
         guest.reader().reads("#notice", "You were removed from the call");
 

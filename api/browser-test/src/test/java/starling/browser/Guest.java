@@ -15,7 +15,14 @@ record Guest(Reader reader) {
 
     /** In the lobby. */
     static Guest at(Browser browser, String url) {
-        return new Guest(new Reader(browser.open(url)));
+        Page page = browser.open(url);
+        page.call("""
+                () => {
+                  const toast = document.getElementById('toast');
+                  window.told = [];
+                  new MutationObserver(() => told.push(toast.textContent)).observe(toast, { childList: true });
+                }""");
+        return new Guest(new Reader(page));
     }
 
     Guest join(String name) {
@@ -25,6 +32,12 @@ record Guest(Reader reader) {
 
     Guest isIn() {
         reader.sees("body[data-state=connected]");
+        return this;
+    }
+
+    /** By the words that stand above the pictures for some seconds. */
+    Guest wasTold(String text) {
+        reader.until("told.includes(`" + text + "`)");
         return this;
     }
 

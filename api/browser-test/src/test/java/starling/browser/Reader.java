@@ -14,7 +14,7 @@ record Reader(Page page) {
     private static final int MOST_STOPS = 80;
     private static final String ELSEWHERE_OR_TOO_WIDE = """
             () => [
-              ...performance.getEntriesByType('resource').filter(({ name, initiatorType }) => initiatorType !== 'fetch'
+              ...performance.getEntriesByType('resource').filter(({ name }) => !name.endsWith('/nodes.json')
                 && new URL(name).origin !== location.origin).map(({ name }) => name),
               document.documentElement.scrollWidth > innerWidth && `${document.documentElement.scrollWidth} px wide`,
             ].filter(Boolean).join()""";

@@ -46,7 +46,7 @@ final class ClientPages {
         }
         if (parts.length < 3) {
             return Optional.of(
-                    SignalingRoute.goTo(name + "/" + address.rawQueryString().map(query -> "?" + query).orElse("")));
+                    PageFiles.goTo(name + "/" + address.rawQueryString().map(query -> "?" + query).orElse("")));
         }
         return parts[2].equals(NODES) ? Optional.of(nodes()) : page.answer(parts[2]);
     }

@@ -29,6 +29,6 @@ final class OperatorPages {
         if (page == null) {
             return front.answer(path.replaceFirst("^/", ""));
         }
-        return parts.length < 3 ? Optional.of(SignalingRoute.goTo(parts[1] + "/")) : page.answer(parts[2]);
+        return parts.length < 3 ? Optional.of(PageFiles.goTo(parts[1] + "/")) : page.answer(parts[2]);
     }
 }

@@ -76,6 +76,11 @@ final class PageFiles {
         return type == null ? Optional.empty() : read(name).map(bytes -> response(type, bytes));
     }
 
+    /** @param below the directory of what was asked for: what a proxy has put before that, only the client knows */
+    static HttpResponse goTo(String below) {
+        return HttpResponse.create().withStatus(302).addHeader(RawHeader.create("Location", below));
+    }
+
     private HttpResponse response(ContentType type, byte[] bytes) {
         return HttpResponse.create().addHeader(RawHeader.create("Cache-Control", "no-cache"))
                 .addHeader(RawHeader.create("X-Content-Type-Options", "nosniff"))

@@ -49,6 +49,10 @@ record PassedCalls(TargetDispatcher dispatcher, String self, Supplier<List<Clust
             return dispatcher.call(target, body, caller)
                     .thenCompose(answer -> follow(JsonResponse.of(answer), call, MOST_REDIRECTS));
         }
+        // Other operations find their node by themselves, and some write down who has called.
+        if (!target.endsWith("Drain")) {
+            return unreachable(NODE + ": with " + target, "only with the operations of a drain");
+        }
         // It says whom it means: two nodes may have been given one URL, and the wrong one must not be drained.
         if (query.get(PASSED).isPresent()) {
             return unreachable("cluster_api_url of " + meant + " leads to " + self, "a URL of its own for each node");

@@ -60,11 +60,6 @@ final class SignalingRoute {
         return request.method().equals(HttpMethods.OPTIONS) && (path.equals("/") || path.isEmpty());
     }
 
-    /** @param below the directory of what was asked for: what a proxy has put before that, only the client knows */
-    static HttpResponse goTo(String below) {
-        return HttpResponse.create().withStatus(302).addHeader(RawHeader.create("Location", below));
-    }
-
     static HttpResponse notFound() {
         return plain(404, "Not found.\n");
     }

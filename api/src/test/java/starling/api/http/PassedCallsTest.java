@@ -87,6 +87,7 @@ class PassedCallsTest {
         knows(first);
 
         assertTrue(drainSecond().contains("cluster_api_url of second@127.0.0.1 leads to first@127.0.0.1"));
+        assertTrue(call(first, "?node=" + SECOND, "Sora_20171010.GetStatsReport", "").contains("only with"));
         assertTrue(call(first, "?node=third@127.0.0.1", DRAIN, "").contains("the node is not connected"));
         assertEquals(List.of(false, false), draining());
     }
