@@ -1,0 +1,89 @@
+package starling.api;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The manual names only what there is, and its translations say what the English does. */
+class ManualTest {
+    private static final Pattern WORD = Pattern.compile("\\w+");
+    /** An option, or the tag of a line in a log. */
+    private static final Pattern HYPHENATED = Pattern.compile("--[a-z][a-z0-9]*(?:-[a-z0-9]+)*|[A-Z]{2,}(?:-[A-Z]{2,})+");
+    /** Keys, fields, metrics, classes, methods: what no sentence has, nor a value that somebody makes up. */
+    private static final Pattern NAME = Pattern.compile("[A-Za-z]\\w*_\\w*[a-z]\\w*|[a-z]\\w*_\\w*[A-Za-z]|[A-Za-z][a-z0-9]+[A-Z]\\w*");
+    private static final Pattern FILE = Pattern.compile("(?<![\\w/.-])(?:scripts|config|docs|package|core|cluster|media-actors|api)/[\\w./-]*\\w");
+    private static final Pattern PORT = Pattern.compile("(?<![0-9.,])(?:443|[0-9]{4,5})(?![0-9])");
+    /** Of other programs, and what the reader is to make. */
+    private static final Set<String> FOREIGN = Set.of();
+
+    @Test
+    void shouldNameOnlyWhatExists() throws IOException {
+        Set<String> known = new HashSet<>(FOREIGN);
+        for (Path source : Document.sources()) {
+            if (!source.toString().matches(".*(\\.md|\\.gz|\\.jpg|ManualTest\\.java)")) {
+                String text = source.getFileName() + " " + Files.readString(source, StandardCharsets.ISO_8859_1);
+                Stream.concat(all(WORD, text), all(HYPHENATED, text)).forEach(known::add);
+            }
+        }
+        List<String> unknown = new ArrayList<>();
+        for (Document page : Document.all()) {
+            page.quoted().flatMap(quote -> Stream.concat(all(WORD, quote).filter(NAME.asMatchPredicate()), all(HYPHENATED, quote)))
+                    .filter(name -> !known.contains(name)).distinct().forEach(name -> unknown.add(page + ": " + name));
+            Stream.concat(page.quoted(), page.blocks()).flatMap(code -> all(FILE, code))
+                    .filter(file -> !FOREIGN.contains(file) && !file.contains("/target") && Files.notExists(Document.ROOT.resolve(file)))
+                    .distinct().forEach(file -> unknown.add(page + ": " + file));
+        }
+        assertEquals(List.of(), unknown);
+    }
+
+    @Test
+    void shouldHaveLinksThatLeadSomewhere() throws IOException {
+        List<String> broken = new ArrayList<>();
+        for (Document page : Document.all()) {
+            for (String link : page.links().toList()) {
+                Path target = page.target(link);
+                if (Files.notExists(target)
+                        || (link.contains("#") && Document.read(target).anchors().noneMatch(link.replaceFirst(".*#", "")::equals))) {
+                    broken.add(page + ": " + link);
+                }
+            }
+        }
+        assertEquals(List.of(), broken);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"README.md, README.ja.md", "docs/migration.md, docs/ja/migration.md"})
+    void shouldNameTheSameCommandsKeysAndPortsInJapanese(String english, String japanese) throws IOException {
+        Document en = Document.read(Document.ROOT.resolve(english));
+        Document ja = Document.read(Document.ROOT.resolve(japanese));
+
+        assertEquals(en.blocks().toList(), ja.blocks().toList());
+        assertSame(en, ja, Document::quoted);
+        assertSame(en, ja, page -> all(PORT, page.text()));
+        assertSame(en, ja, page -> page.links().map(link -> Document.ROOT.relativize(page.target(link)).toString().replaceFirst("/ja/", "/")
+                .replace(".ja.", ".")).filter(target -> !target.equals(english)));
+    }
+
+    private static void assertSame(Document en, Document ja, Function<Document, Stream<String>> parts) {
+        assertEquals(parts.apply(en).collect(Collectors.toCollection(TreeSet::new)), parts.apply(ja).collect(Collectors.toCollection(TreeSet::new)));
+    }
+
+    private static Stream<String> all(Pattern pattern, String text) {
+        return pattern.matcher(text).results().map(found -> found.group());
+    }
+}
