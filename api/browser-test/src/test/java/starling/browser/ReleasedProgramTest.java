@@ -57,12 +57,18 @@ class ReleasedProgramTest {
     private static Forms documented(Path tree) throws Exception {
         Forms forms = new Forms();
         all(KEY, tree.resolve("config/sora.conf.sample")).forEach(key -> forms.add("key " + key.group(1), Set.of()));
-        all(LOG, tree.resolve("docs/operations.md")).forEach(log -> forms.add(log.group(1), members(log.group(2))));
+        all(LOG, logTable(tree)).forEach(log -> forms.add(log.group(1), members(log.group(2))));
         new ObjectMapper().readTree(tree.resolve("docs/openapi.json").toFile()).path("paths")
                 .forEach(path -> forms.add(path.at("/post/operationId").asText(), parameters(path)));
         addWords(forms, tree);
         addOptions(forms, tree);
         return forms;
+    }
+
+    /** Releases without a page on logs have the table of log files in that on operations. */
+    private static Path logTable(Path tree) {
+        Path page = tree.resolve("docs/logs.md");
+        return Files.exists(page) ? page : tree.resolve("docs/operations.md");
     }
 
     /** Who is there in every line is there in some lines, too. */

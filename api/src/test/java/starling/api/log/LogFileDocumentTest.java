@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The table of logs in {@code docs/operations.md} is what the one definition says. */
+/** The table of logs in {@code docs/logs.md} is what the one definition says. */
 class LogFileDocumentTest {
-    private static final Path DOCUMENT = Path.of("../docs/operations.md");
+    private static final Path DOCUMENT = Path.of("../docs/logs.md");
 
     @Test
     void shouldNameTheFilesWhoseOldLinesGo() throws IOException {
