@@ -1,6 +1,6 @@
 # Alerts for Prometheus about Starling nodes. The scrape job is called "starling" and asks GET /metrics on api_port;
 # with api_token set, the job needs authorization: { credentials_file: FILE }, a file with the token and nothing else.
-# docs/operations.md tells what the metrics mean.
+# Each metric says what it means in its HELP line on /metrics.
 groups:
   - name: starling
     rules:
@@ -75,7 +75,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} cuts off clients that fill its memory with what they do not finish"
-          description: "Somebody attacks it, or a proxy that is not in trusted_proxies makes all clients one address (docs/operations.md, Strangers)."
+          description: "Somebody attacks it, or a proxy that is not in trusted_proxies makes all clients one address (docs/limits.md, Strangers)."
       - alert: StarlingDataChannelsDropped
         expr: increase(starling_media_sctp_out_of_memory_total[10m]) > 0
         for: 0m

@@ -14,7 +14,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import org.slf4j.event.KeyValuePair;
 
-/** Writes one event as one line of JSON ({@code docs/operations.md}, "Logs"). Any thread may call. */
+/** Writes one event as one line of JSON ({@code docs/logs.md}, "Logs"). Any thread may call. */
 final class JsonlFormat {
     /** RFC 3339 in UTC with microseconds, as everywhere in the API. */
     private static final DateTimeFormatter TIMESTAMP = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'")

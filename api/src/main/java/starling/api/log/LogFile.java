@@ -4,7 +4,7 @@ import java.util.List;
 
 /**
  * Every log file a node writes besides the console's: its name, what a line of it is, and the line's members
- * ({@code docs/operations.md}, "Logs"). A member with a question mark is not in every line; {@code ...} stands for whatever the
+ * ({@code docs/logs.md}, "Logs"). A member with a question mark is not in every line; {@code ...} stands for whatever the
  * event has besides.
  */
 public enum LogFile {

@@ -22,7 +22,7 @@ import starling.media.engine.MediaStats;
 import starling.media.members.ConnectionStats;
 import starling.media.members.ListedConnection;
 
-/** A connection's statistics as JSON ({@code docs/api.md}, "Connections and channels"): every counter there is, in its group. */
+/** A connection's statistics as JSON ({@code docs/api.md}, "Statistics"): every counter there is, in its group. */
 public final class ConnectionStatsJson {
     private static final Map<ConnectionCounter.Group, List<ConnectionCounter>> MEMBERS = Arrays
             .stream(ConnectionCounter.values()).collect(Collectors.groupingBy(ConnectionCounter::group));

@@ -265,7 +265,7 @@ final class SettingKeys {
             "Whether log files are renamed, too, before the first line of another day (UTC).");
     static final SettingKey<Integer> LOG_ROTATE_MAX_BACKUPS = key("log_rotate_max_backups",
             SettingTypes.integer(1, 100_000), "10",
-            "So many renamed files stay of internal.jsonl, signaling.jsonl, api.jsonl and rtc_stats.jsonl each; older ones"
+            "So many renamed files stay of internal.jsonl, quality.jsonl, signaling.jsonl, api.jsonl and rtc_stats.jsonl each; older ones"
                     + " are deleted. Those of all other log files stay until you move them.");
     static final SettingKey<Boolean> RTC_STATS_LOG = key("rtc_stats_log", SettingTypes.bool(), "true",
             "Whether rtc_stats.jsonl is written, about 30 KB a minute for each client. The API and the stats webhook tell"

@@ -10,7 +10,7 @@ import starling.core.stream.NetworkStability;
 
 /**
  * Everything that is counted of one connection, from its beginning, or that it is at present, in the groups and under the names that operators see
- * ({@code docs/api.md}, "Connections and channels"). Groups of features that do not exist here are left out.
+ * ({@code docs/api.md}, "Statistics"). Groups of features that do not exist here are left out.
  */
 public enum ConnectionCounter {
     /** SRTP packets as they came, before anything is known of them. */
