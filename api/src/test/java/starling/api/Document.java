@@ -19,7 +19,8 @@ record Document(Path file, String text) {
 
     /** What builds and running nodes leave, beside what is hidden. */
     private static final Set<String> NO_SOURCES = Set.of("target", "node_modules");
-    private static final Set<Path> OF_NODES = Set.of(ROOT.resolve("log"), ROOT.resolve("data"), ROOT.resolve("archive"));
+    private static final Set<Path> OF_NODES = Set.of(ROOT.resolve("log"), ROOT.resolve("data"),
+            ROOT.resolve("archive"));
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```.*?^```|(?<=\\n\\n)(?: {4}[^\\n]*\\n)+");
     private static final Pattern QUOTED = Pattern.compile("`([^`]+)`");
     private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)|<img src=\"([^\"]+)\"");
@@ -32,7 +33,8 @@ record Document(Path file, String text) {
     static List<Document> all() throws IOException {
         List<Document> all = new ArrayList<>();
         for (Path file : sources()) {
-            if (file.toString().endsWith(".md") && (file.startsWith(ROOT.resolve("docs")) || ROOT.equals(file.getParent()))) {
+            if (file.toString().endsWith(".md")
+                    && (file.startsWith(ROOT.resolve("docs")) || ROOT.equals(file.getParent()))) {
                 all.add(read(file));
             }
         }
@@ -47,7 +49,9 @@ record Document(Path file, String text) {
             public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
                 String name = String.valueOf(directory.getFileName());
                 boolean hidden = name.startsWith(".") && !name.equals(".ci") && !directory.equals(ROOT);
-                return hidden || NO_SOURCES.contains(name) || OF_NODES.contains(directory) ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+                return hidden || NO_SOURCES.contains(name) || OF_NODES.contains(directory)
+                        ? FileVisitResult.SKIP_SUBTREE
+                        : FileVisitResult.CONTINUE;
             }
 
             @Override
@@ -77,7 +81,8 @@ record Document(Path file, String text) {
     /** Those within the project. */
     Stream<String> links() {
         return LINK.matcher(QUOTED.matcher(prose()).replaceAll("")).results()
-                .map(link -> link.group(1) == null ? link.group(2) : link.group(1)).filter(link -> !link.contains("://"));
+                .map(link -> link.group(1) == null ? link.group(2) : link.group(1))
+                .filter(link -> !link.contains("://"));
     }
 
     /** The file that a link leads to. */
@@ -89,7 +94,8 @@ record Document(Path file, String text) {
     /** As GitHub makes them of headings. */
     Stream<String> anchors() {
         return HEADING.matcher(prose()).results()
-                .map(heading -> heading.group(1).toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N} _-]", "").replace(' ', '-'));
+                .map(heading -> heading.group(1).toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N} _-]", "")
+                        .replace(' ', '-'));
     }
 
     @Override

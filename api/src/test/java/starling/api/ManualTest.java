@@ -1,6 +1,7 @@
 package starling.api;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -9,11 +10,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,13 +23,23 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ManualTest {
     private static final Pattern WORD = Pattern.compile("\\w+");
     /** An option, or the tag of a line in a log. */
-    private static final Pattern HYPHENATED = Pattern.compile("--[a-z][a-z0-9]*(?:-[a-z0-9]+)*|[A-Z]{2,}(?:-[A-Z]{2,})+");
+    private static final Pattern HYPHENATED = Pattern
+            .compile("--[a-z][a-z0-9]*(?:-[a-z0-9]+)*|[A-Z]{2,}(?:-[A-Z]{2,})+");
     /** Keys, fields, metrics, classes, methods: what no sentence has, nor a value that somebody makes up. */
-    private static final Pattern NAME = Pattern.compile("[A-Za-z]\\w*_\\w*[a-z]\\w*|[a-z]\\w*_\\w*[A-Za-z]|[A-Za-z][a-z0-9]+[A-Z]\\w*");
-    private static final Pattern FILE = Pattern.compile("(?<![\\w/.-])(?:scripts|config|docs|package|core|cluster|media-actors|api)/[\\w./-]*\\w");
+    private static final Pattern NAME = Pattern
+            .compile("[A-Za-z]\\w*_\\w*[a-z]\\w*|[a-z]\\w*_\\w*[A-Za-z]|[A-Za-z][a-z0-9]+[A-Z]\\w*");
+    private static final Pattern FILE = Pattern
+            .compile("(?<![\\w/.-])(?:scripts|config|docs|package|core|cluster|media-actors|api)/[\\w./-]*\\w");
     private static final Pattern PORT = Pattern.compile("(?<![0-9.,])(?:443|[0-9]{4,5})(?![0-9])");
-    /** Of other programs, and what the reader is to make. */
-    private static final Set<String> FOREIGN = Set.of();
+    /** Of Sora, of S3, of other programs; a file that the reader is to make, and the end of several names. */
+    private static final Set<String> FOREIGN = Set
+            .of("""
+                    simulcast_encodings_file legacy_log_format legacy_log_extension legacy_auth_webhook_log erl_crash sora_exporter sora_up
+                    legacy_event_webhook_connection_destroyed_reason total_up_trend total_history_not_ready
+                    ListBucket PutObject GetObject ListMultipartUploadParts AbortMultipartUpload
+                    class_histogram --now --location-trusted --network AudioWorklet proxy_protocol ip_local_reserved_ports
+                    config/sora.conf FormTest"""
+                    .split("\\s+"));
 
     @Test
     void shouldNameOnlyWhatExists() throws IOException {
@@ -38,14 +48,20 @@ class ManualTest {
             if (!source.toString().matches(".*(\\.md|\\.gz|\\.jpg|ManualTest\\.java)")) {
                 String text = source.getFileName() + " " + Files.readString(source, StandardCharsets.ISO_8859_1);
                 Stream.concat(all(WORD, text), all(HYPHENATED, text)).forEach(known::add);
+                // Counters are named by constants, and metrics get their prefix when they are written.
+                all(WORD, text).map(word -> word.toLowerCase(Locale.ROOT))
+                        .forEach(word -> known.addAll(List.of(word, "starling_" + word)));
             }
         }
         List<String> unknown = new ArrayList<>();
         for (Document page : Document.all()) {
-            page.quoted().flatMap(quote -> Stream.concat(all(WORD, quote).filter(NAME.asMatchPredicate()), all(HYPHENATED, quote)))
+            page.quoted()
+                    .flatMap(quote -> Stream.concat(all(WORD, quote).filter(NAME.asMatchPredicate()),
+                            all(HYPHENATED, quote)))
                     .filter(name -> !known.contains(name)).distinct().forEach(name -> unknown.add(page + ": " + name));
             Stream.concat(page.quoted(), page.blocks()).flatMap(code -> all(FILE, code))
-                    .filter(file -> !FOREIGN.contains(file) && !file.contains("/target") && Files.notExists(Document.ROOT.resolve(file)))
+                    .filter(file -> !FOREIGN.contains(file) && !file.contains("/target")
+                            && Files.notExists(Document.ROOT.resolve(file)))
                     .distinct().forEach(file -> unknown.add(page + ": " + file));
         }
         assertEquals(List.of(), unknown);
@@ -58,7 +74,8 @@ class ManualTest {
             for (String link : page.links().toList()) {
                 Path target = page.target(link);
                 if (Files.notExists(target)
-                        || (link.contains("#") && Document.read(target).anchors().noneMatch(link.replaceFirst(".*#", "")::equals))) {
+                        || (link.contains("#")
+                                && Document.read(target).anchors().noneMatch(link.replaceFirst(".*#", "")::equals))) {
                     broken.add(page + ": " + link);
                 }
             }
@@ -75,12 +92,15 @@ class ManualTest {
         assertEquals(en.blocks().toList(), ja.blocks().toList());
         assertSame(en, ja, Document::quoted);
         assertSame(en, ja, page -> all(PORT, page.text()));
-        assertSame(en, ja, page -> page.links().map(link -> Document.ROOT.relativize(page.target(link)).toString().replaceFirst("/ja/", "/")
-                .replace(".ja.", ".")).filter(target -> !target.equals(english)));
+        assertSame(en, ja,
+                page -> page.links()
+                        .map(link -> Document.ROOT.relativize(page.target(link)).toString().replaceFirst("/ja/", "/")
+                                .replace(".ja.", "."))
+                        .filter(target -> !target.equals(english)));
     }
 
     private static void assertSame(Document en, Document ja, Function<Document, Stream<String>> parts) {
-        assertEquals(parts.apply(en).collect(Collectors.toCollection(TreeSet::new)), parts.apply(ja).collect(Collectors.toCollection(TreeSet::new)));
+        assertEquals(parts.apply(en).distinct().sorted().toList(), parts.apply(ja).distinct().sorted().toList());
     }
 
     private static Stream<String> all(Pattern pattern, String text) {
