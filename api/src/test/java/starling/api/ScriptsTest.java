@@ -156,6 +156,22 @@ class ScriptsTest {
         }
     }
 
+    @Test
+    void shouldFindANodeThatWasStartedBeforeItHadAConfiguration() throws Exception {
+        install();
+        Path pid = Files.createDirectories(dir.resolve("data")).resolve("pid");
+        Process node = new ProcessBuilder("/bin/sh", "-c", "read line", "-Dstarling.pid_file=" + pid).start();
+        try {
+            Files.writeString(pid, node.pid() + "\n");
+            Files.writeString(Files.createDirectories(dir.resolve("config")).resolve("sora.conf"), "devtools = true\n");
+
+            assertEquals(new Outcome(0, "starling@127.0.0.1 has ended\n"),
+                    run(Map.of(), dir.resolve("scripts/starling"), "stop"));
+        } finally {
+            node.destroyForcibly();
+        }
+    }
+
     /** Where a node would look for the files that it names. */
     @Test
     void shouldCheckAConfigurationInTheDirectoryOfTheNode() throws Exception {
