@@ -76,10 +76,9 @@ public final class CheckAddressMain {
         Map<String, ClientPort> ports = new LinkedHashMap<>();
         answer.ports().forEach(port -> ports.put(port.text(), port));
         options.ports().forEach(port -> ports.put(port.text(), port));
-        if (answer.ports().isEmpty()) {
-            usual(options).forEach(port -> ports.put(port.text(), port));
-        }
-        return conclude(answer.signaling().isOpen(), look(ports.values().stream().toList(), options.host()));
+        List<ClientPort> guessed = answer.ports().isEmpty() ? usual(options) : List.of();
+        guessed.forEach(port -> ports.put(port.text(), port));
+        return conclude(answer.signaling().isOpen(), look(ports.values().stream().toList(), options.host()), guessed);
     }
 
     /** What the operator does not name of a node that does not tell. */
@@ -148,7 +147,7 @@ public final class CheckAddressMain {
                 finding.advice().isEmpty() ? "" : "   " + finding.advice());
     }
 
-    private int conclude(boolean signaling, Map<ClientPort, Finding> found) {
+    int conclude(boolean signaling, Map<ClientPort, Finding> found, List<ClientPort> guessed) {
         boolean udp = found.entrySet().stream()
                 .anyMatch(port -> port.getKey().way() == ClientPort.Way.UDP && port.getValue().isOpen());
         boolean media = found.values().stream().anyMatch(Finding::isOpen);
@@ -156,6 +155,11 @@ public final class CheckAddressMain {
                 || port.getValue().state() == Finding.State.NOT_TRIED || !port.getKey().needed());
         if (!signaling) {
             out.println("Clients in this network cannot connect.");
+        } else if (found.entrySet().stream()
+                .anyMatch(port -> guessed.contains(port.getKey()) && !port.getValue().isOpen())) {
+            out.println(
+                    "Clients in this network connect. Whether they get media is not known: the node may have other ports than"
+                            + " those guessed (MEDIA in its sora.jsonl).");
         } else if (!media) {
             out.println("Clients in this network connect, and get no media.");
         } else if (!udp) {

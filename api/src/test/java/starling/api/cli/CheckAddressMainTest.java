@@ -14,6 +14,7 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -113,6 +114,17 @@ class CheckAddressMainTest {
     void shouldLookForSignalingWhereItUsuallyIs(String host, String urls) throws Exception {
         assertEquals(urls, String.join(" ", CheckAddressOptions.parse(List.of(host)).signaling().stream()
                 .map(Object::toString).toList()));
+    }
+
+    @Test
+    void shouldNotJudgeByAPortThatItHasGuessed() {
+        ClientPort udp = new ClientPort(ClientPort.Way.UDP, "a", 20_000, true);
+        CheckAddressMain command = new CheckAddressMain(new PrintStream(out, true, StandardCharsets.UTF_8), 1);
+
+        assertEquals(CheckAddressMain.CLOSED,
+                command.conclude(true, Map.of(udp, new Finding(Finding.State.CLOSED, "")), List.of(udp)));
+
+        assertEquals(1, lines(".*Whether they get media is not known.*"), printed());
     }
 
     @Test
