@@ -49,13 +49,19 @@ async function invite() {
   }
 }
 
-function toggleScreen(name) {
+async function toggleDevice(kind) {
+  if (devices.isWanted(kind)) {
+    devices.turn(kind, false);
+  } else if (await moderation.permits(kind, meeting.connection())) {
+    devices.turn(kind, true);
+  }
+}
+
+async function toggleScreen(name) {
   if (screen.track()) {
     screen.stop();
-  } else if (moderation.mayShow()) {
+  } else if (await moderation.permits('video', meeting.connection())) {
     screen.start(name);
-  } else {
-    toast(t('Only a host can allow that.'));
   }
 }
 
@@ -63,7 +69,7 @@ function toggleScreen(name) {
 export function wire(name) {
   for (const kind of Object.keys(SWITCHES)) {
     byId(kind).hidden = room.role === 'recvonly';
-    byId(kind).addEventListener('click', () => (devices.isWanted(kind) ? devices.turn(kind, false) : moderation.switchOn(kind, meeting.connection())));
+    byId(kind).addEventListener('click', () => toggleDevice(kind));
   }
   byId('screen').hidden = !screen.canShare;
   byId('screen').addEventListener('click', () => toggleScreen(name()));

@@ -15,7 +15,7 @@ let recorded = false;
 
 export const isRecorded = () => recorded;
 export const mayWrite = () => rights.send_messages !== false;
-export const mayShow = () => rights.send_video !== false && !mutes.has('video');
+
 export const mayRecord = (connection) => rights.moderate === true && Boolean(connection?.rpcMethods.includes('starling/StartRecording'));
 
 /** The next connection is told all that is not as usual. */
@@ -27,8 +27,9 @@ export function clear() {
 
 /** The server passes nothing on; that the device is off, too, is what people rely on. */
 function switchOff(kind) {
-  if (kind === 'video') {
+  if (kind === 'video' && screen.track()) {
     screen.stop();
+    toast(t('A host has ended your screen sharing.'), 10_000);
   }
   if (devices.isWanted(kind)) {
     devices.turn(kind, false);
@@ -54,14 +55,14 @@ export function onNotify(event, id) {
   }
 }
 
-/** Turns on a device, if that is allowed. */
-export async function switchOn(kind, connection) {
+/** Whether this person may send that now; undoes a mute where that is allowed, and else says why not. */
+export async function permits(kind, connection) {
   const undo = () => connection.rpc('starling/Unmute', { client_id: connection.clientId, kind }).then(() => true, () => false);
   if (rights[RIGHTS[kind]] === false || (mutes.has(kind) && !await undo())) {
     toast(t('Only a host can allow that.'));
-  } else if (connection?.pc !== null) { // else the call has ended while the server was asked
-    devices.turn(kind, true);
+    return false;
   }
+  return connection?.pc !== null; // else the call has ended while the server was asked
 }
 
 export async function toggleRecording(connection) {

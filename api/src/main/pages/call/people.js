@@ -38,8 +38,8 @@ export function present() {
   return others.filter((one) => !isLeftOver(one, others));
 }
 
-/** Who only says that he is a screen must not listen uncounted. */
-export const isPerson = (one) => !one.screen || !one.stream;
+/** Who says that he is a screen and shows none must not listen uncounted. */
+export const isPerson = ({ screen, stream, muted }) => !screen || !stream?.getVideoTracks().length || muted.video;
 
 /** People, oneself among them. */
 export const count = () => present().filter(isPerson).length + 1;

@@ -43,11 +43,15 @@ export function offerOther(button) {
     keep('language', other);
     const address = new URL(location);
     address.searchParams.delete('lang');
+    address.hash = address.hash.replace(/(^#|&)lang=\w*/, '$1');
     history.replaceState(null, '', address);
     location.reload();
   });
 }
 
+if (inAddress.includes(language)) {
+  keep('language', language); // for the next page, and for this one when it has written its address anew
+}
 document.documentElement.lang = language;
 if (words.size > 0) {
   translate(document.documentElement);

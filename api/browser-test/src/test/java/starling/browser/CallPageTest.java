@@ -143,7 +143,14 @@ class CallPageTest {
 
         grace.join("Grace").sees("Ada").reader().reads("#large b", "Ada");
 
-        assertTrue(ada.sees("Grace").reader().is("document.getElementById('large').hidden"));
+        // By what the node is to send: a busy browser makes its larger picture as small as the other.
+        String id = ada.sees("Grace").reader().page()
+                .call("() => document.querySelector('.tile:not([data-id=own])').dataset.id").textValue();
+        NodeProcess node = stage.spread().node(3);
+        node.await("be asked for the larger picture", () -> node.operation("Sora_20170529.GetStatsConnection",
+                "{\"channel_id\": \"" + channel + "\", \"connection_id\": \"" + id + "\"}")
+                .at("/downlink/video/0/request_rid").asText().equals("r1"));
+        assertTrue(ada.reader().is("document.getElementById('large').hidden"));
         List.of(ada, grace).forEach(each -> each.reader().use("#leave"));
     }
 
