@@ -1,7 +1,6 @@
 package starling.api;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertSame;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -27,44 +26,67 @@ class ManualTest {
             .compile("--[a-z][a-z0-9]*(?:-[a-z0-9]+)*|[A-Z]{2,}(?:-[A-Z]{2,})+");
     /** Keys, fields, metrics, classes, methods: what no sentence has, nor a value that somebody makes up. */
     private static final Pattern NAME = Pattern
-            .compile("[A-Za-z]\\w*_\\w*[a-z]\\w*|[a-z]\\w*_\\w*[A-Za-z]|[A-Za-z][a-z0-9]+[A-Z]\\w*");
+            .compile(
+                    "[A-Za-z]\\w*_\\w*[a-z]\\w*|[a-z]\\w*_\\w*[A-Za-z]|[A-Za-z][a-z0-9]+[A-Z]\\w*|[A-Z][a-z]{2,}|STARLING_\\w+");
+    private static final Pattern KEY = Pattern.compile("(?<=^ {4})[a-z0-9_]+(?= = )");
     private static final Pattern FILE = Pattern
             .compile("(?<![\\w/.-])(?:scripts|config|docs|package|core|cluster|media-actors|api)/[\\w./-]*\\w");
     private static final Pattern PORT = Pattern.compile("(?<![0-9.,])(?:443|[0-9]{4,5})(?![0-9])");
-    /** Of Sora, of S3, of other programs; a file that the reader is to make, and the end of several names. */
+    /** Of Sora, of S3, of other programs; a file that the reader is to make, the end of several names, and three that are put together. */
     private static final Set<String> FOREIGN = Set
             .of("""
                     simulcast_encodings_file legacy_log_format legacy_log_extension legacy_auth_webhook_log erl_crash sora_exporter sora_up
                     legacy_event_webhook_connection_destroyed_reason total_up_trend total_history_not_ready
                     ListBucket PutObject GetObject ListMultipartUploadParts AbortMultipartUpload
-                    class_histogram --now --location-trusted --network AudioWorklet proxy_protocol ip_local_reserved_ports
-                    config/sora.conf FormTest"""
+                    class_histogram --now --location-trusted --network AudioWorklet stopVideoTrack proxy_protocol ip_local_reserved_ports
+                    config/sora.conf FormTest AUTH-WEBHOOK-ITEM-IGNORED SESSION-WEBHOOK-ITEM-IGNORED private_key"""
                     .split("\\s+"));
 
     @Test
     void shouldNameOnlyWhatExists() throws IOException {
-        Set<String> known = new HashSet<>(FOREIGN);
-        for (Path source : Document.sources()) {
-            if (!source.toString().matches(".*(\\.md|\\.gz|\\.jpg|ManualTest\\.java)")) {
-                String text = source.getFileName() + " " + Files.readString(source, StandardCharsets.ISO_8859_1);
-                Stream.concat(all(WORD, text), all(HYPHENATED, text)).forEach(known::add);
-                // Counters are named by constants, and metrics get their prefix when they are written.
-                all(WORD, text).map(word -> word.toLowerCase(Locale.ROOT))
-                        .forEach(word -> known.addAll(List.of(word, "starling_" + word)));
-            }
-        }
+        Set<String> known = known();
         List<String> unknown = new ArrayList<>();
         for (Document page : Document.all()) {
             page.quoted()
-                    .flatMap(quote -> Stream.concat(all(WORD, quote).filter(NAME.asMatchPredicate()),
+                    .flatMap(quote -> Stream.concat(all(WORD, quote.replace("-D", "")).filter(NAME.asMatchPredicate()),
                             all(HYPHENATED, quote)))
                     .filter(name -> !known.contains(name)).distinct().forEach(name -> unknown.add(page + ": " + name));
+            page.blocks().flatMap(ManualTest::keysAndOptions).filter(name -> !known.contains(name)).distinct()
+                    .forEach(name -> unknown.add(page + ": " + name));
             Stream.concat(page.quoted(), page.blocks()).flatMap(code -> all(FILE, code))
                     .filter(file -> !FOREIGN.contains(file) && !file.contains("/target")
                             && Files.notExists(Document.ROOT.resolve(file)))
                     .distinct().forEach(file -> unknown.add(page + ": " + file));
         }
         assertEquals(List.of(), unknown);
+    }
+
+    /** Also of tests: they spell out names that the product puts together. */
+    private static Set<String> known() throws IOException {
+        Set<String> known = new HashSet<>(FOREIGN);
+        for (Path source : Document.sources()) {
+            String name = Document.ROOT.relativize(source).toString();
+            all(WORD, name).forEach(known::add);
+            if (name.endsWith("ManualTest.java") || name.matches(".*(\\.md|\\.jpg|-lock\\.json)|config/sora\\.conf")) {
+                continue;
+            }
+            String text = Files.readString(source, StandardCharsets.ISO_8859_1);
+            Stream.concat(all(WORD, text), all(HYPHENATED, text)).forEach(known::add);
+            // Counters are named by constants, and metrics get their prefix when they are written.
+            if (name.matches(".*(Counter|Metric|Metrics|MetricsText)\\.java")) {
+                all(WORD, text).map(word -> word.toLowerCase(Locale.ROOT)).forEach(word -> known.addAll(
+                        List.of(word, "starling_" + word, "starling_media_" + word + "_total")));
+            }
+        }
+        return known;
+    }
+
+    /** Of an example: the keys of a configuration, and the options of our commands. */
+    private static Stream<String> keysAndOptions(String block) {
+        return block.replace("\\\n", " ").lines()
+                .flatMap(line -> line.matches("(.*[ /]|)(scripts/[a-z/-]+|starling) .*")
+                        ? all(HYPHENATED, line)
+                        : all(KEY, line));
     }
 
     @Test
@@ -90,16 +112,16 @@ class ManualTest {
         Document ja = Document.read(Document.ROOT.resolve(japanese));
 
         assertEquals(en.blocks().toList(), ja.blocks().toList());
-        assertSame(en, ja, Document::quoted);
-        assertSame(en, ja, page -> all(PORT, page.text()));
-        assertSame(en, ja,
+        assertAlike(en, ja, Document::quoted);
+        assertAlike(en, ja, page -> all(PORT, page.text()));
+        assertAlike(en, ja,
                 page -> page.links()
                         .map(link -> Document.ROOT.relativize(page.target(link)).toString().replaceFirst("/ja/", "/")
                                 .replace(".ja.", "."))
                         .filter(target -> !target.equals(english)));
     }
 
-    private static void assertSame(Document en, Document ja, Function<Document, Stream<String>> parts) {
+    private static void assertAlike(Document en, Document ja, Function<Document, Stream<String>> parts) {
         assertEquals(parts.apply(en).distinct().sorted().toList(), parts.apply(ja).distinct().sorted().toList());
     }
 

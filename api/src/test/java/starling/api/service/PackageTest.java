@@ -61,6 +61,7 @@ class PackageTest {
         assertFalse(Files.readString(tree.resolve("docs/operations.md")).contains("scripts/starling"));
         String readme = Files.readString(tree.resolve("README.md"));
         assertTrue(readme.contains("bin/starling demo\n"), readme);
+        assertFalse(Files.readString(tree.resolve("README.ja.md")).contains("scripts/demo"));
         assertTrue(readme.contains("\n## What there is\n") && !readme.contains("scripts/demo"), readme);
     }
 

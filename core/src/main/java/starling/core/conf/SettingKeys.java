@@ -446,8 +446,8 @@ final class SettingKeys {
             "Where this node's HTTP API is reached. Needed if cluster = true.");
     static final SettingKey<Integer> CLUSTER_LISTEN_MIN_PORT = key("cluster_listen_min_port",
             SettingTypes.port(1), "49010",
-            "First port between nodes, on the address in node_name. TCP: this one and the next. UDP: this one and as"
-                    + " many after it as there are media loops, for relayed media.",
+            "First port between nodes, on the address in node_name. TCP: this one and the next. UDP: one for each"
+                    + " media loop, from this one on, for relayed media.",
             Agreement.SAME_VALUE);
     static final SettingKey<Integer> CLUSTER_LISTEN_MAX_PORT = key("cluster_listen_max_port", SettingTypes.port(1), "",
             "Last port between nodes, greater than the first. Without it cluster_listen_min_port + 10.");
