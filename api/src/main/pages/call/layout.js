@@ -8,14 +8,12 @@ const NARROWEST = 3 / 4;
 const LEAST_WIDTH = 104;
 
 function best(count, width, height) {
-  let found = { worth: 0, width: 0, height: 0 };
+  let found = { width: 0, height: 0 };
   for (let columns = 1; columns <= count; columns++) {
     const rows = Math.ceil(count / columns);
     const [w, h] = [(width + GAP) / columns - GAP, (height + GAP) / rows - GAP];
     const size = { width: Math.min(w, h * WIDEST), height: Math.min(h, w / NARROWEST) };
-    // What is cut off a picture is worth less than what shows it.
-    const worth = size.width * size.height * (size.width / size.height / WIDEST) ** 0.25;
-    found = size.width > 0 && worth > found.worth ? { worth, ...size } : found;
+    found = size.width > 0 && size.width * size.height > found.width * found.height ? size : found;
   }
   if (found.width >= LEAST_WIDTH) {
     return found;
