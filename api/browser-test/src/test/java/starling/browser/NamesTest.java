@@ -51,8 +51,9 @@ class NamesTest {
         TwoPeopleTest.until(recordings, "document.querySelectorAll('figcaption').length === 2", LIMIT);
         recordings.screenshot(Path.of("target/names.png"));
         String adasId = ada.call("() => document.getElementById('connection-id').textContent").textValue();
-        assertEquals("Ada (" + adasId + "),grace", recordings.call("() => [...document.querySelectorAll('figcaption')]"
-                + ".map((caption) => caption.textContent.split(', ')[0]).sort().join()").textValue());
+        assertEquals("Ada,grace", recordings.call("() => [...document.querySelectorAll('figcaption b')]"
+                + ".map((name) => name.textContent).sort().join()").textValue());
+        new Reader(recordings).reads("figcaption b + span", adasId);
 
         ada.click("#disconnect");
         grace.click("#disconnect");
