@@ -16,9 +16,6 @@ import * as sources from './sources.js';
 import { Sampler } from './stats.js';
 import * as tiles from './tiles.js';
 
-/** Before each attempt to connect again, in ms; the last one before all further ones, too. */
-const WAITS = [0, 250, 500, 1000, 2000];
-
 /**
  * What is open now, or null: what is `wanted`, its `source`, the SDK's `connection` (null: there is none at this moment), what that was
  * offered and its `ice` state, and when the last one was lost (`lostAt`).
@@ -182,7 +179,7 @@ function over(mine, connection, { text, again, normal, unreached }) {
   mine.lostAt ??= performance.now();
   setState('connecting', t('connecting again…'));
   say(`${words} ${t('Connecting again…')}`, 'info');
-  const wait = WAITS[Math.min(mine.attempts++, WAITS.length - 1)];
+  const wait = nodes.waitAfter(mine.attempts++);
   const timer = setTimeout(() => enter(mine, nodes.urls(mine.wanted.urls)), wait);
   mine.stop = () => clearTimeout(timer);
 }

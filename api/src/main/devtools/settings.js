@@ -1,5 +1,6 @@
 // The form's fields, and their places in the page's address: every field can be preset by a query parameter.
 
+import { OWN_URL } from './shared/nodes.js';
 import { t } from './shared/words.js';
 
 const TEXT = ['channel', 'name', 'codec', 'bitrate', 'size', 'fps', 'audioBitrate', 'simulcastRequestRid', 'spotlightNumber', 'spotlightFocusRid',
@@ -11,11 +12,6 @@ const SWITCH = ['video', 'audio', 'processing', 'simulcast', 'spotlight'];
 
 const form = document.getElementById('form');
 
-/** Beside this page's directory, also below a prefix that a proxy cuts off. */
-function ownSignalingUrl() {
-  return new URL('../signaling', location).href.replace(/^http/, 'ws');
-}
-
 function isOff(value) {
   return ['0', 'false', 'off', 'no'].includes(value.toLowerCase());
 }
@@ -24,7 +20,7 @@ function isOff(value) {
 export function preset(query) {
   const given = new URLSearchParams(query);
   form.elements.channel.value = 'starling';
-  form.elements.url.value = ownSignalingUrl();
+  form.elements.url.value = OWN_URL;
   for (const name of TEXT) {
     if (given.has(name)) {
       form.elements[name].value = given.get(name);
@@ -125,7 +121,7 @@ export function link() {
     }
   }
   const urls = form.elements.url.value.trim().split(/\s+/);
-  if (urls.length > 1 || urls[0] !== ownSignalingUrl()) {
+  if (urls.length > 1 || urls[0] !== OWN_URL) {
     urls.forEach((u) => query.append('url', u));
   }
   return `${location.origin}${location.pathname}?${query}`;

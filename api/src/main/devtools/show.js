@@ -1,6 +1,8 @@
 // The parts of the page that everybody writes to.
 
-export const byId = (id) => document.getElementById(id);
+import { byId } from './shared/dom.js';
+
+export { byId };
 
 export function setText(id, text) {
   byId(id).textContent = text ?? '–';

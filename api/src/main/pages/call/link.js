@@ -7,8 +7,6 @@ import * as sizes from './sizes.js';
 import Sora from './vendor/sora.js';
 
 export const LABEL = '#call';
-/** Before each attempt to connect again, in ms; the last one before all further ones, too. */
-const WAITS = [0, 250, 500, 1000, 2000];
 /** After the browser has noticed that nothing comes, which takes it five seconds or more. The SDK would wait ten. */
 const SILENCE = 1500;
 /** For all that makes a connection: an attempt that began in the old network would take a minute to fail. */
@@ -17,8 +15,6 @@ const CONNECT_LIMIT = 15_000;
 const PASSING = ['CONNECTION-LIMIT', 'AUTH-WEBHOOK-ERROR', 'SESSION-WEBHOOK-ERROR'];
 const PASSING_ATTEMPTS = 32;
 const KBPS = 2500;
-/** Beside this page's directory, also below a prefix that a proxy cuts off. */
-const OWN_NODE = new URL('../signaling', location).href.replace(/^http/, 'ws');
 
 export class Link {
   /** The SDK's; null while there is none. */
@@ -88,7 +84,7 @@ export class Link {
 
   async #enter() {
     const { role, tracks, on } = this.#what;
-    const [urls, stream] = [nodes.urls([OWN_NODE]), new MediaStream(tracks())];
+    const [urls, stream] = [nodes.urls([nodes.OWN_URL]), new MediaStream(tracks())];
     const connection = Sora.connection(urls)[role](room.channel, room.token ? { access_token: room.token } : null, this.#options(stream));
     this.connection = connection;
     const own = {
@@ -151,7 +147,7 @@ export class Link {
       this.#what.over(ending);
       return;
     }
-    this.#timer = setTimeout(() => this.#enter(), WAITS[Math.min(this.#attempts++, WAITS.length - 1)]);
+    this.#timer = setTimeout(() => this.#enter(), nodes.waitAfter(this.#attempts++));
     if (this.#wasUp) {
       this.#what.lost();
     }

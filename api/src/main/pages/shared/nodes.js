@@ -3,6 +3,14 @@
 const INTERVAL = 10_000;
 /** The SDK tries all URLs at the same time. */
 const MOST = 10;
+/** Before each attempt to connect again, in ms; the last one before all further ones, too. */
+const WAITS = [0, 250, 500, 1000, 2000];
+
+/** Of the node that this page came from: beside the page's directory, also below a prefix that a proxy cuts off. */
+export const OWN_URL = new URL('../signaling', location).href.replace(/^http/, 'ws');
+
+/** In ms. @param attempts that were made since the call was last up */
+export const waitAfter = (attempts) => WAITS[Math.min(attempts, WAITS.length - 1)];
 
 let known = [];
 
