@@ -501,6 +501,24 @@ async function call({ method, params }) {
   }
 }
 
+/** Takes everybody again; answers how many milliseconds later the first sound and the first whole picture of the only sender had come. */
+async function takeAgain({ sender }) {
+  const sound = async () => (await report()).inbound.find((s) => s.kind === 'audio') ?? { packetsReceived: 0 };
+  const before = await sound();
+  const frame = new Promise((resolve) => document.getElementById(sender).requestVideoFrameCallback((now, shown) => resolve(shown)));
+  const [asked, askedOnTheClock] = [performance.now(), Date.now()];
+  await connection.rpc('starling/Choose', {});
+  const { receiveTime } = await frame;
+  let after;
+  do {
+    await new Promise((resolve) => setTimeout(resolve, 200));
+    after = await sound();
+  } while (after.packetsReceived === before.packetsReceived);
+  // Statistics are renewed too seldom to show the first packet, but one follows it every 20 ms.
+  const first = after.lastPacketReceivedTimestamp - 20 * (after.packetsReceived - before.packetsReceived - 1);
+  return { audio: Math.round(first - askedOnTheClock), video: Math.round(receiveTime - asked) };
+}
+
 /**
  * Asks for another simulcast encoding every second, in such an order that each comes after each other one. Answers how often, and for how
  * long at most no frame of the sender was decoded.
@@ -626,6 +644,7 @@ async function report() {
     streams: [...streams.keys()],
     notifications,
     reOffers: reOffers.count,
+    sending: connection.pc.getTransceivers().filter((t) => t.currentDirection === 'sendonly').map((t) => t.receiver.track.kind),
     sections: (connection.pc.remoteDescription?.sdp.match(/^m=/gm) ?? []).length,
     outbound: rtp.filter((s) => s.type === 'outbound-rtp'),
     inbound: rtp.filter((s) => s.type === 'inbound-rtp'),
@@ -677,5 +696,5 @@ window.sends = (r, rid) => r.outbound.some((s) => s.rid === rid && s.framesSent 
 window.target = (r) => r.outbound.find((s) => s.kind === 'video').targetBitrate / 1000;
 window.notified = (r, event, id) => r.notifications.find((n) => n.event_type === event && n.connection_id === id);
 
-window.session = { narrow, join, speak, stopDrawing, attempt, refused, heard, say, said, gather, meet, converse, call, change, rejoin, pause, activate, senderOf, makeNoKeyFrames, leave, report, until, watch,
+window.session = { narrow, join, speak, stopDrawing, attempt, refused, heard, say, said, gather, meet, converse, call, takeAgain, change, rejoin, pause, activate, senderOf, makeNoKeyFrames, leave, report, until, watch,
   count, stopCounting, takePauses, wallOff: (host) => { walled = host; }, watchPauses: () => watchPauses(() => connection.pc) };

@@ -23,6 +23,7 @@ import starling.core.media.MediaKind;
 import starling.core.media.NegotiatedMedia;
 import starling.core.media.RemoteTransport;
 import starling.core.media.SendTrack;
+import starling.core.media.Sparing;
 import starling.core.media.TrackKey;
 import starling.core.media.TransportKind;
 import starling.core.media.WantedEncodings;
@@ -172,8 +173,8 @@ final class ScriptedMediaNode implements MediaNode {
     }
 
     @Override
-    public boolean spareUntaken(ConnectionId connection, boolean spares) {
-        if (spares) {
+    public boolean spareUntaken(ConnectionId connection, Sparing sparing) {
+        if (sparing != Sparing.NONE) {
             spared.add(connection);
         } else {
             spared.remove(connection);

@@ -100,7 +100,7 @@ class WhoHearsWhomTest {
     }
 
     @Test
-    void shouldSpareSendersOnOtherNodesOnlyWhileSomebodyLeavesAPictureOut() {
+    void shouldSpareSendersOnOtherNodesOnlyWhileSomebodyLeavesATrackOut() {
         try (MovingNodes opened = new MovingNodes(kit, 0, 500, SessionTerms.NONE)) {
             nodes = opened;
             model = new HearingModel();
@@ -109,8 +109,11 @@ class WhoHearsWhomTest {
             Attendee receiver = new Attendee(nodes, nodes.node(1), "receiver", Role.RECVONLY, null);
             enter(receiver);
 
-            for (boolean takes : List.of(true, false, true)) {
-                Choice choice = new Choice(new Choice.Taken(false, takes, Optional.empty(), 0), Map.of());
+            for (String left : List.of("nothing", "picture", "nothing", "sound", "nothing")) {
+                boolean takes = left.equals("nothing");
+                Choice choice = new Choice(
+                        new Choice.Taken(!left.equals("sound"), !left.equals("picture"), Optional.empty(), 0),
+                        Map.of());
                 receiver.node.registry.choose(new ChoiceCall(MovingNodes.ROOM, receiver.id, Optional.of(choice)));
                 nodes.pass(Duration.ofMinutes(1));
 

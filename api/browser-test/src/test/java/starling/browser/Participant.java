@@ -277,6 +277,11 @@ final class Participant implements AutoCloseable {
         return page.call("(o) => session.call(o)", call);
     }
 
+    /** Chooses everybody; answers after how many milliseconds {@code audio} and {@code video} of the only sender came. */
+    JsonNode takeAgain(Participant sender) {
+        return page.call("(o) => session.takeAgain(o)", Driver.parameters().put("sender", sender.connectionId()));
+    }
+
     /** Asks for another simulcast encoding of somebody every second for a while; answers what became of the picture meanwhile. */
     CompletableFuture<JsonNode> change(Participant sender, String method, Duration length) {
         return page.start("(o) => session.change(o)", Driver.parameters().put("sender", sender.connectionId())

@@ -131,7 +131,7 @@ final class SettingKeys {
             "Packets a second that one client may send in the long run. More is dropped.");
     static final SettingKey<Boolean> STOP_UNWATCHED_ENCODINGS = key("stop_unwatched_encodings", SettingTypes.bool(),
             "true", "Senders with simulcast stop the larger pictures while nobody watches them, and begin again"
-                    + " within two seconds when somebody does.");
+                    + " within two seconds when somebody does. While receivers choose, senders also pause what nobody takes.");
     static final SettingKey<Boolean> ADAPT_TO_RECEIVERS = key("adapt_to_receivers", SettingTypes.bool(), "true",
             "Receivers of simulcast get the largest picture that they ask for and their line carries, and who sends"
                     + " without simulcast to one receiver alone sends no more than that one can take.");

@@ -138,7 +138,8 @@ public final class ConnectionJudge {
         Flow picture = sent(flows, MediaKind.VIDEO);
         int loudness = sound.mean(LATELY, Stretch::rate);
         boolean loses = sound.mean(LATELY, Stretch::lostPercent) >= LOSSY_PERCENT;
-        if (loudness > 0 && !loses && isLess(sound, Stretch::kbps) && isLess(picture, Stretch::rate)) {
+        boolean paused = wasPaused(sound) || wasPaused(picture);
+        if (loudness > 0 && !loses && !paused && isLess(sound, Stretch::kbps) && isLess(picture, Stretch::rate)) {
             int usual = sound.mean(MINUTE, LATELY + LATELY, Stretch::kbps);
             find(Trouble.CLIENT_OVERLOADED, sound.since(stretch -> LESS * stretch.kbps() < MORE * usual),
                     Map.of(KBPS, picture.mean(LATELY, Stretch::kbps)));
@@ -149,6 +150,11 @@ public final class ConnectionJudge {
         return new Flow(flows.flows().getOrDefault(new TrackKey(witness.connection(), kind), List.of()));
     }
 
+    /** Then what is missing of it is the node's doing. */
+    private static boolean wasPaused(Flow flow) {
+        return flow.share(LATELY, stretch -> stretch.has(SentState.PAUSED)) > 0;
+    }
+
     /** Than two thirds of what it was, and more than nothing. */
     private static boolean isLess(Flow flow, ToIntFunction<Stretch> value) {
         int now = flow.mean(LATELY, value);
@@ -156,6 +162,9 @@ public final class ConnectionJudge {
     }
 
     private void judgeSent(MediaKind kind, Flow flow, Flow line) {
+        if (wasPaused(flow)) {
+            return;
+        }
         Optional<ClientWords.Sent> told = witness.words().map(words -> words.sent().get(kind));
         int stopped = flow.since(stretch -> stretch.kbps() == 0);
         boolean unwatched = kind == MediaKind.VIDEO && flow.share(LATELY, s -> s.has(SentState.UNWATCHED)) > 0;

@@ -8,6 +8,8 @@ public final class SentState {
     public static final int LIMITED = 2;
     /** Somebody has needed a key frame for two seconds at least, and none comes. */
     public static final int NO_KEY_FRAME = 4;
+    /** The node has told the client to send nothing of it, as nobody takes it. */
+    public static final int PAUSED = 8;
 
     private SentState() {}
 }

@@ -46,7 +46,8 @@ final class AnswerReader {
             Section section = plan.sections().get(i);
             Optional<ClientSection> theirs = answered.get(i).filter(ClientSection::isAccepted);
             if (section.use == Section.Use.OWN) {
-                theirs.flatMap(sender -> receiveTrack(section, sender)).ifPresent(receives::add);
+                theirs.flatMap(sender -> receiveTrack(section, sender).or(() -> section.beforePause))
+                        .ifPresent(receives::add);
                 if (theirs.isEmpty()) {
                     refused.add(new RefusedTrack(Optional.empty(), section.format().codec()));
                 }

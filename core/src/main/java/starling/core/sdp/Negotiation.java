@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import starling.core.ice.IceCredentials;
 import starling.core.media.LocalTransport;
 import starling.core.media.MediaKind;
+import starling.core.media.ReceiveTrack;
 import starling.core.media.RemoteTransport;
 import starling.core.media.TrackKey;
 
@@ -61,6 +62,11 @@ public final class Negotiation {
      */
     public boolean update(Map<TrackKey, CodecFormat> wanted) {
         return plan.update(wanted);
+    }
+
+    /** The client is to send none of these tracks of its own, and all others; true if that needs an offer. Answers go on naming them. */
+    public boolean pause(List<ReceiveTrack> tracks) {
+        return plan.pause(tracks);
     }
 
     /** With the next offer ICE begins anew (RFC 8839 section 4.4.3): these are the server's credentials from then on. */

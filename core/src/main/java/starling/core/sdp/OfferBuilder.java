@@ -105,7 +105,7 @@ final class OfferBuilder {
         }
         line("a=mid:" + section.mid);
         line("a=" + switch (section.use) {
-            case OWN -> "recvonly";
+            case OWN -> section.paused ? "inactive" : "recvonly";
             case REMOTE -> "sendonly";
             case INACTIVE, STOPPED, DATA_CHANNELS -> "inactive";
         });

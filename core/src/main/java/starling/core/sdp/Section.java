@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import starling.core.media.MediaKind;
+import starling.core.media.ReceiveTrack;
 import starling.core.media.TrackKey;
 
 /** One {@code m=} section of our offers over the life of a connection. Its place and kind never change. */
@@ -38,6 +39,13 @@ final class Section {
     CodecFormat sourceFormat;
     long ssrc;
     long rtxSsrc;
+    /** Own only: the client is to send nothing for a while. */
+    boolean paused;
+    /**
+     * Own only: what it sent before its latest pause, of which an inactive answer says too little. Kept after the pause, as such an answer may
+     * come twice.
+     */
+    Optional<ReceiveTrack> beforePause = Optional.empty();
 
     Section(@Nullable MediaKind kind, String mid, Use use, List<CodecFormat> formats, boolean permanent) {
         this.kind = kind;

@@ -12,6 +12,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import starling.core.media.Codec;
 import starling.core.media.MediaKind;
+import starling.core.media.ReceiveTrack;
 import starling.core.media.TrackKey;
 
 /**
@@ -106,6 +107,18 @@ final class SectionPlan {
             if (open && bind(track.getKey(), track.getValue())) {
                 changed = true;
             }
+        }
+        return changed;
+    }
+
+    /** The client is to send none of these tracks of its own, and all others; true if it must be told. */
+    boolean pause(List<ReceiveTrack> tracks) {
+        boolean changed = false;
+        for (Section section : sections) {
+            Optional<ReceiveTrack> paused = tracks.stream().filter(track -> track.mid().equals(section.mid)).findAny();
+            changed |= section.paused != paused.isPresent();
+            section.paused = paused.isPresent();
+            section.beforePause = paused.or(() -> section.beforePause);
         }
         return changed;
     }

@@ -10,7 +10,9 @@ import starling.core.id.SessionId;
 import starling.core.json.Fields;
 import starling.core.json.JsonText;
 import starling.core.media.LocalTransport;
+import starling.core.media.ReceiveTrack;
 import starling.core.media.RtpLoss;
+import starling.core.media.Sparing;
 import starling.core.media.TransportKind;
 import starling.core.member.CloseReason;
 import starling.core.member.Member;
@@ -144,6 +146,16 @@ public abstract class ClientProtocol {
 
     /** The complete list of tracks this client should receive, oldest first; may come at any time, also repeatedly. */
     public abstract List<Effect> onPeersChanged(List<RemoteTrack> tracks, long nowNanos);
+
+    /** What this client can be spared of a track that nobody takes; not to be asked before it is admitted. */
+    public Sparing sparing() {
+        return Sparing.THROTTLE;
+    }
+
+    /** With {@link Sparing#PAUSE}: all tracks of the client that nobody takes. */
+    public List<Effect> onUntaken(List<ReceiveTrack> tracks, long nowNanos) {
+        return List.of();
+    }
 
     /** Who has the focus of the channel's spotlight; may come at any time. Most clients are told by {@link #onNotify} and choose themselves. */
     public List<Effect> onFocusChanged(Set<ConnectionId> speakers, long nowNanos) {

@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import starling.core.ice.IceCredentials;
 import starling.core.media.LocalTransport;
+import starling.core.media.ReceiveTrack;
 import starling.core.media.RemoteTransport;
 import starling.core.media.TrackKey;
 import starling.core.member.Member;
@@ -34,6 +35,8 @@ final class Renegotiation {
     private final Member member;
     private final SignalingLimits limits;
     private Map<TrackKey, CodecFormat> wanted = Map.of();
+    /** Of the client's own tracks. */
+    private List<ReceiveTrack> paused = List.of();
     private boolean changed;
     /** Of the server, which the client is to be told. */
     private Optional<IceCredentials> next = Optional.empty();
@@ -89,6 +92,17 @@ final class Renegotiation {
         return member.role().receives() && !own && member.wants(track.source().kind());
     }
 
+    /** The client is to send none of these from now on, and all others. */
+    void pause(List<ReceiveTrack> tracks, long nowNanos) {
+        if (!tracks.containsAll(paused)) { // somebody waits for one
+            restUntil = Long.MIN_VALUE;
+            offerAt = Long.MAX_VALUE;
+        }
+        paused = tracks;
+        changed = true;
+        schedule(nowNanos);
+    }
+
     /** The client is to begin ICE anew, with these credentials of the server. */
     void restartIce(IceCredentials own, long nowNanos) {
         next = Optional.of(own);
@@ -117,6 +131,7 @@ final class Renegotiation {
     Optional<Effect> stay(long nowNanos) {
         Optional<Effect> back = relocation == null ? Optional.empty() : relocation.callBack();
         relocation = null;
+        changed |= !paused.isEmpty();
         schedule(nowNanos);
         return back;
     }
@@ -193,6 +208,7 @@ final class Renegotiation {
         offerAt = Long.MAX_VALUE;
         changed = false;
         boolean due = negotiation.update(wanted) || next.isPresent();
+        due |= negotiation.pause(relocation == null ? paused : List.of()); // the next node knows of no pause
         if (relocation != null) {
             return Optional.of(offerTowards(relocation.offer(), nowNanos));
         }

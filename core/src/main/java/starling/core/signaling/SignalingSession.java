@@ -12,6 +12,8 @@ import starling.core.json.Fields;
 import starling.core.json.Json;
 import starling.core.json.JsonText;
 import starling.core.media.LocalTransport;
+import starling.core.media.ReceiveTrack;
+import starling.core.media.Sparing;
 import starling.core.member.Capabilities;
 import starling.core.member.CloseReason;
 import starling.core.member.Member;
@@ -23,6 +25,7 @@ import starling.core.terms.ConnectReader;
 import starling.core.terms.Overrides;
 import starling.core.terms.ServiceOverrides;
 import starling.core.terms.SignalingSettings;
+import starling.core.terms.SoraClientType;
 import starling.core.terms.Terms;
 
 /** Signaling by WebSocket and data channels ({@code docs/signaling.md}). */
@@ -255,6 +258,21 @@ public final class SignalingSession extends ClientProtocol implements Movable {
         peers = tracks;
         if (!isClosed() && renegotiation != null) {
             renegotiation.want(peers, nowNanos);
+        }
+        return List.of();
+    }
+
+    /** Browsers are known to go on after a pause. Other libraries may end an inactive section for good, as Pion does, or know no re-offer. */
+    @Override
+    public Sparing sparing() {
+        boolean browser = SoraClientType.of(arrival.member().soraClient()) == SoraClientType.SORA_JS_SDK;
+        return browser ? Sparing.PAUSE : Sparing.THROTTLE;
+    }
+
+    @Override
+    public List<Effect> onUntaken(List<ReceiveTrack> tracks, long nowNanos) {
+        if (isAnswered()) {
+            renegotiation.pause(tracks, nowNanos);
         }
         return List.of();
     }

@@ -97,6 +97,17 @@ class DiagnosisTest {
         assertEquals("nothing", call.first());
     }
 
+    @Test
+    void shouldNotTakeAPauseOfOursForAFault() {
+        Call.Change paused = usual -> new Second(SentState.PAUSED | SentState.UNWATCHED, 0, 0, 0);
+        call.track(ANNA, sound(ANNA), paused).track(ANNA, picture(ANNA), paused);
+        assertEquals("nothing", call.first());
+
+        Call.Change halved = usual -> new Second(SentState.PAUSED, 0, usual.kbps() / 2, usual.rate() / 2);
+        call.track(ANNA, sound(ANNA), halved).track(ANNA, picture(ANNA), halved);
+        assertEquals("nothing", call.first(), "as it begins");
+    }
+
     /** Before a line is full its packets wait. */
     @Test
     void shouldTellAThinLineFromALossyOne() {

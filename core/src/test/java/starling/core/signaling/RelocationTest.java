@@ -118,6 +118,16 @@ class RelocationTest {
     }
 
     @Test
+    void shouldEndAPauseForTheMoveAndRenewItIfTheClientStays() {
+        Conversation client = switched("");
+        client.note(client.session.onUntaken(client.only(Effect.Negotiate.class).media().receives(), client.now));
+        client.waits(20).answers();
+
+        assertEquals("a=recvonly a=recvonly", PauseTest.directions(led(client)));
+        assertEquals("a=inactive a=inactive", PauseTest.directions(stays(follows(client)).waits(20)));
+    }
+
+    @Test
     void shouldNotLeadAwayBeforeTheSwitchOrWhileIceBeginsAnew() {
         Conversation client = connected(settings(true), CONNECT, "");
         assertEquals(Mobility.NOT_YET, client.session.mobility());

@@ -218,7 +218,7 @@ public sealed interface BranchNews {
         }
     }
 
-    /** Somebody here has chosen to leave a picture out; said again every few seconds while that is so. */
+    /** Somebody here has chosen to leave a track out; said again every few seconds while that is so. */
     record Sparing(ChannelId channel, long life) implements BranchNews {
         public Sparing {
             requireNonNull(channel, "channel");

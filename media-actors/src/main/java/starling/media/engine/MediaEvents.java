@@ -1,7 +1,9 @@
 package starling.media.engine;
 
+import java.util.List;
 import java.util.function.Supplier;
 import starling.core.health.FlowHistory;
+import starling.core.media.ReceiveTrack;
 import starling.core.media.TrackKey;
 import starling.core.media.TransportKind;
 
@@ -52,6 +54,9 @@ public interface MediaEvents {
 
     /** The client gets another simulcast encoding of somebody than before: its first packet leaves now. */
     default void encodingSwitched(EncodingSwitch what) {}
+
+    /** The client is to pause these tracks of its own, and no others: see {@link MediaNode#spareUntaken}. */
+    default void untaken(List<ReceiveTrack> tracks) {}
 
     /** @param unstableLevel how unstable the client's network is from now on, from 0, stable, to 3; 0 at the beginning */
     default void networkChanged(int unstableLevel) {}

@@ -21,6 +21,7 @@ import starling.core.media.LocalTransport;
 import starling.core.media.NegotiatedMedia;
 import starling.core.media.RemoteTransport;
 import starling.core.media.RtpLoss;
+import starling.core.media.Sparing;
 import starling.core.media.TrackKey;
 import starling.core.media.WantedEncodings;
 import starling.core.messaging.MessagingTerms;
@@ -126,8 +127,8 @@ public interface MediaNode extends AutoCloseable {
     /** Of what the client sends only this goes on to anybody; all, until that is said. */
     boolean restrict(ConnectionId connection, Sending sending);
 
-    /** Whether the client is told to send next to nothing of its picture while nobody takes that. */
-    default boolean spareUntaken(ConnectionId connection, boolean spares) {
+    /** What the client is spared of a track while nobody takes that; for a pause see {@link MediaEvents#untaken}. */
+    default boolean spareUntaken(ConnectionId connection, Sparing sparing) {
         return true;
     }
 

@@ -7,19 +7,18 @@ import java.util.Map;
 import java.util.Set;
 import starling.core.id.ConnectionId;
 import starling.core.media.Choice;
-import starling.core.media.MediaKind;
 import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.StreamChange;
 import starling.media.channel.BranchNews;
 import starling.media.channel.HubNews;
 
 /**
- * What the members here have chosen, for who asks why something does not arrive. While anybody in the channel leaves a picture out, senders are
+ * What the members here have chosen, for who asks why something does not arrive. While anybody in the channel leaves a track out, senders are
  * spared what nobody takes; that has its price when somebody takes it again, which nobody is to pay at other times. Part of {@link BranchActor},
  * whose timers it uses.
  */
 final class BranchChoices {
-    /** So often other branches hear that somebody here leaves a picture out, */
+    /** So often other branches hear that somebody here leaves a track out, */
     private static final Duration RENEWAL = Duration.ofSeconds(10);
     /** and so long that counts: one word may be lost. */
     private static final Duration LEASE = Duration.ofSeconds(25);
@@ -46,13 +45,13 @@ final class BranchChoices {
             return;
         }
         choices.put(message.receiver(), message.choice());
-        if (leavesAPictureOut(message.choice()) && !branch.timers().isTimerActive(Renew.class)) {
+        if (leavesOut(message.choice()) && !branch.timers().isTimerActive(Renew.class)) {
             renew();
         }
     }
 
-    private static boolean leavesAPictureOut(Choice choice) {
-        return choice.all().anyMatch(taken -> !taken.video());
+    private static boolean leavesOut(Choice choice) {
+        return choice.all().anyMatch(taken -> !taken.audio() || !taken.video());
     }
 
     /** Whatever the bookkeeping says. */
@@ -67,7 +66,7 @@ final class BranchChoices {
             sparing = false;
             spared.forEach(entry -> entry.actor.tell(new StreamChange.Spared(false)));
             spared.clear();
-        } else if (choices.values().stream().anyMatch(BranchChoices::leavesAPictureOut)) {
+        } else if (choices.values().stream().anyMatch(BranchChoices::leavesOut)) {
             renew();
         }
     }
@@ -92,8 +91,7 @@ final class BranchChoices {
         }
         spared.removeIf(entry -> !entry.equals(members.here(entry.member.connectionId())));
         for (ChannelMembers.Known sender : members.senders()) {
-            if (sender instanceof ChannelMembers.Entry entry && entry.member.sends(MediaKind.VIDEO)
-                    && spared.add(entry)) {
+            if (sender instanceof ChannelMembers.Entry entry && spared.add(entry)) {
                 entry.actor.tell(new StreamChange.Spared(true));
             }
         }

@@ -32,7 +32,7 @@ public sealed interface StreamChange extends ConnectionCommand {
     /** See {@link ChoiceCall}. */
     record Chosen(Optional<Choice> choice, CompletableFuture<ChoiceCall.Outcome> reply) implements StreamChange {}
 
-    /** Whether members of the channel leave pictures out: then the client need not send one that nobody takes. */
+    /** Whether members of the channel leave tracks out: then the client need not send one that nobody takes. */
     record Spared(boolean spared) implements StreamChange {}
 
     /** The client's network has become better or worse. */

@@ -119,6 +119,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
                 .on(ConnectionMedia.DataChannelsOpened.class, ConnectionActor::onDataChannelsOpened)
                 .on(ConnectionMedia.DataChannelsClosed.class, ConnectionActor::onDataChannelsClosed)
                 .on(ConnectionMedia.MessagesUnread.class, ConnectionActor::onMessagesUnread)
+                .on(ConnectionMedia.Untaken.class, ConnectionActor::onUntaken)
                 .on(ConnectionEffects.Called.class, ConnectionActor::onCalled)
                 .on(ConnectionCommand.PeersChanged.class, ConnectionActor::onPeersChanged)
                 .on(StreamChange.class, ConnectionActor::onStreamChange)
@@ -237,6 +238,10 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
             reporter.unread(message.label());
         }
         return run(protocol.onMessagesUnread(message.label(), now()));
+    }
+
+    private Behavior<ConnectionCommand> onUntaken(ConnectionMedia.Untaken message) {
+        return run(protocol.onUntaken(message.tracks(), now()));
     }
 
     private Behavior<ConnectionCommand> onCalled(ConnectionEffects.Called message) {

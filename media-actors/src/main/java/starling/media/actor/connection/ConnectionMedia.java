@@ -18,8 +18,10 @@ import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.media.LocalTransport;
 import starling.core.media.NegotiatedMedia;
+import starling.core.media.ReceiveTrack;
 import starling.core.media.RemoteTransport;
 import starling.core.media.RtpLoss;
+import starling.core.media.Sparing;
 import starling.core.media.TrackKey;
 import starling.core.media.TransportKind;
 import starling.core.media.WantedEncodings;
@@ -71,6 +73,8 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
     /** What others say there comes faster than the client reads it. */
     record MessagesUnread(String label) implements ConnectionCommand {}
 
+    record Untaken(List<ReceiveTrack> tracks) implements ConnectionCommand {}
+
     record Ended(MediaCloseReason reason) implements ConnectionCommand {}
 
     private final MediaNode media;
@@ -92,7 +96,7 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
     private WantedEncodings want;
     private Integer limitVideo;
     private @Nullable Sending restrict;
-    private @Nullable Boolean spare;
+    private @Nullable Sparing spare;
     private NegotiatedMedia negotiate;
     private boolean close;
     private long blockedSinceNanos = Long.MAX_VALUE;
@@ -212,8 +216,8 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
     }
 
     /** See {@link MediaNode#spareUntaken}. */
-    void spareUntaken(boolean spares) {
-        spare = spares;
+    void spareUntaken(Sparing sparing) {
+        spare = sparing;
     }
 
     void close() {
@@ -334,6 +338,11 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
     @Override
     public void encodingSwitched(EncodingSwitch what) {
         owner.tell(new StreamChange.Switched(what));
+    }
+
+    @Override
+    public void untaken(List<ReceiveTrack> tracks) {
+        owner.tell(new Untaken(tracks));
     }
 
     @Override

@@ -94,8 +94,6 @@ final class ConnectionStreams {
             blocked.keepBack(kept.sources(), choice);
         } else if (change instanceof StreamChange.Chosen chosen) {
             chosen.reply().complete(choose(chosen.choice()));
-        } else if (change instanceof StreamChange.Spared spared) {
-            media.spareUntaken(spared.spared());
         } else if (change instanceof StreamChange.Limited limited) {
             media.limitVideo(limited.videoKbps());
         } else if (change instanceof StreamChange.Restricted restricted) {

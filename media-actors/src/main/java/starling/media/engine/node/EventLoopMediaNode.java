@@ -32,6 +32,7 @@ import starling.core.media.LocalTransport;
 import starling.core.media.NegotiatedMedia;
 import starling.core.media.RemoteTransport;
 import starling.core.media.RtpLoss;
+import starling.core.media.Sparing;
 import starling.core.media.TrackKey;
 import starling.core.media.WantedEncodings;
 import starling.core.messaging.MessagingTerms;
@@ -341,8 +342,9 @@ public final class EventLoopMediaNode implements MediaNode {
     }
 
     @Override
-    public boolean spareUntaken(ConnectionId connection, boolean spares) {
-        return homes.command(connection, (loop, session) -> session.orders().spareUntaken(spares));
+    public boolean spareUntaken(ConnectionId connection, Sparing sparing) {
+        return homes.command(connection,
+                (loop, session) -> session.orders().spareUntaken(sparing, loop.tools().nowNanos()));
     }
 
     @Override

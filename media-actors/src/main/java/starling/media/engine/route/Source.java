@@ -490,7 +490,7 @@ public final class Source {
     }
 
     /** What follows has another numbering. Sinks see it by its generation. */
-    void renumber(long nowNanos) {
+    public void renumber(long nowNanos) {
         flush(nowNanos);
         clock = null;
         if (store != null) {

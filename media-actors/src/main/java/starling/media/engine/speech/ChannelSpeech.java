@@ -62,6 +62,10 @@ final class ChannelSpeech implements TimerWheel.Expiry, SpeechGate.Reports {
         voices.forEach(Voice::forget);
     }
 
+    boolean hasOrder() {
+        return gate != null;
+    }
+
     boolean isUsed() {
         return gate != null || !voices.isEmpty();
     }

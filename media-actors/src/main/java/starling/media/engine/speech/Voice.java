@@ -92,6 +92,11 @@ public final class Voice {
         return packet.sequence >= 0;
     }
 
+    /** Whether its channel has an order, by which its sound tells who is heard and shown. */
+    public boolean isJudged() {
+        return channel.hasOrder();
+    }
+
     /** Whether the others got the last packet. */
     public boolean isHeard() {
         return heard;

@@ -146,9 +146,10 @@ final class FlowWatch {
         int lostPercent = meter.lostPercent(packets, lost);
         int kbps = meter.kbps(bytes, millis);
         boolean limited = in.isVideo() && videoLimitKbps > 0
-                && (in.isSimulcast() || in.isResting()
+                && (in.isSimulcast() || in.isThrottled()
                         || (long) ALL_PERCENT * kbps >= LIMITED_PERCENT * videoLimitKbps);
         state |= limited ? SentState.LIMITED : 0;
+        state |= in.isPaused() ? SentState.PAUSED : 0;
         state |= in.pulse().lacksKeyFrame(nowNanos) ? SentState.NO_KEY_FRAME : 0;
         memory.add(meter.slot, second, state, lostPercent, kbps, in.pulse().take());
     }

@@ -12,13 +12,14 @@ import starling.core.media.MediaKind;
 import starling.core.media.ReceiveTrack;
 import starling.core.media.SentEncodings;
 import starling.core.media.SourceKey;
+import starling.core.media.Sparing;
 import starling.core.media.TrackKey;
 import starling.core.rtp.RtpExtensions;
 import starling.core.rtp.RtpHeader;
 import starling.core.stream.EncodingFlow;
 import starling.core.stream.EncodingRateMeter;
 import starling.core.stream.SenderCap;
-import starling.core.stream.UntakenPicture;
+import starling.core.stream.UntakenTrack;
 import starling.media.engine.LoopCounter;
 import starling.media.engine.MediaState;
 import starling.media.engine.loop.LoopTools;
@@ -49,7 +50,9 @@ final class IncomingTrack {
     /** Null for video. */
     private final @Nullable Voice voice;
     private final TrackPulse pulse;
-    private final UntakenPicture untaken = new UntakenPicture();
+    private final UntakenTrack untaken = new UntakenTrack();
+    /** What is being done about it. */
+    private Sparing spared = Sparing.NONE;
     private int limitKbps;
     /** An encoding that counts as watched until then; -1: none. */
     private int prepared = -1;
@@ -207,7 +210,7 @@ final class IncomingTrack {
     }
 
     void onWatched(long nowNanos) {
-        if (flow != null || untaken.isResting()) {
+        if (flow != null || spared != Sparing.NONE) {
             feedback.onVideoNeeds(nowNanos);
         }
     }
@@ -230,17 +233,27 @@ final class IncomingTrack {
         return flow == null ? limitKbps : cap.kbps(track.codec(), watched, flow.sent(), rates.kbps(), nowNanos);
     }
 
-    /** Whether it is a picture that no receiver, recording or other tap has taken for a while in which it may. */
-    boolean rests(boolean may, long nowNanos) {
-        boolean taken = !may || !isVideo() || prepared >= 0 && nowNanos < preparedUntilNanos;
+    /** Spares its sender as much as may be once no receiver, recording or other tap has taken it for a while. */
+    void spare(Sparing most, long nowNanos) {
+        // With spotlight the node itself listens for who speaks.
+        boolean may = voice == null ? most != Sparing.NONE : most == Sparing.PAUSE && !voice.isJudged();
+        boolean taken = !may || prepared >= 0 && nowNanos < preparedUntilNanos;
         for (IncomingEncoding encoding : encodings) {
             taken |= encoding.source().hasReceivers();
         }
-        return untaken.rests(taken, nowNanos);
+        boolean wasPaused = isPaused();
+        spared = untaken.rests(taken, nowNanos) ? most : Sparing.NONE;
+        if (isPaused() && !wasPaused) { // or its last picture would be shown to the next taker as a still one
+            encodings().forEach(encoding -> encoding.source().renumber(nowNanos));
+        }
     }
 
-    boolean isResting() {
-        return untaken.isResting();
+    boolean isThrottled() {
+        return spared == Sparing.THROTTLE;
+    }
+
+    boolean isPaused() {
+        return spared == Sparing.PAUSE;
     }
 
     /** Somebody will want this encoding soon, or the largest if there are fewer: it is to be sent by then, with a key frame. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import starling.core.media.ReceiveTrack;
+import starling.core.media.Sparing;
 import starling.core.stream.ReceiveStream;
 import starling.media.engine.MediaState;
 import starling.media.engine.route.SourceTable;
@@ -23,6 +24,8 @@ final class IncomingTracks {
     private IncomingTrack[] all = NONE;
     /** Of all of them. */
     private IncomingEncoding[] encodings = {};
+    /** A bit for each. */
+    private int pausedKinds;
 
     /** @param offered whether the client has offered, in place of the server */
     IncomingTracks(SessionTools session, SourceTable sources, SpeechTable speech, boolean offered,
@@ -63,6 +66,22 @@ final class IncomingTracks {
             in.encodings().forEach(encoding -> encoding.source().keepPictures());
         }
         return in;
+    }
+
+    /** Looks which of them nobody takes; true if others are to be paused than before. */
+    boolean spare(Sparing sparing, long nowNanos) {
+        int now = 0;
+        for (IncomingTrack in : all) {
+            in.spare(sparing, nowNanos);
+            now |= in.isPaused() ? 1 << in.track().kind().ordinal() : 0;
+        }
+        boolean changed = now != pausedKinds;
+        pausedKinds = now;
+        return changed;
+    }
+
+    List<ReceiveTrack> paused() {
+        return Stream.of(all).filter(IncomingTrack::isPaused).map(IncomingTrack::track).toList();
     }
 
     /** Whether the client has offered, in place of the server. */

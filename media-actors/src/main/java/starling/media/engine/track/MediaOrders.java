@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Set;
 import starling.core.media.MediaKind;
 import starling.core.media.NegotiatedMedia;
+import starling.core.media.Sparing;
 import starling.core.media.TrackKey;
 import starling.core.media.WantedEncodings;
 import starling.core.rights.Sending;
@@ -24,7 +25,7 @@ public final class MediaOrders {
     private int videoKbps;
     private Sending sending = Sending.ALL;
     /** No part of the state: the branch of the next node says it again. */
-    private boolean sparesUntaken;
+    private Sparing sparing = Sparing.NONE;
 
     public MediaOrders(SessionTools session) {
         this.session = session;
@@ -107,13 +108,16 @@ public final class MediaOrders {
         }
     }
 
-    /** Whether the client is to send next to nothing of a picture that nobody takes. */
-    public void spareUntaken(boolean spares) {
-        sparesUntaken = spares;
+    /** What the client is spared of a track that nobody takes. */
+    public void spareUntaken(Sparing how, long nowNanos) {
+        sparing = session.limits().watchedOnly() ? how : Sparing.NONE;
+        if (media != null) {
+            media.onVideoNeeds(nowNanos);
+        }
     }
 
-    boolean sparesUntaken() {
-        return sparesUntaken;
+    Sparing sparing() {
+        return sparing;
     }
 
     int priority(TrackKey source) {

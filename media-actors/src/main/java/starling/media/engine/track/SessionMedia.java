@@ -12,6 +12,7 @@ import starling.core.buffer.PacketBuffer;
 import starling.core.health.FlowHistory;
 import starling.core.health.FlowMemory;
 import starling.core.media.NegotiatedMedia;
+import starling.core.media.Sparing;
 import starling.core.media.TrackKey;
 import starling.core.rtp.RtpExtensions;
 import starling.core.rtp.RtpHeader;
@@ -19,7 +20,6 @@ import starling.core.settings.SenderLimits;
 import starling.core.srtp.SrtpReceiver;
 import starling.core.srtp.SrtpState;
 import starling.core.stream.ReceiveLimit;
-import starling.core.stream.UntakenPicture;
 import starling.media.engine.ConnectionCounter;
 import starling.media.engine.ExpectedMedia;
 import starling.media.engine.LoopCounter;
@@ -142,7 +142,7 @@ public final class SessionMedia implements IncomingTrack.Feedback {
     /** See {@link MediaOrders#sending}. */
     void onRestricted() {
         for (IncomingEncoding in : incoming.encodings()) {
-            in.withhold(!orders.sending().passes(in.track().track().kind()));
+            in.withhold(in.track().isPaused() || !orders.sending().passes(in.track().track().kind()));
         }
     }
 
@@ -162,16 +162,22 @@ public final class SessionMedia implements IncomingTrack.Feedback {
         int kbps = orders.videoKbps();
         int audioKbps = 0;
         capNanos = Long.MAX_VALUE;
+        spare(nowNanos);
         for (IncomingTrack in : incoming.all()) {
             audioKbps += in.isVideo() ? 0 : in.kbps();
             int cap = in.isSimulcast() && !session.limits().watchedOnly() ? 0 : in.capKbps(nowNanos);
-            if (in.rests(orders.sparesUntaken() && session.limits().watchedOnly(), nowNanos)) {
-                cap = UntakenPicture.KBPS;
-            }
+            cap = in.isThrottled() ? Sparing.THROTTLED_KBPS : cap;
             kbps = cap > 0 && (kbps == 0 || cap < kbps) ? cap : kbps;
-            capNanos = in.isVideo() ? nowNanos + CAP_NANOS : capNanos;
+            capNanos = in.isVideo() || orders.sparing() == Sparing.PAUSE ? nowNanos + CAP_NANOS : capNanos;
         }
         rtcp.limitVideo(kbps * 1000L, Math.max(LEAST_AUDIO_KBPS, AUDIO_PERCENT * audioKbps / 100) * 1000L, nowNanos);
+    }
+
+    private void spare(long nowNanos) {
+        if (incoming.spare(orders.sparing(), nowNanos)) {
+            onRestricted();
+            session.events().untaken(incoming.paused());
+        }
     }
 
     /** Takes an SRTP packet; true if the buffer is kept. */

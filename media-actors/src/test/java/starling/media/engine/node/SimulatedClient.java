@@ -22,6 +22,7 @@ import starling.core.ice.IceTimers;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.media.Codec;
+import starling.core.media.MediaKind;
 import starling.core.media.NegotiatedMedia;
 import starling.core.media.ReceiveTrack;
 import starling.core.media.RemoteTransport;
@@ -50,6 +51,8 @@ final class SimulatedClient implements IcePath {
     final ConnectionId id;
     /** RTP and RTCP from the node, decrypted. */
     final ArrayDeque<byte[]> media = new ArrayDeque<>();
+    /** What it was to pause, each time that changed. */
+    final List<List<MediaKind>> pauses = new ArrayList<>();
     /** Hears of DTLS datagrams. */
     Consumer<byte[]> records = record -> {};
     /** How often the node said that the client has found it. */
@@ -438,6 +441,11 @@ final class SimulatedClient implements IcePath {
         public void encodingSwitched(EncodingSwitch what) {
             switches.add(
                     what.previous() + " > " + what.current() + (what.byReceiver() ? " by receiver" : " by sender"));
+        }
+
+        @Override
+        public void untaken(List<ReceiveTrack> tracks) {
+            pauses.add(tracks.stream().map(ReceiveTrack::kind).toList());
         }
 
         @Override
