@@ -21,7 +21,7 @@ class PausedSenderTest {
     private static final Duration LIMIT = Duration.ofMinutes(1);
     private static final String CHOOSER = "{\"allowed\":true,\"data_channel_signaling\":true,\"starling_rights\":{}}";
     /** What a pause could be taken for. */
-    private static final List<String> FAULTS = List.of("camera_ended", "microphone_ended", "microphone_muted",
+    private static final List<String> FAULTS = List.of("microphone_ended", "microphone_muted",
             "one_way");
     /** For figures: {@code -Dpause.rounds=8}. */
     private static final int ROUNDS = Integer.getInteger("pause.rounds", 1);

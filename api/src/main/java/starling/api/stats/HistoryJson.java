@@ -55,6 +55,7 @@ public final class HistoryJson {
         if (sent) {
             json.put(kind == MediaKind.AUDIO ? "loudness" : "pictures_per_second", stretch.rate());
             json.put("watched", !stretch.has(SentState.UNWATCHED));
+            json.put("paused", stretch.has(SentState.PAUSED));
             json.put("key_frame_missing", stretch.has(SentState.NO_KEY_FRAME));
         } else if (kind == MediaKind.VIDEO) {
             json.put("reason", ReceivedState.reason(stretch).text());

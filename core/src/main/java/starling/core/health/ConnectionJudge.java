@@ -155,6 +155,10 @@ public final class ConnectionJudge {
         return flow.share(LATELY, stretch -> stretch.has(SentState.PAUSED)) > 0;
     }
 
+    private static int sinceUnpaused(Flow flow, Predicate<Stretch> holds) {
+        return flow.since(holds.and(stretch -> !stretch.has(SentState.PAUSED)));
+    }
+
     /** Than two thirds of what it was, and more than nothing. */
     private static boolean isLess(Flow flow, ToIntFunction<Stretch> value) {
         int now = flow.mean(LATELY, value);
@@ -166,7 +170,7 @@ public final class ConnectionJudge {
             return;
         }
         Optional<ClientWords.Sent> told = witness.words().map(words -> words.sent().get(kind));
-        int stopped = flow.since(stretch -> stretch.kbps() == 0);
+        int stopped = sinceUnpaused(flow, stretch -> stretch.kbps() == 0);
         boolean unwatched = kind == MediaKind.VIDEO && flow.share(LATELY, s -> s.has(SentState.UNWATCHED)) > 0;
         if (stopped >= STOPPED_SECONDS && !unwatched) {
             if (kind == MediaKind.VIDEO && isQueueing(line)) { // browsers pause a picture for which there is no room
@@ -187,7 +191,7 @@ public final class ConnectionJudge {
                     flow.since(isLossy), Map.of(LOST_PERCENT, lost, KBPS, flow.mean(LATELY, Stretch::kbps)));
         }
         if (kind == MediaKind.AUDIO) {
-            int muted = flow.since(stretch -> stretch.rate() == 0);
+            int muted = sinceUnpaused(flow, stretch -> stretch.rate() == 0);
             if (muted >= MUTED_SECONDS) {
                 find(Trouble.MICROPHONE_MUTED, Optional.empty(), Optional.of(kind), muted, Map.of());
             }
@@ -203,7 +207,7 @@ public final class ConnectionJudge {
     /** Why the sender's picture is smaller than it could be, in its browser's own words. */
     private void judgeLimit(Flow flow, String limit) {
         int kbps = flow.mean(LATELY, Stretch::kbps);
-        int since = flow.since(stretch -> stretch.kbps() <= kbps + kbps / 2);
+        int since = sinceUnpaused(flow, stretch -> stretch.kbps() <= kbps + kbps / 2);
         if (limit.equals("cpu")) {
             find(Trouble.CLIENT_OVERLOADED, since, Map.of(KBPS, kbps));
         } else if (limit.equals("bandwidth") && flow.age() >= YOUNG_SECONDS && since >= patience(kbps)

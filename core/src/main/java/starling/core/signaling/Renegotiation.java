@@ -37,6 +37,8 @@ final class Renegotiation {
     private Map<TrackKey, CodecFormat> wanted = Map.of();
     /** Of the client's own tracks. */
     private List<ReceiveTrack> paused = List.of();
+    /** Somebody waits for one that was: it comes at once, and no offer may stay unanswered before it. */
+    private boolean resuming;
     private boolean changed;
     /** Of the server, which the client is to be told. */
     private Optional<IceCredentials> next = Optional.empty();
@@ -94,7 +96,9 @@ final class Renegotiation {
 
     /** The client is to send none of these from now on, and all others. */
     void pause(List<ReceiveTrack> tracks, long nowNanos) {
-        if (!tracks.containsAll(paused)) { // somebody waits for one
+        if (!tracks.containsAll(paused)) {
+            resuming = true;
+            answerBy = outstanding ? Math.min(answerBy, nowNanos + limits.answered().toNanos()) : answerBy;
             restUntil = Long.MIN_VALUE;
             offerAt = Long.MAX_VALUE;
         }
@@ -184,6 +188,7 @@ final class Renegotiation {
         Optional<Answer> answer = negotiation.answer(sdp);
         if (answer.isPresent()) {
             outstanding = false;
+            resuming &= changed;
             answerBy = Long.MAX_VALUE;
             repeatAt = Long.MAX_VALUE;
             if (repeated) {
@@ -227,7 +232,7 @@ final class Renegotiation {
         owed = offered;
         changed = next.isPresent();
         String sdp = offer(negotiation.offerTowards(there), nowNanos);
-        answerBy = Long.MAX_VALUE;
+        answerBy = resuming ? answerBy : Long.MAX_VALUE;
         return sdp;
     }
 
@@ -254,7 +259,7 @@ final class Renegotiation {
     private String offer(String sdp, long nowNanos) {
         outstanding = true;
         // Who only sends may not know re-offers, and misses nothing if its path comes back by itself.
-        boolean optional = offered.isPresent() && !member.role().receives();
+        boolean optional = offered.isPresent() && !member.role().receives() && !resuming;
         answerBy = optional ? Long.MAX_VALUE : nowNanos + limits.answered().toNanos();
         restUntil = nowNanos
                 + Math.min(MAX_REST_NANOS, REST_NANOS_PER_TRACK * Math.max(0, wanted.size() - FREE_TRACKS));

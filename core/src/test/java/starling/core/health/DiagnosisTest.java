@@ -108,6 +108,17 @@ class DiagnosisTest {
         assertEquals("nothing", call.first(), "as it begins");
     }
 
+    @Test
+    void shouldNotDateAFaultFromAPauseBeforeIt() {
+        int[] seconds = {0};
+        call.from(10).track(ANNA, sound(ANNA), usual -> new Second(seconds[0]++ < 10 ? SentState.PAUSED : 0, 0, 0, 0));
+
+        Finding ended = call.findings(ANNA).get(0);
+
+        assertEquals(Trouble.MICROPHONE_ENDED, ended.trouble());
+        assertEquals(Instant.parse("2026-12-22T14:03:30Z"), ended.since());
+    }
+
     /** Before a line is full its packets wait. */
     @Test
     void shouldTellAThinLineFromALossyOne() {

@@ -7,9 +7,12 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import starling.core.media.Codec;
 import starling.core.media.ReceiveTrack;
 import starling.core.media.Sparing;
+import starling.core.media.TransportKind;
+import starling.core.member.CloseReason;
 import starling.core.member.RemoteTrack;
 import starling.core.sdp.Sdps;
 
@@ -77,6 +80,24 @@ class PauseTest {
         client.says(answer);
 
         assertEquals(own, received());
+    }
+
+    /** Its offer for a new path need not be answered otherwise. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldCloseASenderWhoseMissingAnswerKeepsATakerWaiting(boolean takenFirst) {
+        Conversation sender = Conversation.answered(Conversation.CONNECT.replace("sendrecv", "sendonly"));
+        sender.note(sender.session.onMediaConnected(TransportKind.TURN_UDP, sender.now));
+        sender.note(sender.session.onUntaken(own, sender.now));
+        sender.waits(20).answers();
+
+        sender.note(sender.session.onPathLost(sender.now));
+        sender.note(sender.waits(takenFirst ? 0 : 20).session.onUntaken(List.of(), sender.now));
+        for (int second = 0; second < 35; second++) {
+            sender.says("{\"type\":\"pong\"}").waits(1_000);
+        }
+
+        assertEquals(CloseReason.SIGNALING_TIMEOUT, sender.only(Effect.Close.class).cause());
     }
 
     @Test

@@ -68,8 +68,8 @@ final class IncomingTrack {
          */
         void requestKeyFrames(IncomingEncoding[] of, int wanted);
 
-        /** What is needed of the client's video has changed: by order, or by who watches it and what they can take. */
-        void onVideoNeeds(long nowNanos);
+        /** What is needed of the client's tracks has changed: by order, or by who watches them and what they can take. */
+        void onNeeds(long nowNanos);
     }
 
     /** @param before how far another node has come with it; empty: it begins */
@@ -211,7 +211,7 @@ final class IncomingTrack {
 
     void onWatched(long nowNanos) {
         if (flow != null || spared != Sparing.NONE) {
-            feedback.onVideoNeeds(nowNanos);
+            feedback.onNeeds(nowNanos);
         }
     }
 
@@ -219,7 +219,7 @@ final class IncomingTrack {
     void onLimit(int kbps, long nowNanos) {
         if (flow == null && isVideo() && kbps != limitKbps) {
             limitKbps = kbps;
-            feedback.onVideoNeeds(nowNanos);
+            feedback.onNeeds(nowNanos);
         }
     }
 

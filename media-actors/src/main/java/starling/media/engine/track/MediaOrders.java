@@ -85,7 +85,7 @@ public final class MediaOrders {
     public void limitVideo(int kbps, long nowNanos) {
         videoKbps = kbps;
         if (media != null) {
-            media.onVideoNeeds(nowNanos);
+            media.onNeeds(nowNanos);
         }
     }
 
@@ -112,7 +112,7 @@ public final class MediaOrders {
     public void spareUntaken(Sparing how, long nowNanos) {
         sparing = session.limits().watchedOnly() ? how : Sparing.NONE;
         if (media != null) {
-            media.onVideoNeeds(nowNanos);
+            media.onNeeds(nowNanos);
         }
     }
 

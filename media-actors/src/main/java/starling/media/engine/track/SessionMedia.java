@@ -153,7 +153,7 @@ public final class SessionMedia implements IncomingTrack.Feedback {
     }
 
     @Override
-    public void onVideoNeeds(long nowNanos) {
+    public void onNeeds(long nowNanos) {
         capVideo(nowNanos);
         session.reschedule();
     }

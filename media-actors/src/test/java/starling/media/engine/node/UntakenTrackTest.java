@@ -18,7 +18,7 @@ import starling.core.rights.Sending;
 import starling.media.engine.SpeechOrder;
 
 /** A sender whose picture or sound nobody takes, on whichever node. */
-class UntakenPictureTest extends SimulcastRoom {
+class UntakenTrackTest extends SimulcastRoom {
     private static final int SECOND = 30;
     /** With the room that is left for sound. */
     private static final long RESTING_BPS = 80_000;
