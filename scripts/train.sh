@@ -20,7 +20,7 @@ attend() {
 
 # Tells why there is no cache. Nothing else has changed.
 give_up() {
-    tail -n 20 "$work/output" "$work/log/sora.jsonl" 2>/dev/null >&2 || true
+    tail -n 20 "$work/output" "$work/log/sora.jsonl" >&2 2>/dev/null || true
     fail "$* (see above); nodes start as they did before"
 }
 

@@ -51,7 +51,8 @@ final class TrainCommand extends ToolCommand {
         ServerApi server = new ServerApi(api);
         ObjectNode names = Json.object();
         names.putArray("node_name_list").add(node);
-        server.call("Sora_20221221.InitCluster", names).join();
+        // On a busy machine the answer comes too late, and the cluster is formed all the same.
+        server.call("Sora_20221221.InitCluster", names).exceptionally(late -> null).join();
         if (!becomesReady()) {
             System.err.println(api + "ready: does not answer 200 (expected: within " + READY_SECONDS + " s)");
             return 1;
