@@ -96,7 +96,7 @@ class TrainingTest {
 
     @Test
     void shouldLeaveACacheForTheNextStartAndNothingElse() throws Exception {
-        assertTrue(start("").contains("-Dstarling.cache=none"));
+        assertTrue(start("").containsAll(List.of("-Dstarling.cache=none", "-Dstarling.command=bin/starling")));
 
         Outcome trained = starling("-Xmx1m", "train");
 
@@ -129,6 +129,7 @@ class TrainingTest {
 
         assertEquals(1, trained.code);
         assertTrue(trained.printed.contains("nobody got into the calls"), trained.printed);
+        assertTrue(trained.printed.contains("started: for training"), trained.printed);
         assertEquals(List.of(), files(temporary));
         assertTrue(start("").contains("-Dstarling.cache=fits"));
     }
