@@ -25,7 +25,7 @@ import starling.load.run.ServerApi;
 @Command(name = "train", sortOptions = false, usageHelpWidth = 110, description = {
         "Lets a node that has just started form a cluster of its own, and several calls through it at once: what they"
                 + " have in common with calls of browsers is what the node's JVM learns.",
-        "", "Exit code: 0 somebody was in each call; 1 otherwise; 2 wrong options."})
+        "", "Exit code: 0 somebody was in each call, and the API has answered; 1 otherwise; 2 wrong options."})
 final class TrainCommand extends ToolCommand {
     /** Small rooms through TURN, as SDKs come; a conference with simulcast, messages and all signaling by data channel. */
     private static final List<String> CALLS = List.of("--senders 1 --receivers 10 --transport turn",
@@ -69,7 +69,11 @@ final class TrainCommand extends ToolCommand {
                 joined &= call.get().joins().joined() > 0;
             }
             for (String question : QUESTIONS) {
-                server.call(question, Json.object()).join();
+                HttpResponse<String> answer = server.call(question, Json.object()).join();
+                if (answer.statusCode() != 200) {
+                    System.err.println(question + ": " + answer.body() + " (expected: status 200)");
+                    return 1;
+                }
             }
             return joined ? 0 : 1;
         } finally {

@@ -20,9 +20,10 @@ public final class ServerApi {
         this.url = url;
     }
 
+    /** @param body empty: none is sent, as operations without parameters refuse any */
     public CompletableFuture<HttpResponse<String>> call(String target, ObjectNode body) {
         HttpRequest.Builder request = HttpRequest.newBuilder(url).timeout(TIMEOUT).header("x-sora-target", target)
-                .POST(HttpRequest.BodyPublishers.ofString(body.toString()));
+                .POST(HttpRequest.BodyPublishers.ofString(body.isEmpty() ? "" : body.toString()));
         String token = System.getenv("STARLING_API_TOKEN");
         return http.sendAsync((token == null ? request : request.header("Authorization", "Bearer " + token)).build(),
                 HttpResponse.BodyHandlers.ofString());
