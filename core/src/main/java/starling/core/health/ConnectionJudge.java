@@ -177,11 +177,12 @@ public final class ConnectionJudge {
                 find(Trouble.UPLINK_THIN, stopped, Map.of(KBPS, 0));
                 return;
             }
+            boolean neverSent = flow.since(stretch -> stretch.kbps() == 0) >= flow.age();
             boolean underWay = told.filter(words -> words.packets() > 0).isPresent();
             find(underWay
                     ? Trouble.ONE_WAY
                     : kind == MediaKind.AUDIO ? Trouble.MICROPHONE_ENDED : Trouble.CAMERA_ENDED, Optional.empty(),
-                    Optional.of(kind), stopped, stopped < flow.age() ? Map.of() : Map.of(NEVER_SENT, 1));
+                    Optional.of(kind), stopped, neverSent ? Map.of(NEVER_SENT, 1) : Map.of());
             return;
         }
         int lost = flow.mean(LATELY, Stretch::lostPercent);

@@ -35,10 +35,10 @@ final class Renegotiation {
     private final Member member;
     private final SignalingLimits limits;
     private Map<TrackKey, CodecFormat> wanted = Map.of();
-    /** Of the client's own tracks. */
+    /** Of the client's own tracks: as it is wanted, as the last offer has it, and as the last one that was answered had. */
     private List<ReceiveTrack> paused = List.of();
-    /** Somebody waits for one that was: it comes at once, and no offer may stay unanswered before it. */
-    private boolean resuming;
+    private List<ReceiveTrack> offeredPause = List.of();
+    private List<ReceiveTrack> answeredPause = List.of();
     private boolean changed;
     /** Of the server, which the client is to be told. */
     private Optional<IceCredentials> next = Optional.empty();
@@ -96,15 +96,19 @@ final class Renegotiation {
 
     /** The client is to send none of these from now on, and all others. */
     void pause(List<ReceiveTrack> tracks, long nowNanos) {
-        if (!tracks.containsAll(paused)) {
-            resuming = true;
+        paused = tracks;
+        if (isResuming()) {
             answerBy = outstanding ? Math.min(answerBy, nowNanos + limits.answered().toNanos()) : answerBy;
             restUntil = Long.MIN_VALUE;
             offerAt = Long.MAX_VALUE;
         }
-        paused = tracks;
         changed = true;
         schedule(nowNanos);
+    }
+
+    /** Somebody waits for a track that the client may have paused: the offer comes at once, and none may stay unanswered before it. */
+    private boolean isResuming() {
+        return !paused.containsAll(offeredPause) || !paused.containsAll(answeredPause);
     }
 
     /** The client is to begin ICE anew, with these credentials of the server. */
@@ -188,7 +192,7 @@ final class Renegotiation {
         Optional<Answer> answer = negotiation.answer(sdp);
         if (answer.isPresent()) {
             outstanding = false;
-            resuming &= changed;
+            answeredPause = offeredPause;
             answerBy = Long.MAX_VALUE;
             repeatAt = Long.MAX_VALUE;
             if (repeated) {
@@ -213,7 +217,8 @@ final class Renegotiation {
         offerAt = Long.MAX_VALUE;
         changed = false;
         boolean due = negotiation.update(wanted) || next.isPresent();
-        due |= negotiation.pause(relocation == null ? paused : List.of()); // the next node knows of no pause
+        offeredPause = relocation == null ? paused : List.of(); // the next node knows of no pause
+        due |= negotiation.pause(offeredPause);
         if (relocation != null) {
             return Optional.of(offerTowards(relocation.offer(), nowNanos));
         }
@@ -232,7 +237,7 @@ final class Renegotiation {
         owed = offered;
         changed = next.isPresent();
         String sdp = offer(negotiation.offerTowards(there), nowNanos);
-        answerBy = resuming ? answerBy : Long.MAX_VALUE;
+        answerBy = isResuming() ? answerBy : Long.MAX_VALUE;
         return sdp;
     }
 
@@ -259,7 +264,7 @@ final class Renegotiation {
     private String offer(String sdp, long nowNanos) {
         outstanding = true;
         // Who only sends may not know re-offers, and misses nothing if its path comes back by itself.
-        boolean optional = offered.isPresent() && !member.role().receives() && !resuming;
+        boolean optional = offered.isPresent() && !member.role().receives() && !isResuming();
         answerBy = optional ? Long.MAX_VALUE : nowNanos + limits.answered().toNanos();
         restUntil = nowNanos
                 + Math.min(MAX_REST_NANOS, REST_NANOS_PER_TRACK * Math.max(0, wanted.size() - FREE_TRACKS));

@@ -119,6 +119,14 @@ class DiagnosisTest {
         assertEquals(Instant.parse("2026-12-22T14:03:30Z"), ended.since());
     }
 
+    @Test
+    void shouldKnowAfterAPauseThatACameraNeverSent() {
+        int[] seconds = {0};
+        call.from(0).track(ANNA, picture(ANNA), usual -> new Second(seconds[0]++ < 20 ? SentState.PAUSED : 0, 0, 0, 0));
+
+        assertEquals(Map.of(ConnectionJudge.NEVER_SENT, 1), call.findings(ANNA).get(0).figures());
+    }
+
     /** Before a line is full its packets wait. */
     @Test
     void shouldTellAThinLineFromALossyOne() {

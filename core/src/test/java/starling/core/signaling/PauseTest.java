@@ -86,18 +86,38 @@ class PauseTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void shouldCloseASenderWhoseMissingAnswerKeepsATakerWaiting(boolean takenFirst) {
-        Conversation sender = Conversation.answered(Conversation.CONNECT.replace("sendrecv", "sendonly"));
-        sender.note(sender.session.onMediaConnected(TransportKind.TURN_UDP, sender.now));
+        Conversation sender = sender();
         sender.note(sender.session.onUntaken(own, sender.now));
         sender.waits(20).answers();
 
         sender.note(sender.session.onPathLost(sender.now));
         sender.note(sender.waits(takenFirst ? 0 : 20).session.onUntaken(List.of(), sender.now));
+
+        assertEquals(CloseReason.SIGNALING_TIMEOUT, leavesUnanswered(sender).only(Effect.Close.class).cause());
+    }
+
+    @Test
+    void shouldNotCloseASenderWhoWasNeverToldToPause() {
+        Conversation sender = sender();
+        sender.note(sender.session.onPathLost(sender.now));
+        sender.note(sender.waits(20).session.onUntaken(own, sender.now));
+
+        sender.note(sender.session.onUntaken(List.of(), sender.now));
+
+        assertEquals(List.of(), leavesUnanswered(sender).all(Effect.Close.class));
+    }
+
+    private static Conversation sender() {
+        Conversation sender = Conversation.answered(Conversation.CONNECT.replace("sendrecv", "sendonly"));
+        sender.note(sender.session.onMediaConnected(TransportKind.TURN_UDP, sender.now));
+        return sender;
+    }
+
+    private static Conversation leavesUnanswered(Conversation sender) {
         for (int second = 0; second < 35; second++) {
             sender.says("{\"type\":\"pong\"}").waits(1_000);
         }
-
-        assertEquals(CloseReason.SIGNALING_TIMEOUT, sender.only(Effect.Close.class).cause());
+        return sender;
     }
 
     @Test
