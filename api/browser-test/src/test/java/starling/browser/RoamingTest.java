@@ -15,11 +15,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Somebody on the way: behind a router that hides its addresses, changes its line, or lets no UDP through. */
 @Tag("slow")
+@Isolated("changes the addresses of this machine")
 @ExtendWith(Stage.Extension.class)
 @EnabledIf(value = "isPossible", disabledReason = "needs root, ip and iptables")
 class RoamingTest {

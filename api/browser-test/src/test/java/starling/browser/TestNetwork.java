@@ -1,6 +1,7 @@
 package starling.browser;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -8,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Network namespaces beside this machine, put there by a script that knows {@code missing}, {@code add} and {@code remove}. */
 final class TestNetwork implements AutoCloseable {
@@ -25,7 +27,11 @@ final class TestNetwork implements AutoCloseable {
         return new TestNetwork(script).tell("missing").isEmpty();
     }
 
+    /** Only for tests that run alone: when this machine gets or loses an address, each Chromium on it gives up what it is loading. */
     static TestNetwork add(String script) {
+        boolean alone = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                .walk(frames -> frames.anyMatch(each -> each.getDeclaringClass().isAnnotationPresent(Isolated.class)));
+        assertTrue(alone, "a test that adds a network has to be @Isolated");
         TestNetwork network = new TestNetwork(script);
         Runtime.getRuntime().addShutdownHook(network.remover);
         network.tell("add");
