@@ -93,6 +93,11 @@ const commands = {
     await opened.goto(url);
   },
 
+  async visitLosing({ page: name, url, losing, times }) {
+    await page(name).route(losing, (request) => request.abort(), { times });
+    await Promise.all([page(name).waitForResponse(losing), page(name).goto(url, { waitUntil: 'commit' })]);
+  },
+
   // Once more does no harm.
   async close({ page: name }) {
     const closed = pages.get(name);

@@ -35,6 +35,11 @@ final class Page implements AutoCloseable {
         return call(function, Driver.parameters());
     }
 
+    /** Goes there, loses the first requests for a file as when the network changes, and waits until one gets through. */
+    void visitLosing(String url, String file, int times) {
+        driver.command("visitLosing", parameters().put("url", url).put("losing", "**/" + file).put("times", times));
+    }
+
     void fill(String selector, String text) {
         driver.command("fill", parameters().put("selector", selector).put("text", text));
     }

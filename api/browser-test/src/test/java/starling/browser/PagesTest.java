@@ -1,6 +1,7 @@
 package starling.browser;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,7 +10,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** What holds for every page of a node. */
 @Tag("slow")
@@ -19,20 +21,39 @@ class PagesTest {
     private static final String LOADED = "() => [...performance.getEntriesByType('navigation'), ...performance.getEntriesByType('resource')]"
             + ".reduce((sum, entry) => sum + entry.transferSize, 0)";
 
-    /** In Japanese, for which there is most to load. */
-    @ParameterizedTest
-    @CsvSource({"true, '', #pages, 録画", "true, cluster/, #nodes .badge, 稼働中", "true, why/, #which, 調べる",
-            "true, recordings/, #when, 保存先", "false, call/, #audio, ミュート", "false, devtools/, #nobody, 接続していません"})
-    void shouldBeLightAndUsableByEverybody(boolean forOperators, String path, String part, String words, Stage stage) {
-        NodeAddress node = stage.cluster().node(1).address();
-        String server = forOperators ? node.apiUrl() : node.callUrl().replace("call/", "");
+    /** Each with a part of it and words that its script puts there. */
+    static Stream<Arguments> pages() {
+        return Stream.of(arguments(true, "", "#pages", "録画"), arguments(true, "cluster/", "#nodes .badge", "稼働中"),
+                arguments(true, "why/", "#which", "調べる"), arguments(true, "recordings/", "#when", "保存先"),
+                arguments(false, "call/", "#audio", "ミュート"), arguments(false, "devtools/", "#nobody", "接続していません"));
+    }
 
-        Reader reader = new Reader(stage.launch("pages").open(server + path + "?lang=ja")).reads(part, words);
+    /** In Japanese, for which there is most to load. */
+    private static String url(Stage stage, boolean forOperators, String path) {
+        NodeAddress node = stage.cluster().node(1).address();
+        return (forOperators ? node.apiUrl() : node.callUrl().replace("call/", "")) + path + "?lang=ja";
+    }
+
+    @ParameterizedTest
+    @MethodSource("pages")
+    void shouldBeLightAndUsableByEverybody(boolean forOperators, String path, String part, String words, Stage stage) {
+        Reader reader = new Reader(stage.launch("pages").open(url(stage, forOperators, path))).reads(part, words);
 
         int bytes = reader.page().call(LOADED).intValue();
         System.out.println("/" + path + ": " + bytes + " bytes");
         assertTrue(bytes > 0 && bytes < MOST_BYTES, bytes + " bytes");
         reader.assertUsable().assertNoErrors();
+    }
+
+    @ParameterizedTest
+    @MethodSource("pages")
+    void shouldComeUpAlthoughAModuleWasLostTwice(boolean forOperators, String path, String part, String words,
+            Stage stage) {
+        Page page = stage.launch("pages").open("about:blank");
+
+        page.visitLosing(url(stage, forOperators, path), "shared/words.js", 2);
+
+        new Reader(page).reads(part, words);
     }
 
     @Test
