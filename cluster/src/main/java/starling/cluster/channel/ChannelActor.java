@@ -153,7 +153,7 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
         this.nanoClock = nanoClock;
         this.streams = new BranchStreams(book, mail::tell, view::relays);
         this.audience = new AudienceDesk(streams, book.moving(), nanoClock);
-        this.desk = new SessionDesk(this::tellOfSession);
+        this.desk = new SessionDesk(book, this::tellOfSession);
         this.shared = new SharedValues(book, mail::tell, desk, here.focusDelay().toNanos(), nanoClock);
         this.home = new ChannelHome(book, view, nanoClock);
         this.roll = new RollCall(view);
@@ -209,8 +209,10 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
                 && !shared.moderation().knows(node, summary.life(), summary.moderated())) {
             mail.tell(node, new HubNews.AttachAgain(summary.life())); // what is decided next would count as older than what was
         } else if (news instanceof BranchNews.Summary summary) {
+            Optional<NodeRef> predecessor = book.predecessor(node);
             switch (book.attach(node, summary, now)) {
                 case COMPLETE -> {
+                    predecessor.ifPresent(this::replaced);
                     attached(node, now);
                     audience.changed(); // of the branch that was there before, perhaps
                     audience.heard(node, summary.audience());
@@ -395,6 +397,13 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
         streams.attach(held, home.sessionOf(held), roll.pending(), desk.toldBesides(node), now);
         streams.listing(held, now);
         answerWaiting();
+    }
+
+    /** Its node was back before it was missed. */
+    private void replaced(NodeRef predecessor) {
+        streams.close(predecessor);
+        desk.gone(predecessor);
+        settle();
     }
 
     private void closed(NodeRef node) {

@@ -154,6 +154,11 @@ final class ChannelBook {
         return Optional.ofNullable(branches.get(node.name())).filter(held -> held.node().equals(node));
     }
 
+    /** The process of this node before a restart, if its branch is still here: a summary of the node replaces that. */
+    Optional<NodeRef> predecessor(NodeRef node) {
+        return Optional.ofNullable(branches.get(node.name())).map(Held::node).filter(other -> !other.equals(node));
+    }
+
     /** The listed member of this id. */
     Optional<MemberFacts> member(ConnectionId id) {
         return branches.values().stream().map(held -> held.members.get(id)).filter(Objects::nonNull).findFirst()

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import starling.cluster.membership.NodeRef;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
@@ -34,7 +35,8 @@ final class SessionDesk {
     private static final class Branch {
         private final long life;
         private long report;
-        private SessionPhase phase;
+        /** Null until its first report is whole. */
+        private @Nullable SessionPhase phase;
         private boolean teller;
         private boolean heir;
         private boolean resigned;
@@ -50,6 +52,7 @@ final class SessionDesk {
         }
     }
 
+    private final ChannelBook book;
     private final BiConsumer<NodeRef, HubNews> send;
     private final Map<NodeRef, Branch> branches = new LinkedHashMap<>();
     /** How many branches hold each seat: two while its member moves. */
@@ -58,7 +61,8 @@ final class SessionDesk {
     private Optional<NodeRef> opener = Optional.empty();
     private Optional<SessionId> over = Optional.empty();
 
-    SessionDesk(BiConsumer<NodeRef, HubNews> send) {
+    SessionDesk(ChannelBook book, BiConsumer<NodeRef, HubNews> send) {
+        this.book = book;
         this.send = send;
     }
 
@@ -162,10 +166,11 @@ final class SessionDesk {
         }
         List<ConnectionId> given = new ArrayList<>();
         List<ConnectionId> refused = new ArrayList<>();
+        int others = unreported();
         for (ConnectionId id : news.connections()) {
             if (branch.seats.contains(id)) {
                 given.add(id);
-            } else if (terms.get().admits(holders.size())) {
+            } else if (terms.get().admits(holders.size() + others)) {
                 take(branch, id);
                 given.add(id);
             } else {
@@ -173,6 +178,14 @@ final class SessionDesk {
             }
         }
         send.accept(node, new HubNews.Seats(branch.life, branch.report, given, refused));
+    }
+
+    /** How many members the branches have whose seats are not known yet: a branch tells them behind its summary. */
+    private int unreported() {
+        return book.branches().stream().filter(held -> {
+            Branch branch = branches.get(held.node());
+            return branch == null || branch.life != held.life() || branch.phase == null;
+        }).mapToInt(ChannelBook.Held::connections).sum();
     }
 
     private void left(NodeRef node, BranchNews.SeatLeft news) {

@@ -550,10 +550,7 @@ class ChannelActorTest {
         start();
         found(A, Optional.empty());
         opened(B, atB);
-        channel.tell(new ChannelActor.BranchSays(B, new BranchNews.SessionState(ROOM, life(atB), 1, atB.session(),
-                new BranchNews.Standing(BranchNews.SessionPhase.OPEN,
-                        new SessionTerms(0, "", "", "", Optional.of(new SessionSpotlight(1, false, 0))), true),
-                List.of(), NewsPage.ONLY)));
+        reported(B, atB, new SessionTerms(0, "", "", "", Optional.of(new SessionSpotlight(1, false, 0))), List.of());
         channel.tell(new ChannelActor.ChangeSpotlight(A, SpotlightChange.number(3), application.getRef()));
 
         found(C, Optional.empty());
@@ -561,6 +558,79 @@ class ChannelActorTest {
         assertEquals(SpotlightChange.Outcome.DONE, application.receiveMessage().outcome());
         toBranch(HubNews.Attached.class);
         assertEquals(3, toBranch(HubNews.SessionOpen.class).terms().spotlight().orElseThrow().number());
+    }
+
+    /** A branch tells its seats behind its summary, by which it has answered the roll call. */
+    @Test
+    void shouldNotGiveAwaySeatsThatABranchIsAboutToTellOf() throws Exception {
+        SessionTerms two = new SessionTerms(2, "");
+        Branch atB = startWithTeller(two, List.of(somebody()));
+        Branch atC = branch(1);
+        opened(C, atC);
+
+        assertFalse(getsSeat(atB));
+
+        reported(C, atC, two, List.of());
+        assertTrue(getsSeat(atB));
+    }
+
+    /** Both those that it has told, and those that were kept for it until it would. */
+    @Test
+    void shouldFreeTheSeatsOfANodeThatIsBackBeforeItWasMissed() throws Exception {
+        SessionTerms two = new SessionTerms(2, "");
+        Branch atB = startWithTeller(two, List.of());
+        Branch atC = branch(2);
+        opened(C, atC);
+        reported(C, atC, two, List.of(somebody(), somebody()));
+        assertFalse(getsSeat(atB));
+
+        opened(new NodeRef(C.name(), C.incarnation() + 1), branch(2));
+        opened(new NodeRef(C.name(), C.incarnation() + 2), branch(0));
+
+        assertTrue(getsSeat(atB));
+        assertTrue(getsSeat(atB));
+    }
+
+    @Test
+    void shouldNameAnotherTellerWhenHisNodeIsBackBeforeItWasMissed() throws Exception {
+        startWithTeller(SessionTerms.NONE, List.of());
+        Branch atC = branch(1);
+        opened(C, atC);
+        reported(C, atC, SessionTerms.NONE, List.of());
+
+        opened(new NodeRef(B.name(), B.incarnation() + 1), branch(0));
+
+        assertEquals(new HubNews.Teller(life(atC), true), nextToBranch(HubNews.Teller.class));
+    }
+
+    /** The branch on B, which tells of the session; C has not answered the roll call yet. */
+    private Branch startWithTeller(SessionTerms terms, List<ConnectionId> seats) throws InterruptedException {
+        Branch atB = branch(seats.size());
+        start();
+        found(A, Optional.empty());
+        opened(B, atB);
+        reported(B, atB, terms, seats);
+        return atB;
+    }
+
+    private static ConnectionId somebody() {
+        return member().connectionId();
+    }
+
+    private boolean getsSeat(Branch atB) throws InterruptedException {
+        ConnectionId wanting = somebody();
+        channel.tell(new ChannelActor.BranchSays(B, new BranchNews.SeatsWanted(ROOM, life(atB), 1, List.of(wanting))));
+        return nextToBranch(HubNews.Seats.class).given().contains(wanting);
+    }
+
+    /** Passes over news of other kinds. */
+    private static <T extends HubNews> T nextToBranch(Class<T> kind) throws InterruptedException {
+        while (true) {
+            HubNews news = toBranch(HubNews.class);
+            if (kind.isInstance(news)) {
+                return kind.cast(news);
+            }
+        }
     }
 
     /** Whatever the rule, a join is one message to each other node of the channel. */
@@ -645,6 +715,13 @@ class ChannelActorTest {
 
     private void opened(NodeRef node, Branch branch) {
         channel.tell(new ChannelActor.BranchSays(node, summary(branch)));
+    }
+
+    private void reported(NodeRef node, Branch branch, SessionTerms terms, List<ConnectionId> seats) {
+        channel.tell(new ChannelActor.BranchSays(node,
+                new BranchNews.SessionState(ROOM, life(branch), 1, branch.session(),
+                        new BranchNews.Standing(BranchNews.SessionPhase.OPEN, terms, node.equals(B)), seats,
+                        NewsPage.ONLY)));
     }
 
     private void closed(NodeRef node, Branch branch) {

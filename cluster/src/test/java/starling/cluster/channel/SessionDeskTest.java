@@ -23,6 +23,7 @@ import starling.cluster.membership.NodeRef;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
+import starling.core.member.ChannelCounts;
 import starling.core.member.SessionSpotlight;
 import starling.core.member.SessionTerms;
 import starling.media.channel.BranchNews;
@@ -40,7 +41,8 @@ class SessionDeskTest {
     private final RandomGenerator random = RandomGenerator.of("L64X128MixRandom");
     private final List<String> sent = new ArrayList<>();
     private final Map<NodeRef, Deque<HubNews.Seats>> seats = new HashMap<>();
-    private final SessionDesk desk = new SessionDesk((node, news) -> {
+    private final ChannelBook book = new ChannelBook();
+    private final SessionDesk desk = new SessionDesk(book, (node, news) -> {
         sent.add(node.name().charAt(0) + " " + news.getClass().getSimpleName()
                 + (news instanceof HubNews.Teller teller ? " " + teller.teller() : ""));
         if (news instanceof HubNews.Seats given) {
@@ -205,6 +207,19 @@ class SessionDeskTest {
         assertTrue(seats.get(B).isEmpty());
     }
 
+    @Test
+    void shouldKeepSeatsForTheMembersOfABranchOnlyUntilItHasToldOrIsGone() {
+        says(A, 1, SessionPhase.OPEN, TWO, true);
+        attach(A, 2);
+        attach(B, 1);
+        wants(A, 1, id());
+        wants(A, 1, id());
+        book.close(B);
+        wants(A, 1, id());
+
+        assertEquals(List.of(1, 0, 1), seats.get(A).stream().map(each -> each.given().size()).toList());
+    }
+
     /** Branches that join, leave, report anew and lose messages: there are never more members than seats. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
@@ -264,5 +279,10 @@ class SessionDeskTest {
 
     private void wants(NodeRef node, long report, ConnectionId connection) {
         desk.heard(node, new BranchNews.SeatsWanted(ROOM, LIFE, report, List.of(connection)), known, session);
+    }
+
+    private void attach(NodeRef node, int members) {
+        book.attach(node, new BranchNews.Summary(ROOM, LIFE, 1, session.orElseThrow(), members, ChannelCounts.NONE,
+                NewsPage.ONLY, List.of()), 0);
     }
 }

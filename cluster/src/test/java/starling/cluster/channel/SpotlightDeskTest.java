@@ -46,7 +46,7 @@ class SpotlightDeskTest {
     private final ConnectionId bob = ConnectionId.random(random, 1);
     private final ConnectionId cem = ConnectionId.random(random, 2);
     private final ChannelBook book = new ChannelBook();
-    private final SessionDesk terms = new SessionDesk((node, news) -> {});
+    private final SessionDesk terms = new SessionDesk(book, (node, news) -> {});
     private final List<HubNews> toA = new ArrayList<>();
     private final List<HubNews> toB = new ArrayList<>();
     private long now;
