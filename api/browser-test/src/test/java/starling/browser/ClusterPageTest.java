@@ -1,5 +1,8 @@
 package starling.browser;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -65,8 +68,9 @@ class ClusterPageTest {
 
     /** They are moved to the node that their page came from, which then is no more. */
     private static void stopTheirNode(Cluster cluster, Reader operator, Guest ada, Guest grace) throws Exception {
-        cluster.node(3).operation("Starling_20261225.MoveChannel",
+        JsonNode moved = cluster.node(3).operation("Starling_20261225.MoveChannel",
                 "{\"channel_id\": \"" + ROOM + "\", \"node_name\": \"" + name(cluster, 1) + "\"}");
+        assertEquals(2, moved.path("moved").asInt() + moved.path("already_there").asInt(), moved::toString);
         ada.reader().page()
                 .call("() => { window.before = document.querySelector('.tile:not([data-id=own])').dataset.id; }");
         long stopped = System.nanoTime();

@@ -37,7 +37,10 @@ public final class MoveRound {
     /** A move that takes longer waits for its client, which costs nothing: it keeps no other one back. */
     static final long OVERDUE_NANOS = Duration.ofSeconds(2).toNanos();
     static final long AGAIN_NANOS = Duration.ofMillis(500).toNanos();
-    /** For a client that does not follow, where it is cut otherwise: it, or either node, may only have been slow. */
+    /**
+     * For a client that does not follow, where it is cut otherwise, and for a silent node, where no other one is wanted. Either may only have been
+     * slow, as a node is with its first calls.
+     */
     static final int ATTEMPTS = 3;
     /** For a connection that is busy. */
     static final long PATIENCE_NANOS = Duration.ofSeconds(10).toNanos();
@@ -67,6 +70,8 @@ public final class MoveRound {
         /** Where the first have gone; empty before. */
         private String node = "";
         private long notBeforeNanos;
+        /** How often the node has not answered; moves that were under way together count once. */
+        private int silences;
 
         Group(Party party, long nowNanos) {
             channel = party.channel();
@@ -84,7 +89,8 @@ public final class MoveRound {
         }
     }
 
-    private record Attempt(ConnectionId connection, Group group, String node, long sinceNanos,
+    /** @param silences of its group before it */
+    private record Attempt(ConnectionId connection, Group group, String node, long sinceNanos, int silences,
             CompletableFuture<MoveOutcome> outcome) {}
 
     private final MovePort port;
@@ -172,7 +178,7 @@ public final class MoveRound {
         int count = Math.min(most, group.waiting.size());
         for (int i = 0; i < count; i++) {
             ConnectionId connection = group.waiting.remove();
-            underWay.add(new Attempt(connection, group, node, nowNanos, port.move(connection, target)
+            underWay.add(new Attempt(connection, group, node, nowNanos, group.silences, port.move(connection, target)
                     .exceptionally(fault -> new MoveOutcome(MoveOutcome.Kind.REFUSED, fault.toString()))
                     .toCompletableFuture()));
         }
@@ -212,14 +218,17 @@ public final class MoveRound {
                 if (wanted.isPresent() || group.notFollowed.merge(connection, 1, Integer::sum) >= ATTEMPTS) {
                     results.stays(connection, outcome.why());
                 } else {
-                    group.busySinceNanos.remove(connection);
-                    again(group, connection);
+                    anew(group, connection);
                 }
             }
-            case REFUSED -> {
-                choice.refused(attempt.node(), nowNanos);
-                group.refusals.put(attempt.node(), outcome.why());
-                again(group, connection);
+            case REFUSED -> refused(attempt, outcome.why(), nowNanos);
+            case UNANSWERED -> {
+                group.silences = Math.max(group.silences, attempt.silences() + 1);
+                if (wanted.isPresent() && group.silences < ATTEMPTS) {
+                    anew(group, connection);
+                } else {
+                    refused(attempt, outcome.why(), nowNanos);
+                }
             }
             case BUSY -> {
                 if (nowNanos - group.busySinceNanos.computeIfAbsent(connection, first -> nowNanos) >= PATIENCE_NANOS) {
@@ -232,6 +241,19 @@ public final class MoveRound {
                 }
             }
         }
+    }
+
+    /** Its channel is not sent to that node again. */
+    private void refused(Attempt attempt, String why, long nowNanos) {
+        choice.refused(attempt.node(), nowNanos);
+        attempt.group().refusals.put(attempt.node(), why);
+        again(attempt.group(), attempt.connection());
+    }
+
+    /** A client that was called back is busy for a while, whatever it was before. */
+    private void anew(Group group, ConnectionId connection) {
+        group.busySinceNanos.remove(connection);
+        again(group, connection);
     }
 
     private void again(Group group, ConnectionId connection) {

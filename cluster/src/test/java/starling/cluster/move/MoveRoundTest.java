@@ -4,15 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static starling.cluster.move.FakeMoves.ends;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -77,6 +73,19 @@ class MoveRoundTest implements MoveRound.Results {
 
         assertEquals("bbcc", moves.targets());
         assertEquals(Map.of("moved", 1, "unplaced b: no; c: no", 1), told);
+    }
+
+    @Test
+    void shouldNotAskASilentNodeAgainWhileThereIsAnotherOne() {
+        moves.node("b", 0, 100).node("c", 50, 100);
+        enter("room", 2);
+        moves.outcome = (connection, node) -> node.equals("b")
+                ? ends(MoveOutcome.Kind.UNANSWERED, "b does not answer")
+                : Optional.of(MoveOutcome.MOVED);
+
+        finish(begin());
+
+        assertEquals("bbcc", moves.targets());
     }
 
     @Test
@@ -150,30 +159,6 @@ class MoveRoundTest implements MoveRound.Results {
         finish(round);
 
         assertEquals(Map.of("moved", MoveRound.PORTION, "unplaced older", 1), told);
-    }
-
-    @Test
-    void shouldAnswerAnOperatorInTimeAndTryOnlyHisNode() {
-        moves.node("b", 0, 100).node("c", 50, 100);
-        enter("room", 4);
-        Iterator<Optional<MoveOutcome>> outcomes = List
-                .of(Optional.of(MoveOutcome.MOVED), Optional.<MoveOutcome>empty(),
-                        ends(MoveOutcome.Kind.REFUSED, "full"), ends(MoveOutcome.Kind.IMMOVABLE, "WebSocket"))
-                .iterator();
-        moves.outcome = (connection, node) -> outcomes.next();
-        Deque<Runnable> tasks = new ArrayDeque<>();
-        MoveOrders orders = new MoveOrders(() -> moves, moves, () -> nanos, (delay, task) -> tasks.add(task));
-
-        CompletionStage<MoveTally> tally = orders.hand(Party.of(members).get(0), "c");
-        for (; !tasks.isEmpty() && nanos <= MoveOrders.LIMIT.toNanos(); nanos += MoveRound.TICK.toNanos()) {
-            tasks.remove().run();
-        }
-
-        assertEquals("cccc", moves.targets());
-        assertEquals(
-                new MoveTally(1,
-                        Map.of("c: full", 1, "WebSocket", 1, "still on its way after 30 s; it may yet arrive", 1)),
-                tally.toCompletableFuture().getNow(MoveTally.NONE));
     }
 
     @Test

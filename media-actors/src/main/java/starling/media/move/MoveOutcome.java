@@ -17,8 +17,10 @@ public record MoveOutcome(Kind kind, String why) {
         IMMOVABLE,
         /** It is still being set up, or is being moved already: later it may work. */
         BUSY,
-        /** The other node does not take it, or does not answer: with another one it may work. */
+        /** The other node does not take it: with another one it may work. */
         REFUSED,
+        /** The other node has not answered in time: it may be gone, or only slow. */
+        UNANSWERED,
         /** The client did not answer, or did not get through to the other node. */
         NOT_FOLLOWED
     }

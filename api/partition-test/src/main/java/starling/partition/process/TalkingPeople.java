@@ -100,7 +100,7 @@ final class TalkingPeople implements CallsUnderTest, AutoCloseable {
                 .put("node_name", cluster.file(move.to()).name()).toString();
         return cluster.api(move.via(), "Starling_20261225.MoveChannel", body).thenApply(answer -> {
             boolean settled = answer.statusCode() == 200
-                    ? json(answer).path("silent_nodes").isEmpty()
+                    ? json(answer).path("silent_nodes").isEmpty() && !answer.body().contains("still on its way")
                     : Stream.of("OutcomeUnknown", "Timeout", "did not answer").noneMatch(answer.body()::contains);
             return new Moved(settled, answer.body());
         }).exceptionally(failure -> new Moved(false, failure.toString()));

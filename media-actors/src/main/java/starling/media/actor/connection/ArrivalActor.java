@@ -45,6 +45,8 @@ public final class ArrivalActor extends AbstractBehavior<ConnectionCommand> {
         ClientProtocol resume(Handover handover, LocalTransport transport);
     }
 
+    private record Vacated() implements ConnectionCommand {}
+
     private record Reached(TransportKind path) implements ConnectionCommand {}
 
     private record NotReached() implements ConnectionCommand {}
@@ -93,6 +95,7 @@ public final class ArrivalActor extends AbstractBehavior<ConnectionCommand> {
     public Receive<ConnectionCommand> createReceive() {
         return newReceiveBuilder()
                 .onMessage(ConnectionCommand.MoveStep.class, this::onStep)
+                .onMessage(Vacated.class, this::onVacated)
                 .onMessage(MemberMove.Expected.class, this::onExpected)
                 .onMessage(Reached.class, this::onReached)
                 .onMessage(NotReached.class, this::onNotReached)
@@ -146,6 +149,12 @@ public final class ArrivalActor extends AbstractBehavior<ConnectionCommand> {
             return refuse("it has all the " + node.limit().max() + " connections of its max_connections");
         }
         preparation = Optional.of(wanted);
+        getContext().pipeToSelf(media.moves().vacated(id), (done, never) -> new Vacated());
+        return this;
+    }
+
+    private Behavior<ConnectionCommand> onVacated(Vacated message) {
+        Preparation wanted = preparation.orElseThrow();
         nodeActor.tell(new MemberMove.Expect(wanted.channel(), id, wanted.session(), getContext().getSelf()));
         return this;
     }

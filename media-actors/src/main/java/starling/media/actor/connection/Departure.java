@@ -88,7 +88,7 @@ final class Departure {
         progress.enter(Step.PREPARING);
         return await(steps
                 .take(MoveRequest.Step.PREPARE, MoveForm.PREPARATION.write(effects.preparation(expected)), PREPARED)
-                .thenApply(MoveForm.TRANSPORT::read), MoveOutcome.Kind.REFUSED, this::offer);
+                .thenApply(MoveForm.TRANSPORT::read), MoveOutcome.Kind.UNANSWERED, this::offer);
     }
 
     private List<Effect> offer(LocalTransport there) {
@@ -128,8 +128,8 @@ final class Departure {
     private List<Effect> hold(MovedConnection moved, MediaState frozen) {
         Handover all = new Handover(moved.member(), moved.belonging(), moved.to(),
                 protocol.state(nanoClock.getAsLong()), frozen, effects.wishes(), late.heard(), media.iceTimes());
-        return await(steps.take(MoveRequest.Step.HOLD, MoveForm.HANDOVER.write(all), TAKEN), MoveOutcome.Kind.REFUSED,
-                held -> {
+        return await(steps.take(MoveRequest.Step.HOLD, MoveForm.HANDOVER.write(all), TAKEN),
+                MoveOutcome.Kind.UNANSWERED, held -> {
                     progress.enter(Step.GOING);
                     List<Effect> waited = late.take();
                     return go(moved, waited, MoveForm.LATE.write(LateMessages.late(waited, effects.apiReason())), 1);

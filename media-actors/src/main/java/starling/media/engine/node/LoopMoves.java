@@ -60,6 +60,11 @@ final class LoopMoves implements MediaMoves {
     }
 
     @Override
+    public CompletionStage<?> vacated(ConnectionId connection) {
+        return ask(connection, (session, reply, nowNanos) -> reply.complete(false)).exceptionally(gone -> true);
+    }
+
+    @Override
     public LocalTransport expect(ConnectionId connection, ChannelId channel, ExpectedMedia expected,
             MediaEvents events) {
         if (homes.loopOf(connection) != null) {

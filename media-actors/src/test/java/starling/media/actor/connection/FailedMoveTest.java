@@ -10,6 +10,7 @@ import static starling.media.move.MoveOutcome.Kind.IMMOVABLE;
 import static starling.media.move.MoveOutcome.Kind.MOVED;
 import static starling.media.move.MoveOutcome.Kind.NOT_FOLLOWED;
 import static starling.media.move.MoveOutcome.Kind.REFUSED;
+import static starling.media.move.MoveOutcome.Kind.UNANSWERED;
 import static starling.media.move.MoveRequest.Step.CANCEL;
 import static starling.media.move.MoveRequest.Step.GO;
 import static starling.media.move.MoveRequest.Step.HOLD;
@@ -141,7 +142,7 @@ class FailedMoveTest extends TwoNodesAndACall {
     }
 
     @ParameterizedTest
-    @CsvSource({"PREPARE, REFUSED", "REACH, NOT_FOLLOWED", "HOLD, REFUSED"})
+    @CsvSource({"PREPARE, UNANSWERED", "REACH, NOT_FOLLOWED", "HOLD, UNANSWERED"})
     void shouldStayIfTheOtherNodeFallsSilent(MoveRequest.Step step, MoveOutcome.Kind kind) {
         b.delayed.addAll(EnumSet.range(step, CANCEL));
         CompletableFuture<MoveOutcome> outcome = move(a, b);
@@ -210,7 +211,7 @@ class FailedMoveTest extends TwoNodesAndACall {
         assertNothingOn(b);
         assertTrue(b.answers.get(2).join().refuses());
         pass(2_000);
-        assertStayed(REFUSED, outcome, b);
+        assertStayed(UNANSWERED, outcome, b);
     }
 
     @Test
@@ -451,7 +452,7 @@ class FailedMoveTest extends TwoNodesAndACall {
         b.delayed.add(CANCEL);
         CompletableFuture<MoveOutcome> first = move(a, b);
         pass(2_000);
-        assertOutcome(REFUSED, first);
+        assertOutcome(UNANSWERED, first);
         b.unanswered.clear();
 
         CompletableFuture<MoveOutcome> second = lead(a, b);
@@ -466,6 +467,51 @@ class FailedMoveTest extends TwoNodesAndACall {
     }
 
     @Test
+    void shouldWaitUntilTheLoopThereHasClosedTheSessionOfAnAttemptBefore() {
+        b.unanswered.add(PREPARE);
+        CompletableFuture<MoveOutcome> first = lead(a, b);
+        b.media.full(true); // stands for a close that waits in the loop's queue
+        pass(5_000);
+        assertOutcome(UNANSWERED, first);
+        b.unanswered.clear();
+        b.media.full(false);
+        b.moves.vacated = new CompletableFuture<>();
+
+        CompletableFuture<MoveOutcome> second = lead(a, b);
+        b.media.forget(id);
+        b.moves.vacated.complete(true);
+        b.keepBooks();
+        pass(20);
+        follow(a);
+
+        assertMoved(second);
+    }
+
+    @Test
+    void shouldLeaveNothingThereIfItIsCancelledWhileTheLoopIsWaitedFor() {
+        b.moves.vacated = new CompletableFuture<>();
+        CompletableFuture<MoveOutcome> outcome = lead(a, b);
+        pass(5_000);
+
+        b.moves.vacated.complete(true);
+
+        assertStayed(UNANSWERED, outcome, b);
+        assertFalse(b.registry.hasBranch(ROOM));
+    }
+
+    /** As to a node that is short of processors, and begins its first channel. */
+    @Test
+    void shouldMoveAtTheSecondAttemptIfTheChannelWasNotReadyThereInTime() {
+        b.attaches = false;
+        CompletableFuture<MoveOutcome> first = lead(a, b);
+        pass(5_000);
+        assertOutcome(UNANSWERED, first);
+        b.attaches = true;
+
+        assertMoved(move(a, b));
+    }
+
+    @Test
     void shouldGiveBackWhatAStepHasTakenThatItsCancellationHasOvertaken() {
         b.delayed.add(PREPARE);
         CompletableFuture<MoveOutcome> outcome = lead(a, b);
@@ -474,7 +520,7 @@ class FailedMoveTest extends TwoNodesAndACall {
         b.deliver();
         pass(ArrivalActor.PATIENCE.toMillis());
 
-        assertStayed(REFUSED, outcome, b);
+        assertStayed(UNANSWERED, outcome, b);
     }
 
     @Test

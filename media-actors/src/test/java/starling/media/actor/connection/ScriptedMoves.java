@@ -29,6 +29,7 @@ final class ScriptedMoves implements MediaMoves {
     private static final MediaState STATE = RecordedMoves.handover().media();
 
     CompletableFuture<Optional<ExpectedMedia>> announced = CompletableFuture.completedFuture(Optional.of(EXPECTED));
+    CompletableFuture<Boolean> vacated = CompletableFuture.completedFuture(true);
     CompletableFuture<TransportKind> reached = CompletableFuture.completedFuture(TransportKind.DIRECT_UDP);
     CompletableFuture<MediaState> frozen = CompletableFuture.completedFuture(STATE);
     /** Whether it was frozen, and not thawed since. */
@@ -46,6 +47,11 @@ final class ScriptedMoves implements MediaMoves {
     @Override
     public CompletionStage<Optional<ExpectedMedia>> announce(ConnectionId connection) {
         return announced;
+    }
+
+    @Override
+    public CompletionStage<?> vacated(ConnectionId connection) {
+        return vacated;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package starling.media.engine.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import starling.core.ice.IceCredentials;
@@ -17,6 +19,7 @@ import starling.core.media.MediaKind;
 import starling.core.media.SentEncodings;
 import starling.core.rtcp.RtcpHeader;
 import starling.media.engine.ConnectionCounter;
+import starling.media.engine.ExpectedMedia;
 import starling.media.engine.LoopCounter;
 import starling.media.engine.MediaState;
 import starling.media.engine.MediaStats;
@@ -51,6 +54,20 @@ class MovedSessionTest extends MovingRoom {
         assertSame(a.node, client.node());
 
         move.resume();
+
+        assertSame(b.node, client.node());
+    }
+
+    @Test
+    void shouldTakeTheNextAttemptOnceTheLoopHasClosedTheSessionOfTheLast() {
+        ExpectedMedia expected = await(a.moves.announce(client.id)).orElseThrow();
+        b.expect(client, expected);
+        b.node.loop().commands().offer(() -> b.node.loop().sessions().leave(b.session(client)));
+
+        CompletionStage<?> vacated = b.moves.vacated(client.id);
+        assertFalse(vacated.toCompletableFuture().isDone());
+        await(vacated);
+        new Move(moving, b).freeze().resume();
 
         assertSame(b.node, client.node());
     }
