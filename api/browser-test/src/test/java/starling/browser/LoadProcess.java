@@ -2,7 +2,6 @@ package starling.browser;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 /** The load tool as a process, from the class path of the tests. */
@@ -11,11 +10,8 @@ final class LoadProcess {
 
     /** @param name of its files below target: {@code name.out} with the result, {@code name.log} with the progress */
     static Process start(String name, List<String> arguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx512m", "-XX:+UseSerialGC",
-                "--add-opens=java.base/com.sun.crypto.provider=ALL-UNNAMED", "-cp",
-                System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-                "starling.load.LoadMain"));
+        List<String> command = Jvm.command("-Xmx512m", "-XX:+UseSerialGC",
+                "--add-opens=java.base/com.sun.crypto.provider=ALL-UNNAMED", "starling.load.LoadMain");
         if ("root".equals(System.getProperty("user.name"))) {
             // As scripts/load: a tool that waits for a processor measures its own pauses.
             command.add(1, "-XX:ThreadPriorityPolicy=1");

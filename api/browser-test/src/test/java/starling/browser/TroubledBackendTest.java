@@ -150,11 +150,8 @@ class TroubledBackendTest {
     }
 
     private Process java(Path output, String... arguments) throws Exception {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
-                System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"))));
-        command.addAll(List.of(arguments));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile()).start();
+        Process process = new ProcessBuilder(Jvm.command(arguments)).redirectErrorStream(true)
+                .redirectOutput(output.toFile()).start();
         started.add(process);
         return process;
     }

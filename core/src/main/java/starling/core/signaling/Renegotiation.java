@@ -83,8 +83,8 @@ final class Renegotiation {
         tracks.stream().filter(this::isWanted).forEach(track -> next.put(track.source(), track.format()));
         changed |= !next.equals(wanted);
         wanted = next;
-        if (changed && outstanding && member.role().receives()) { // now it misses something
-            answerBy = Math.min(answerBy, nowNanos + limits.answered().toNanos());
+        if (changed && member.role().receives()) { // now it misses something
+            needAnswer(nowNanos);
         }
         schedule(nowNanos);
     }
@@ -98,12 +98,19 @@ final class Renegotiation {
     void pause(List<ReceiveTrack> tracks, long nowNanos) {
         paused = tracks;
         if (isResuming()) {
-            answerBy = outstanding ? Math.min(answerBy, nowNanos + limits.answered().toNanos()) : answerBy;
+            needAnswer(nowNanos);
             restUntil = Long.MIN_VALUE;
             offerAt = Long.MAX_VALUE;
         }
         changed = true;
         schedule(nowNanos);
+    }
+
+    /** An offer that could have stayed unanswered now holds up the next one. */
+    private void needAnswer(long nowNanos) {
+        if (outstanding) {
+            answerBy = Math.min(answerBy, nowNanos + limits.answered().toNanos());
+        }
     }
 
     /** Somebody waits for a track that the client may have paused: the offer comes at once, and none may stay unanswered before it. */

@@ -16,7 +16,6 @@ import starling.core.id.SessionId;
 import starling.core.json.JsonText;
 import starling.core.media.Choice;
 import starling.core.media.LocalTransport;
-import starling.core.media.Sparing;
 import starling.core.member.CloseReason;
 import starling.core.member.Member;
 import starling.core.member.Notify;
@@ -96,7 +95,7 @@ final class ConnectionEffects {
         this.protocol = protocol;
         this.socket = socket;
         this.media = media;
-        this.streams = new ConnectionStreams(media);
+        this.streams = new ConnectionStreams(media, protocol::sparing);
         this.reporter = reporter;
     }
 
@@ -221,10 +220,6 @@ final class ConnectionEffects {
 
     /** The client may have to be told of it. */
     List<Effect> change(StreamChange change) {
-        if (change instanceof StreamChange.Spared spared) {
-            media.spareUntaken(spared.spared() ? protocol.sparing() : Sparing.NONE);
-            return List.of();
-        }
         Choice before = streams.choice();
         Optional<String> event = streams.apply(change, node.clocks().instant());
         tellChoice(before);

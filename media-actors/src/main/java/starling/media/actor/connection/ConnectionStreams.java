@@ -5,10 +5,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import starling.core.id.ConnectionId;
 import starling.core.media.Choice;
 import starling.core.media.NegotiatedMedia;
+import starling.core.media.Sparing;
 import starling.core.media.WantedEncodings;
 import starling.core.member.Member;
 import starling.core.member.Notify;
@@ -26,6 +28,7 @@ import starling.media.move.Handover;
  */
 final class ConnectionStreams {
     private final ConnectionMedia media;
+    private final Supplier<Sparing> sparing;
     private final BlockedTracks blocked;
     private final FormerSenders former = new FormerSenders();
     private Choice choice = Choice.ALL;
@@ -36,8 +39,9 @@ final class ConnectionStreams {
     private Set<ConnectionId> senders = Set.of();
 
     @SuppressWarnings("NullAway.Init") // begin or resume comes before all else
-    ConnectionStreams(ConnectionMedia media) {
+    ConnectionStreams(ConnectionMedia media, Supplier<Sparing> sparing) {
         this.media = media;
+        this.sparing = sparing;
         this.blocked = new BlockedTracks(media);
     }
 
@@ -98,6 +102,8 @@ final class ConnectionStreams {
             media.limitVideo(limited.videoKbps());
         } else if (change instanceof StreamChange.Restricted restricted) {
             media.restrict(restricted.sending());
+        } else if (change instanceof StreamChange.Spared spared) {
+            media.spareUntaken(spared.spared() ? sparing.get() : Sparing.NONE);
         } else if (change instanceof StreamChange.Focused focused) {
             pictures.focus(focused.speakers());
             tellMedia();

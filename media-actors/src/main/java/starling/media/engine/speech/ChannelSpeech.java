@@ -67,7 +67,7 @@ final class ChannelSpeech implements TimerWheel.Expiry, SpeechGate.Reports {
     }
 
     boolean isUsed() {
-        return gate != null || !voices.isEmpty();
+        return hasOrder() || !voices.isEmpty();
     }
 
     void add(Voice voice) {

@@ -24,6 +24,7 @@ import starling.core.media.MediaKind;
 import starling.core.media.NegotiatedMedia;
 import starling.core.media.RtpStream;
 import starling.core.media.SendTrack;
+import starling.core.media.Sparing;
 import starling.core.media.TrackKey;
 import starling.core.member.RemoteTrack;
 import starling.core.member.Role;
@@ -38,7 +39,7 @@ class ChosenTracksTest {
 
     private final ScriptedMediaNode node = new ScriptedMediaNode();
     private final ConnectionMedia media = new ConnectionMedia(node, CLIENT, null, null, () -> 0);
-    private final ConnectionStreams streams = new ConnectionStreams(media);
+    private final ConnectionStreams streams = new ConnectionStreams(media, () -> Sparing.NONE);
 
     @BeforeEach
     void begin() {

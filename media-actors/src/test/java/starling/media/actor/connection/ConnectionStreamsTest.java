@@ -16,6 +16,7 @@ import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.media.Codec;
 import starling.core.media.MediaKind;
+import starling.core.media.Sparing;
 import starling.core.media.TrackKey;
 import starling.core.member.RemoteTrack;
 import starling.core.member.Role;
@@ -28,7 +29,7 @@ import starling.media.members.PictureWish;
 class ConnectionStreamsTest {
     private final ScriptedMediaNode node = new ScriptedMediaNode();
     private final ConnectionMedia media = new ConnectionMedia(node, CLIENT, null, null, () -> 0);
-    private final ConnectionStreams streams = new ConnectionStreams(media);
+    private final ConnectionStreams streams = new ConnectionStreams(media, () -> Sparing.NONE);
     private int heard;
 
     private void begin(Role role) {
