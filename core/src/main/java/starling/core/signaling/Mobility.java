@@ -1,7 +1,9 @@
 package starling.core.signaling;
 
+import starling.core.member.Member;
 import starling.core.terms.ReachOverrides;
 import starling.core.terms.SignalingSettings;
+import starling.core.terms.SoraClientType;
 import starling.core.terms.Terms;
 
 /** Whether a client could follow to another node now. */
@@ -11,7 +13,8 @@ public enum Mobility {
     SWITCHED_OFF("its node moves no calls: cluster_move, cluster_relay and ice_host_candidate have to be true"), //
     OFFERS("it has come by WHIP or WHEP, and cannot be told of another node"), //
     NEEDS_WEBSOCKET("it needs its WebSocket: data_channel_signaling and ignore_disconnect_websocket are not both true"), //
-    NEEDS_TURN("the auth webhook has confined it to this node's TURN server (turn_tcp_only, turn_tls_only)");
+    NEEDS_TURN("the auth webhook has confined it to this node's TURN server (turn_tcp_only, turn_tls_only)"), //
+    RELAY_ONLY("its SDK (Sora iOS SDK) connects only through this node's TURN server");
 
     private final String why;
 
@@ -20,7 +23,7 @@ public enum Mobility {
     }
 
     /** What holds for a client that speaks by WebSocket for as long as it stays. */
-    static Mobility of(Terms terms, SignalingSettings settings) {
+    static Mobility of(Terms terms, Member member, SignalingSettings settings) {
         ReachOverrides reached = terms.overrides().reached();
         if (!terms.request().capabilities().ignoreDisconnectWebSocket()) {
             return NEEDS_WEBSOCKET;
@@ -28,7 +31,15 @@ public enum Mobility {
         if (reached.turnTcpOnly().orElse(false) || reached.turnTlsOnly().orElse(false)) {
             return NEEDS_TURN;
         }
+        if (isRelayOnly(member)) {
+            return RELAY_ONLY;
+        }
         return settings.moves() ? READY : SWITCHED_OFF;
+    }
+
+    /** The iOS SDK drops an offer whose {@code iceTransportPolicy} is missing or is not {@code relay}. */
+    static boolean isRelayOnly(Member member) {
+        return SoraClientType.of(member.soraClient()) == SoraClientType.SORA_IOS_SDK;
     }
 
     /** Why not, for operators. */

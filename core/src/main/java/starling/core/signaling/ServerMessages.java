@@ -35,8 +35,8 @@ final class ServerMessages {
         offer.put("bundle_id", member.bundleId().value());
         offer.put("connection_id", member.connectionId().value());
         terms.overrides().metadata().offer().putInto(offer, "metadata");
-        ObjectNode config = config(transport);
-        if (Mobility.of(terms, settings) == Mobility.READY) {
+        ObjectNode config = config(member, transport);
+        if (Mobility.of(terms, member, settings) == Mobility.READY) {
             // SDKs keep their TURN servers for the whole call, so these lead to no other node.
             config.put("iceTransportPolicy", "all");
         }
@@ -87,7 +87,7 @@ final class ServerMessages {
     static String answer(Member member, SessionId session, LocalTransport transport, String sdp) {
         ObjectNode answer = message("answer").put("sdp", sdp).put("channel_id", member.channelId().value())
                 .put("session_id", session.value()).put("connection_id", member.connectionId().value());
-        answer.set("config", config(transport));
+        answer.set("config", config(member, transport));
         return Json.write(answer);
     }
 
@@ -106,11 +106,11 @@ final class ServerMessages {
         return Json.write(message("ice").put("status", status).put("sdp", sdp));
     }
 
-    private static ObjectNode config(LocalTransport transport) {
+    private static ObjectNode config(Member member, LocalTransport transport) {
         ObjectNode config = Json.object();
         ArrayNode servers = config.putArray("iceServers");
         if (transport.turnUrls().isEmpty()) {
-            return config.put("iceTransportPolicy", "all"); // the iOS SDK insists on one
+            return config.put("iceTransportPolicy", Mobility.isRelayOnly(member) ? "relay" : "all");
         }
         ObjectNode server = servers.addObject();
         ArrayNode urls = server.putArray("urls");

@@ -162,7 +162,7 @@ public final class SignalingSession extends ClientProtocol implements Movable {
         Terms terms = arrival.terms();
         Member member = arrival.member();
         service = terms.overrides().service();
-        mobility = Mobility.of(terms, settings);
+        mobility = Mobility.of(terms, member, settings);
         way = new SignalingWay(member.capabilities(), settings.closeMessage(), terms.messaging(settings));
         calls = new RpcCalls(terms.overrides().dataChannels().rpcMethods(), nowNanos);
         Negotiation negotiation = new Negotiation(transport,

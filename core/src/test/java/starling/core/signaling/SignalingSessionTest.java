@@ -165,7 +165,6 @@ class SignalingSessionTest {
                 config.toString());
     }
 
-    /** The iOS SDK takes no {@code config} without a policy. */
     @Test
     void shouldNameAPolicyWithoutARelay() {
         LocalTransport relayed = Sdps.transport();
