@@ -1,11 +1,14 @@
 package starling.core.terms;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import starling.core.json.Fields;
+import starling.core.json.Json;
 import starling.core.json.JsonText;
 import starling.core.media.Rid;
 import starling.core.media.SourceKey;
@@ -49,7 +52,28 @@ public record SimulcastEncodings(JsonText json, List<OfferedEncoding> offered) {
         if (offered.stream().noneMatch(OfferedEncoding::active)) {
             answer.blame(key, "none is active");
         }
-        return Optional.of(new SimulcastEncodings(json, offered));
+        return Optional.of(new SimulcastEncodings(normalize(encodings, json), offered));
+    }
+
+    /** The C++ and Rust SDKs reject an offer with a null field here. Rust also rejects an integer written as {@code 500000.0}. */
+    private static JsonText normalize(List<Fields> encodings, JsonText json) {
+        ArrayNode normalized = Json.object().arrayNode();
+        List<JsonText> given = json.objects(encodings.size());
+        for (int i = 0; i < given.size(); i++) {
+            ObjectNode encoding = given.get(i).members();
+            encoding.removeIf(value -> JsonText.of(value).isNothing());
+            copyIntegers(encodings.get(i), encoding, "minBitrate", "maxBitrate");
+            encodings.get(i).object("scaleResolutionDownTo").ifPresent(
+                    size -> copyIntegers(size, encoding.putObject("scaleResolutionDownTo"), "maxWidth", "maxHeight"));
+            normalized.add(encoding);
+        }
+        return JsonText.of(normalized);
+    }
+
+    private static void copyIntegers(Fields from, ObjectNode to, String... keys) {
+        for (String key : keys) {
+            from.number(key, 0, Integer.MAX_VALUE).ifPresent(value -> to.put(key, value));
+        }
     }
 
     private static OfferedEncoding offered(Fields encoding, String rid) {
