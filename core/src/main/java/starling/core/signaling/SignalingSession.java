@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import starling.core.ice.IceCredentials;
 import starling.core.id.ConnectionId;
@@ -41,6 +42,8 @@ public final class SignalingSession extends ClientProtocol implements Movable {
     private ServiceOverrides service = Overrides.NONE.service();
     /** As far as it does not change during the call. */
     private Mobility mobility = Mobility.NOT_YET;
+    /** Applied to every message that can carry JSON from other clients or from the application. */
+    private UnaryOperator<String> sdkJson = UnaryOperator.identity();
 
     public SignalingSession(SignalingSettings settings, ConnectionId id, RandomGenerator random, long nowNanos) {
         super(settings, id, random, nowNanos);
@@ -58,6 +61,7 @@ public final class SignalingSession extends ClientProtocol implements Movable {
         session.resume(member, state.lifetimeNanos(), nowNanos);
         session.service = state.service();
         session.mobility = Mobility.READY;
+        session.sdkJson = SdkJson.of(member.soraClient());
         session.way = new SignalingWay(member.capabilities(), settings.closeMessage(), Optional.empty());
         session.way.open();
         session.calls = new RpcCalls(state.rpcMethods(), nowNanos);
@@ -163,6 +167,7 @@ public final class SignalingSession extends ClientProtocol implements Movable {
         Member member = arrival.member();
         service = terms.overrides().service();
         mobility = Mobility.of(terms, member, settings);
+        sdkJson = SdkJson.of(member.soraClient());
         way = new SignalingWay(member.capabilities(), settings.closeMessage(), terms.messaging(settings));
         calls = new RpcCalls(terms.overrides().dataChannels().rpcMethods(), nowNanos);
         Negotiation negotiation = new Negotiation(transport,
@@ -172,7 +177,7 @@ public final class SignalingSession extends ClientProtocol implements Movable {
         renegotiation.want(peers, nowNanos);
         keepAlive.start(service.rtcStats().orElse(true), nowNanos);
         return List.of(new Effect.Send(Label.WEBSOCKET,
-                ServerMessages.offer(terms, member, session, transport, negotiation, sdp, settings)));
+                sdkJson.apply(ServerMessages.offer(terms, member, session, transport, negotiation, sdp, settings))));
     }
 
     private List<Effect> onAnswer(Fields message, long nowNanos) {
@@ -250,7 +255,13 @@ public final class SignalingSession extends ClientProtocol implements Movable {
 
     @Override
     public List<Effect> onCalled(Effect.Call call, RpcResult result, long nowNanos) {
-        return isClosed() ? List.of() : calls.called(call, result);
+        return isClosed()
+                ? List.of()
+                : calls.called(call, result).stream()
+                        .map(effect -> effect instanceof Effect.Send send
+                                ? new Effect.Send(send.label(), sdkJson.apply(send.json()))
+                                : effect)
+                        .toList();
     }
 
     @Override
@@ -297,7 +308,8 @@ public final class SignalingSession extends ClientProtocol implements Movable {
         return tell(Label.PUSH, json);
     }
 
-    private List<Effect> tell(Label label, String json) {
+    private List<Effect> tell(Label label, String message) {
+        String json = sdkJson.apply(message);
         boolean early = renegotiation == null;
         return isClosed() || early || renegotiation.isDue() && way.hold(label, json)
                 ? List.of()
