@@ -17,6 +17,7 @@
 
   <modules>
     <module>core</module>
+    <module>core/testing</module>
     <module>media-actors</module>
     <module>cluster/partition</module>
     <module>cluster</module>
@@ -79,6 +80,7 @@
       <dependency><groupId>starling</groupId><artifactId>api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>starling</groupId><artifactId>load</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>starling</groupId><artifactId>partition</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>starling</groupId><artifactId>testing</artifactId><version>${project.version}</version><scope>test</scope></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>${logback.version}</version></dependency>
       <dependency><groupId>com.typesafe</groupId><artifactId>config</artifactId><version>${typesafe.config.version}</version></dependency>

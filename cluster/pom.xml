@@ -36,5 +36,6 @@
     <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-actor-testkit-typed_${scala.binary}</artifactId><scope>test</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
     <dependency><groupId>starling</groupId><artifactId>partition</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>starling</groupId><artifactId>testing</artifactId></dependency>
   </dependencies>
 </project>

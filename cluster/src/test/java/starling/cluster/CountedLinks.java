@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.function.ToIntFunction;
+import starling.testing.VirtualTime;
 
 /**
  * The ways between the nodes of a simulation, in virtual time: every message takes equally long, so none overtakes another, and is

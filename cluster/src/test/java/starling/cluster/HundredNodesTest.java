@@ -11,11 +11,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import starling.core.member.Role;
+import starling.testing.VirtualTime;
 
 /**
  * A broadcast with a million viewers on a hundred nodes, some of which fail: how soon everybody knows of a change, and what the busiest
  * node has to say and hear for that. Prints what docs/cluster.md tells.
  */
+@Tag("slow")
 class HundredNodesTest {
     private static final int NODES = 100;
     private static final long MILLION = 1_000_000;
@@ -49,7 +51,8 @@ class HundredNodesTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("trial")
+    @Tag("cluster")
     void shouldDoSoWithManyOnEachNode() {
         broadcast(200, 60);
     }

@@ -49,6 +49,7 @@ import starling.media.port.NodeContext;
 import starling.media.port.NodeEvents;
 import starling.media.port.RecorderPort;
 import starling.media.port.ReportIntervals;
+import starling.testing.VirtualTime;
 
 /**
  * One channel on many nodes of one process, without clients, media and network: its bookkeeping and its branches are the real ones, on
@@ -77,7 +78,7 @@ final class ManyBranches {
     ManyBranches(ActorTestKit kit, int nodes, BiFunction<Integer, BranchNews, BranchNews> onTheWay) {
         this.kit = kit;
         this.onTheWay = onTheWay;
-        this.time = (VirtualTime) Adapter.toClassic(kit.system()).scheduler();
+        this.time = VirtualTime.of(kit.system());
         Serialization serialization = SerializationExtension.get(kit.system());
         this.links = new CountedLinks(nodes, time,
                 message -> serialization.serialize(message).get().length);

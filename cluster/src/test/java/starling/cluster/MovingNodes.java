@@ -68,6 +68,7 @@ import starling.media.port.RecorderPort;
 import starling.media.port.ReportIntervals;
 import starling.media.port.SessionFacts;
 import starling.media.port.SessionPort;
+import starling.testing.VirtualTime;
 
 /**
  * One channel on a few nodes of one process, which stop and start again: each node's actor, its registry, the branches and the bookkeeping are the
@@ -187,7 +188,7 @@ final class MovingNodes implements AutoCloseable {
     MovingNodes(ActorTestKit kit, long seed, int mostListed, SessionTerms terms) {
         this.kit = kit;
         this.random = new Random(seed * 0x9E3779B97F4A7C15L);
-        this.time = (VirtualTime) Adapter.toClassic(kit.system()).scheduler();
+        this.time = VirtualTime.of(kit.system());
         this.signaling = new SignalingSettings("2026.1.0", ClientDefaults.STANDARD,
                 new ConnectRules(true, 16_384, false, false, false, false), mostListed > 0, Math.max(1, mostListed),
                 true, true, true, true, KeepAliveSettings.STANDARD, SignalingLimits.STANDARD, MemberNames.USUAL);

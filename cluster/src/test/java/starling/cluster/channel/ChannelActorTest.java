@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
-import akka.actor.testkit.typed.javadsl.ManualTime;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.Adapter;
@@ -53,6 +52,7 @@ import starling.media.channel.HubNews;
 import starling.media.channel.NewsPage;
 import starling.media.channel.NodeLife;
 import starling.media.port.Branch;
+import starling.testing.VirtualTime;
 
 class ChannelActorTest {
     private static final ChannelId ROOM = new ChannelId("room");
@@ -62,7 +62,7 @@ class ChannelActorTest {
     private static final Duration A_WHILE = Duration.ofMillis(50);
 
     private static ActorTestKit kit;
-    private static ManualTime time;
+    private static VirtualTime time;
     private static final BlockingQueue<BranchesActor.Command> QUESTIONS = new LinkedBlockingQueue<>();
 
     private final AtomicLong nanos = new AtomicLong(Long.MAX_VALUE - Duration.ofSeconds(1).toNanos());
@@ -74,10 +74,10 @@ class ChannelActorTest {
 
     @BeforeAll
     static void startSystem() {
-        kit = ActorTestKit.create(ManualTime.config()
+        kit = ActorTestKit.create(VirtualTime.SYNCHRONOUS
                 .withFallback(ConfigFactory.parseString("akka.actor.provider = local"))
                 .withFallback(ConfigFactory.load()));
-        time = ManualTime.get(kit.system());
+        time = VirtualTime.of(kit.system());
         kit.spawn(Behaviors.receiveMessage((BranchesActor.Command question) -> {
             QUESTIONS.add(question);
             return Behaviors.same();
@@ -756,7 +756,7 @@ class ChannelActorTest {
     }
 
     private static void tick() {
-        time.timePasses(Duration.ofMinutes(2));
+        time.pass(Duration.ofMinutes(2));
     }
 
     /** Timers are set by messages that may still be under way: they fire until the reply is there. */

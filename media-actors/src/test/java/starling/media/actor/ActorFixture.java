@@ -1,7 +1,6 @@
 package starling.media.actor;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
-import akka.actor.testkit.typed.javadsl.ManualTime;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import com.typesafe.config.ConfigFactory;
@@ -57,6 +56,7 @@ import starling.media.port.NodeEvents;
 import starling.media.port.ReportIntervals;
 import starling.media.port.RpcDesk;
 import starling.media.port.SessionPort;
+import starling.testing.VirtualTime;
 
 /** A node's actors with time, media and cluster in the test's hands. */
 public final class ActorFixture {
@@ -111,7 +111,7 @@ public final class ActorFixture {
     }
 
     public final ActorTestKit kit;
-    private final ManualTime time;
+    private final VirtualTime time;
     public final AtomicLong nanos = new AtomicLong(-5_000_000_000L);
     private volatile Duration clockSetBy = Duration.ZERO;
     public final RandomGenerator random = RandomGenerator.of("L64X128MixRandom");
@@ -127,12 +127,12 @@ public final class ActorFixture {
 
     public ActorFixture(ActorTestKit kit) {
         this.kit = kit;
-        this.time = ManualTime.get(kit.system());
+        this.time = VirtualTime.of(kit.system());
     }
 
     /** One for a whole class of tests: an actor system takes a second to start. */
     public static ActorTestKit startKit() {
-        return ActorTestKit.create(ManualTime.config()
+        return ActorTestKit.create(VirtualTime.SYNCHRONOUS
                 .withFallback(ConfigFactory.parseString("akka.log-dead-letters = off"))
                 .withFallback(ConfigFactory.load()));
     }
@@ -165,7 +165,7 @@ public final class ActorFixture {
     /** The clock and every timer move on. */
     public void pass(Duration duration) {
         nanos.addAndGet(duration.toNanos());
-        time.timePasses(duration);
+        time.pass(duration);
     }
 
     /** A member of a session with spotlight; {@code number} is the one it names, 0 = none. */

@@ -6,11 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import akka.actor.InternalActorRef;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.FishingOutcomes;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
-import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.Adapter;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -274,13 +275,11 @@ class BranchActorTest {
             others.add(sendrecv());
         }
 
-        // Everything is in the mailbox before the channel handles the first of it.
-        kit.<Object>spawn(Behaviors.setup(context -> {
+        inOneBurst(() -> {
             others.forEach(client -> channel.tell(
                     new BranchCommand.Join(client.member, client.inbox.getRef(), MediaMeter.NONE)));
             others.forEach(Client::connect);
-            return Behaviors.stopped();
-        }));
+        });
 
         int lists = 0;
         int events = 0;
@@ -557,12 +556,11 @@ class BranchActorTest {
             viewers.add(new Client(fixture.member(ROOM, Role.RECVONLY, true, true, "")));
         }
 
-        kit.<Object>spawn(Behaviors.setup(context -> {
+        inOneBurst(() -> {
             viewers.forEach(client -> channel
                     .tell(new BranchCommand.Join(client.member, client.inbox.getRef(), MediaMeter.NONE)));
             viewers.forEach(Client::connect);
-            return Behaviors.stopped();
-        }));
+        });
 
         int told = 0;
         int messages = 0;
@@ -638,5 +636,13 @@ class BranchActorTest {
 
     private Client sendrecv() {
         return new Client(fixture.member(ROOM, Role.SENDRECV, true, true, ""));
+    }
+
+    /** Everything is in the mailbox before the channel handles the first message. */
+    private void inOneBurst(Runnable send) {
+        InternalActorRef mailbox = (InternalActorRef) Adapter.toClassic(channel);
+        mailbox.suspend();
+        send.run();
+        mailbox.resume(null);
     }
 }

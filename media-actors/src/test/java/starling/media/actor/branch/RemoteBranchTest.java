@@ -269,9 +269,10 @@ class RemoteBranchTest {
 
         attached();
         branch.hears(new HubNews.Checked(STREAM, 1, 0));
+        assertEquals(1, heard(BranchNews.Change.class).joined().size(), "the viewer who was only counted");
         branch.enter(fixture.member(TestBranch.ROOM, Role.RECVONLY, true, true, ""));
 
-        assertEquals(2, heard(BranchNews.Change.class).joined().size());
+        assertEquals(1, heard(BranchNews.Change.class).joined().size(), "the next viewer");
     }
 
     @Test

@@ -1,9 +1,7 @@
 package starling.media.actor.connection;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
-import akka.actor.testkit.typed.javadsl.ManualTime;
 import akka.actor.typed.ActorRef;
-import com.typesafe.config.ConfigFactory;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -97,15 +95,6 @@ final class MovingNode implements MoveTarget {
                         ReportIntervals.STANDARD),
                 usual.clocks(), usual.random(), media, usual.cluster(), limit, NodeEvents.all(registry, new Listener()),
                 usual.approval(), usual.rpc(), usual.recorder()), registry));
-    }
-
-    /** For all tests of a class. */
-    static ActorTestKit startKit() {
-        return ActorTestKit.create(ManualTime.config().withFallback(ConfigFactory.parseString("""
-                akka.log-dead-letters = off
-                akka.actor.default-dispatcher.type = akka.testkit.CallingThreadDispatcherConfigurator
-                akka.actor.internal-dispatcher.type = akka.testkit.CallingThreadDispatcherConfigurator
-                """)).withFallback(ConfigFactory.load()));
     }
 
     @Override

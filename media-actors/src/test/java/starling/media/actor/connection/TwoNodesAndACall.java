@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
-import akka.actor.testkit.typed.javadsl.ManualTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +27,7 @@ import starling.media.members.MemberSelection;
 import starling.media.move.MoveOutcome;
 import starling.media.port.ConnectionLimit;
 import starling.media.port.SignalingInput;
+import starling.testing.VirtualTime;
 
 /** What tests of moves begin with: a client that can move is in a call on node A, and node B has room for it. */
 abstract class TwoNodesAndACall {
@@ -42,7 +42,7 @@ abstract class TwoNodesAndACall {
 
     @BeforeAll
     static void startSystem() {
-        kit = MovingNode.startKit();
+        kit = ActorFixture.startKit();
     }
 
     @AfterAll
@@ -89,7 +89,7 @@ abstract class TwoNodesAndACall {
     /** The clocks of all nodes, and every timer, move on. */
     final void pass(long millis) {
         nodes.forEach(node -> node.fixture.nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(millis)));
-        ManualTime.get(kit.system()).timePasses(Duration.ofMillis(millis));
+        VirtualTime.of(kit.system()).pass(Duration.ofMillis(millis));
     }
 
     /** Begins a move; the client has its offer then, if it gets that far. */
