@@ -14,12 +14,14 @@
   <properties>
     <!-- Classes run side by side in one process, where they share browser and nodes. -->
     <test.forks>1</test.forks>
+    <training.skip>true</training.skip>
   </properties>
 
   <dependencies>
     <dependency><groupId>starling</groupId><artifactId>core</artifactId></dependency>
     <dependency><groupId>starling</groupId><artifactId>load</artifactId></dependency>
     <dependency><groupId>starling</groupId><artifactId>partition</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>starling</groupId><artifactId>testing</artifactId></dependency>
     <!-- The nodes run as processes of their own; from here comes the SDK that the api module packs for its page. -->
     <dependency><groupId>starling</groupId><artifactId>api</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>
@@ -43,6 +45,17 @@
                 <argument>${project.basedir}/src/test/node</argument>
                 <argument>${project.build.directory}/npm</argument>
               </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- The start cache saves each node a third of its start, which pays from about twenty nodes on. -->
+            <id>train</id>
+            <phase>process-test-classes</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <skip>${training.skip}</skip>
+              <executable>${project.basedir}/../../scripts/starling</executable>
+              <arguments><argument>train</argument></arguments>
             </configuration>
           </execution>
         </executions>

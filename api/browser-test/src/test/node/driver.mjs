@@ -158,7 +158,8 @@ lines.on('line', async (line) => {
   try {
     write({ id, value: (await commands[command](parameters)) ?? null });
   } catch (error) {
-    write({ id, error: error.message });
+    const printed = pages.get(parameters.page)?.starlingConsole.slice(-10) ?? [];
+    write({ id, error: [error.message, ...printed.map((line) => `console ${line}`)].join('\n') });
   }
 });
 lines.on('close', async () => {

@@ -31,12 +31,13 @@ class ApiArchitectureTest {
     private static final Map<String, Set<String>> ALLOWED = Map.ofEntries(
             entry("core", Set.of()),
             entry("core/bench", Set.of("core", "media-actors")),
-            entry("media-actors", Set.of("core")),
+            entry("core/testing", Set.of()),
+            entry("media-actors", Set.of("core", "testing")),
             entry("cluster/partition", Set.of()),
-            entry("cluster", Set.of("media-actors", "partition")),
+            entry("cluster", Set.of("media-actors", "partition", "testing")),
             entry("api", Set.of("cluster", "partition", "load")),
             entry("api/load", Set.of("core")),
-            entry("api/browser-test", Set.of("core", "load", "partition", "api")),
+            entry("api/browser-test", Set.of("core", "load", "partition", "testing", "api")),
             entry("api/partition-test", Set.of("partition", "api", "load")),
             entry("api/fuzz", Set.of("api")),
             entry("core/lint", Set.of()));

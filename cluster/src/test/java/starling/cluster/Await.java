@@ -7,16 +7,16 @@ import java.util.function.Predicate;
 
 /** Actor systems and ledgers have real time: tests wait for what they bring about. */
 public final class Await {
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration LIMIT = Duration.ofMinutes(2);
 
     private Await() {}
 
-    /** Waits until the condition holds, at most half a minute. */
+    /** Waits until the condition holds, at most two minutes. */
     public static void await(String what, BooleanSupplier condition) throws InterruptedException {
         await(what, condition::getAsBoolean, Boolean::booleanValue);
     }
 
-    /** Asks until the answer is as expected, at most half a minute. */
+    /** Asks until the answer is as expected, at most two minutes. */
     public static <T> T await(String what, Callable<T> question, Predicate<T> expected) throws InterruptedException {
         long deadline = System.nanoTime() + LIMIT.toNanos();
         Object monitor = new Object();

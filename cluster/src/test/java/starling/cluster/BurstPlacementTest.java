@@ -16,12 +16,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import starling.core.id.ChannelId;
 import starling.core.signaling.Placement;
+import starling.testing.Timing;
 
 /**
  * A thousand clients, each of a channel of its own, ask a cluster that has just been formed, a hundred at once. Each takes
  * its place where it was sent.
  */
 @Tag("slow")
+@Tag("cluster")
 class BurstPlacementTest {
     private static final int CLIENTS = 1000;
     private static final int AT_ONCE = 100;
@@ -52,7 +54,7 @@ class BurstPlacementTest {
             List<Integer> clients = IntStream.rangeClosed(1, 3).mapToObj(node -> nodes.limit(node).count()).toList();
             assertEquals(CLIENTS, clients.stream().mapToInt(Integer::intValue).sum());
             // Within a third: reports come seconds late on a busy machine. SpreadPlacementTest, in time of its own, has a tenth.
-            clients.forEach(here -> assertTrue(Math.abs(here - CLIENTS / 3) <= CLIENTS / 10, clients::toString));
+            clients.forEach(here -> Timing.judge(Math.abs(here - CLIENTS / 3) <= CLIENTS / 10, clients.toString()));
             assertEquals(0, kept(nodes), "channels that strangers have left behind");
         }
     }

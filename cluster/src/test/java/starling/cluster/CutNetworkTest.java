@@ -3,23 +3,26 @@ package starling.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import starling.cluster.node.ClusterError;
 import starling.cluster.node.NodeStatus;
+import starling.core.id.ChannelId;
 import starling.core.member.CloseReason;
 import starling.core.signaling.Placement;
+import starling.testing.Timing;
 
 /** What becomes of a cluster when its network is cut: real ledgers, real actor systems, no operator. */
 @Tag("slow")
@@ -44,6 +47,7 @@ class CutNetworkTest {
     }
 
     @Test
+    @Tag("cluster")
     void shouldRefuseOnTheSideOfOneAndGoOnOnTheSideOfTwo() throws Exception {
         cluster(3);
         int alone = nodes.leader();
@@ -74,7 +78,7 @@ class CutNetworkTest {
             return false;
         });
         Duration after = Duration.ofNanos(served.get() - cut);
-        assertTrue(after.compareTo(LEASE.plusMillis(500)) < 0, "still served after " + after);
+        Timing.judge(after.compareTo(LEASE.plusMillis(500)) < 0, "still served after " + after);
         assertEquals(REFUSED, nodes.place(alone, "new", true));
         Await.await("connections are closed there", closed::get);
         Await.await("removed", () -> nodes.connected(other).size() == 2);
@@ -102,8 +106,11 @@ class CutNetworkTest {
         }
         Await.await("nobody has more than half", () -> List.of(1, 2, 3, 4).stream()
                 .allMatch(number -> nodes.node(number).state() == NodeStatus.State.NO_MAJORITY));
+        // All at once: each node holds its client for a while, in case the majority returns.
+        List<CompletionStage<Placement>> placements = IntStream.rangeClosed(1, 4)
+                .mapToObj(number -> nodes.node(number).place(new ChannelId("new"), false, false)).toList();
         for (int i = 1; i <= 4; i++) {
-            assertEquals(REFUSED, nodes.place(i, "new", false));
+            assertEquals(REFUSED, ClusterFixture.get(placements.get(i - 1)));
             assertEquals(ClusterError.NO_MAJORITY, nodes.error(nodes.node(i).purgeNode(ThreeNodes.name(i), true)));
         }
         // Longer than the majority would take to remove the others.

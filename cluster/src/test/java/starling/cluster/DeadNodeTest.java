@@ -2,7 +2,6 @@ package starling.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,9 +11,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import starling.core.signaling.Placement;
+import starling.testing.Timing;
 
 /** How long the channels of a node that died are served nowhere, in the times of production. */
 @Tag("slow")
+@Tag("cluster")
 class DeadNodeTest {
     /** By timers 6 s, until the lease of the dead node is over: nobody says here that its process has ended. The rest is for a busy machine. */
     private static final Duration TAKEOVER = Duration.ofSeconds(25);
@@ -57,6 +58,6 @@ class DeadNodeTest {
         });
 
         Duration took = Duration.ofNanos(System.nanoTime() - died);
-        assertTrue(took.compareTo(TAKEOVER) < 0, "took " + took);
+        Timing.judge(took.compareTo(TAKEOVER) < 0, "took " + took);
     }
 }

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -88,6 +89,7 @@ class MovingMembersTest {
     /** All are listed; some are only counted; only senders are listed, as nobody is told events. */
     @ParameterizedTest
     @ValueSource(ints = {EVERYBODY, 4, 0})
+    @Tag("slow")
     void shouldShowNobodyAnyMoveWhateverHappensMeanwhile(int mostListed) {
         for (int seed = 0; seed < SEEDS; seed++) {
             begin(seed, mostListed, new SessionTerms(10, ""));

@@ -18,7 +18,8 @@ import starling.partition.Schedule;
  * machine has no time for them, which nobody here would know of. More than a few:
  * {@code -Dpartition.runs=170 -Dpartition.seed=1 -Dpartition.append=FILE}.
  */
-@Tag("slow")
+@Tag("trial")
+@Tag("cluster")
 class PartitionSchedulesTest {
     private static final double FACTOR = 0.5;
     private static final int RUNS = Integer.getInteger("partition.runs", 3);

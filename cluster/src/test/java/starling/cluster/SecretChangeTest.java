@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 import starling.core.settings.ClusterRelaySettings;
 
 /** A new secret for three whole nodes, but for HTTP and media, as {@code docs/cluster.md} has it done. */
-@Tag("slow")
+@Tag("trial")
+@Tag("cluster")
 class SecretChangeTest {
     private static final String OLD = "the-old-secret-of-all-nodes";
     private static final String NEW = "the-new-secret-of-all-nodes";

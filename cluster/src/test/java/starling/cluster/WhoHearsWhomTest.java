@@ -23,6 +23,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -49,6 +50,7 @@ import starling.media.members.ModerationOrder;
  * Members, rights, wishes and filters change at random on four nodes, while these die, the bookkeeping is replaced and its messages get lost.
  * From the moment at which a change is answered, in every millisecond, nobody gets what the model forbids; at rest, everybody gets all the rest.
  */
+@Tag("slow")
 class WhoHearsWhomTest {
     private static final int SEEDS = Integer.getInteger("starling.seeds", 8);
     private static final int STEPS = 120;

@@ -82,6 +82,8 @@ class ApplicationTest {
 
     /** The backend decides that signaling moves, what the client may call, and how long it may stay. */
     @Test
+    @Tag("trial")
+    @Tag("signaling")
     void shouldBeCalledByDataChannel(Stage stage) throws Exception {
         Backend backend = stage.closeAfterTest(new Backend(ApplicationTest::move));
         NodeProcess node = start(stage, backend);

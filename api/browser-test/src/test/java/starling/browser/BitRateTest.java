@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
 
-@Tag("slow")
+@Tag("trial")
+@Tag("media")
 @Isolated("judges how well pictures move")
 @ExtendWith(Stage.Extension.class)
 class BitRateTest {

@@ -13,7 +13,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The page on which people meet, by keyboard alone. */
-@Tag("slow")
+@Tag("trial")
+@Tag("pages")
 @ExtendWith(Stage.Extension.class)
 class CallPageTest {
     private static final String CROWD = """

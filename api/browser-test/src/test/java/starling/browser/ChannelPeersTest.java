@@ -21,7 +21,8 @@ import starling.core.datachannel.ChannelOffer;
 import starling.media.engine.MediaCloseReason;
 
 /** Our data channels, and SCTP below them, against those of others: a media node alone sends back what they send. */
-@Tag("slow")
+@Tag("trial")
+@Tag("signaling")
 class ChannelPeersTest {
     private static final long SEED = 20_261_219;
     private static final double LOSS = 0.03;

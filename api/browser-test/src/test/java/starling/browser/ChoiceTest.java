@@ -69,6 +69,8 @@ class ChoiceTest {
     }
 
     @Test
+    @Tag("trial")
+    @Tag("pages")
     void shouldChooseByTheSwitchesOfTheDevtoolsPage(Stage stage) throws Exception {
         String channel = stage.channel();
         Participant anna = stage.participant().join(options(stage, "sendonly", channel, 2));

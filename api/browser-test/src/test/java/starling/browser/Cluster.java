@@ -47,12 +47,7 @@ final class Cluster implements AutoCloseable {
             throws IOException, InterruptedException {
         delete(state);
         Cluster cluster = launch(state, hosts, more, program);
-        NodeProcess first = cluster.node(1);
-        first.initCluster();
-        first.awaitReady();
-        for (NodeProcess node : cluster.nodes.subList(1, NODES)) {
-            node.register(first);
-        }
+        cluster.node(1).initCluster(cluster.nodes);
         return cluster.awaitReady();
     }
 
@@ -138,9 +133,13 @@ final class Cluster implements AutoCloseable {
 
     /** As another version. */
     void restart(int number, Path program) throws IOException, InterruptedException {
-        NodeProcess started = NodeProcess.start(node(number).address(), node(number).directory(), program);
-        nodes.set(number - 1, started);
-        started.awaitReady();
+        launch(number, program).awaitReady();
+    }
+
+    /** Starts the process of a node that has ended, and does not wait for it. */
+    NodeProcess launch(int number, Path program) throws IOException {
+        nodes.set(number - 1, NodeProcess.start(node(number).address(), node(number).directory(), program));
+        return node(number);
     }
 
     /** The TURN ports of all nodes. */

@@ -25,6 +25,23 @@ class ClusterPageTest {
             """;
 
     @Test
+    void shouldListAChannelAndDisconnectAParticipant(Stage stage) {
+        String channel = stage.channel();
+        Participant ada = stage.participant()
+                .join(Participant.options("recvonly", channel, stage.spread().signalingUrl(1)).named("Ada"));
+        Reader operator = new Reader(stage.page(stage.spread().node(2).address().apiUrl() + "cluster/"));
+
+        operator.reads(card(stage.spread(), 1) + " .badge", "ready")
+                .use("#channels [data-key='" + channel + "'] a").reads("#people b", "Ada")
+                .use("[aria-label='Disconnect: Ada']").confirm();
+
+        assertEquals("DISCONNECTED-API",
+                ada.untilHeard("r.closed", Reader.LIMIT).at("/closed/reason").textValue());
+    }
+
+    @Test
+    @Tag("trial")
+    @Tag("pages")
     void shouldDoWhatTheCommandLineDoesAndPeopleComeBackWhenTheirNodeStops(Stage stage, @TempDir Path dir)
             throws Exception {
         try (Cluster cluster = Cluster.start("cluster-page", "127.0.48.", SETTINGS)) {

@@ -81,6 +81,8 @@ class DataChannelTest {
     }
 
     @Test
+    @Tag("trial")
+    @Tag("signaling")
     void shouldCallOnWithoutAWebSocketInFirefox(Stage stage) {
         assumeTrue(Files.isExecutable(Browser.Kind.FIREFOX.executable()), "Firefox is not installed");
         String channel = stage.channel();
@@ -99,6 +101,8 @@ class DataChannelTest {
     }
 
     @Test
+    @Tag("trial")
+    @Tag("signaling")
     void shouldEndWithAWebSocketThatIsNeeded(Stage stage) throws Exception {
         String channel = stage.channel();
         Participant other = stage.participant().join(join(stage, channel, 2));
@@ -117,6 +121,8 @@ class DataChannelTest {
     /** Whoever loses the line at a moment of the switch either goes on or is gone for everybody; nobody stays behind as a ghost. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("trial")
+    @Tag("signaling")
     void shouldLeaveNoGhostWhenTheLineIsCut(boolean delivered, Stage stage) throws Exception {
         String channel = stage.channel();
         Participant other = stage.participant().join(join(stage, channel, 1));
@@ -142,6 +148,8 @@ class DataChannelTest {
 
     /** At each message before the switch, heard and not heard, all at the same time. */
     @Test
+    @Tag("trial")
+    @Tag("signaling")
     void shouldLeaveNoGhostWhenTheLineIsCutBeforeTheSwitch(Stage stage) throws Exception {
         String channel = stage.channel();
         Participant other = stage.participant().join(join(stage, channel, 1));
@@ -184,6 +192,8 @@ class DataChannelTest {
     /** SDKs send an answer by data channel as soon as there is one, and lose it if that is not yet open. */
     @ParameterizedTest
     @ValueSource(strings = {PageServer.SDK, PageServer.SDK_OF_2024, PageServer.OLD_SDK})
+    @Tag("trial")
+    @Tag("signaling")
     void shouldSeeOthersThoughItsAnswerWasLostOnTheMove(String sdk, Stage stage) {
         String channel = stage.channel();
         Participant other = stage.participant().join(join(stage, channel, 1));
@@ -201,6 +211,8 @@ class DataChannelTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("trial")
+    @Tag("signaling")
     void shouldEndNormallyByTheClient(boolean ignoring, Stage stage) {
         String channel = stage.channel();
         Participant other = stage.participant().join(join(stage, channel, 2));

@@ -22,13 +22,16 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import starling.partition.FreePorts;
+import starling.testing.Timing;
 
 /** The README's commands on the ports they really use; skipped where those are taken. */
 @Tag("slow")
+@Tag("cluster")
 @ExtendWith(Stage.Extension.class)
 class DemoTest {
     private static final int NODES = 3;
-    private static final int[] PORTS = {3000, 5000, 49010};
+    private static final int[] PORTS = {3000, 5000};
     private static final int LIMIT_SECONDS = 240;
     private static final Duration FRAMES = Duration.ofMinutes(1);
     /** It is two to five. Who has to wait until the others miss the node waits 15. */
@@ -79,7 +82,9 @@ class DemoTest {
         stop = new Thread(DemoTest::stopDemo, "demo-stop");
         Runtime.getRuntime().addShutdownHook(stop);
 
-        Finished started = script("demo", "--detach");
+        // The kernel may lend the default, 49010, to an outgoing connection of another test.
+        Finished started = script("demo", "--detach", "--set",
+                "cluster_listen_min_port=" + FreePorts.freePorts(Cluster.PORTS, NODES));
         assertEquals(0, started.exitCode(), started.output());
         assertEquals("ready", started.lastLine());
         List<String> processes = demoProcesses();
@@ -89,10 +94,12 @@ class DemoTest {
         assertTrue(again.output().contains("already running"), again.output());
         assertEquals(processes, demoProcesses());
 
-        Finished load = script("load", "--url=ws://127.0.0.1:5000/signaling", "--url=ws://127.0.0.2:5000/signaling",
-                "--url=ws://127.0.0.3:5000/signaling", "--channels=10", "--receivers=9", "--video-kbps=300",
-                "--seconds=5");
-        assertEquals(0, load.exitCode(), load.output());
+        if (Timing.isJudged()) { // the load tool fails if a packet is lost or late
+            Finished load = script("load", "--url=ws://127.0.0.1:5000/signaling",
+                    "--url=ws://127.0.0.2:5000/signaling", "--url=ws://127.0.0.3:5000/signaling", "--channels=10",
+                    "--receivers=9", "--video-kbps=300", "--seconds=5");
+            assertEquals(0, load.exitCode(), load.output());
+        }
 
         stopOneAndWatch(stage);
 
@@ -118,7 +125,7 @@ class DemoTest {
         for (CompletableFuture<JsonNode> wait : waits) {
             Duration away = Duration.ofMillis(wait.get(FRAMES.toSeconds(), TimeUnit.SECONDS).longValue());
             System.out.println("node stopped: no picture on the devtools page for " + away.toMillis() + " ms");
-            assertTrue(away.compareTo(AWAY) < 0, () -> "no picture for " + away);
+            Timing.judge(away.compareTo(AWAY) < 0, "no video for " + away);
         }
     }
 

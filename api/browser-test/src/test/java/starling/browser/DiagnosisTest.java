@@ -6,19 +6,33 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What a node says of calls in which something is wrong: the kinds that need no line and no browser of their own. */
+@Tag("slow")
 @ExtendWith(Stage.Extension.class)
 class DiagnosisTest {
     /** On a busy machine; each question takes a second or two. */
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
+    @Test
+    void shouldNameTheSenderWhoseCameraEnded(Stage stage) throws Exception {
+        assertFound(Freeze.CAMERA_ENDED, stage);
+    }
+
     @ParameterizedTest
-    @EnumSource(names = {"CAMERA_ENDED", "MICROPHONE_MUTED", "FILTERED"})
+    @EnumSource(names = {"MICROPHONE_MUTED", "FILTERED"})
+    @Tag("trial")
+    @Tag("diagnosis")
     void shouldNameTheCulprit(Freeze freeze, Stage stage) throws Exception {
+        assertFound(freeze, stage);
+    }
+
+    private static void assertFound(Freeze freeze, Stage stage) throws Exception {
         try (Scene scene = new Scene(new OnStage(stage), stage.channel(), new Random(freeze.ordinal()))) {
             scene.gather();
             freeze.beginning.to(scene);

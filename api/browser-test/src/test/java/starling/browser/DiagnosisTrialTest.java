@@ -22,7 +22,8 @@ import org.junit.jupiter.api.parallel.Isolated;
  * others, {@code -Dtrial.freezes=30} more, {@code -Dtrial.only=UPLINK_LOSS,FILTERED} from these alone. With {@code -Dtrial.strict=true} nine of ten have to be
  * right, and nobody innocent may be accused for a moment: for a machine that has nothing else to do.
  */
-@Tag("slow")
+@Tag("trial")
+@Tag("diagnosis")
 @Isolated("judges how well pictures move")
 @EnabledIf(value = "starling.browser.Lines#arePossible", disabledReason = "needs root, ip, tc and iptables with all they can do")
 class DiagnosisTrialTest {

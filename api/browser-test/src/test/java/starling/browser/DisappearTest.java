@@ -10,7 +10,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Tag("slow")
+@Tag("trial")
+@Tag("signaling")
 @ExtendWith(Stage.Extension.class)
 class DisappearTest {
     private static final Duration LIMIT = Duration.ofMinutes(1);

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** One of three nodes has all calls, of two people each, hands them to the others, and stops. More of them: {@code -Ddrain.calls=200}. */
-@Tag("slow")
+@Tag("trial")
+@Tag("migration")
 @Isolated
 class DrainByMovingTest {
     private static final String NAME = "drain-by-moving";

@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-@Tag("slow")
+@Tag("trial")
+@Tag("cluster")
 @ExtendWith(Stage.Extension.class)
 class FailoverTest {
     private static final Duration FRAMES = Duration.ofMinutes(1);

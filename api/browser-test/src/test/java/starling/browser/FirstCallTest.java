@@ -38,9 +38,12 @@ class FirstCallTest {
             Browser browser = Guest.browser(stage, dir);
 
             Guest ada = Guest.at(browser, link).join("Ada");
-            Guest.at(browser, link).join("Grace").sees("Ada").reader().use("#audio");
+            Guest grace = Guest.at(browser, link).join("Grace").sees("Ada");
+            grace.reader().use("#audio");
 
             ada.sees("Grace").seesMarked("Grace", "muted", true);
+            ada.reader().use("#chat-button").write("#say-text", "hello");
+            grace.reader().use("#chat-button").reads("#said p", "hello");
         } finally {
             demo.destroy();
             assertTrue(demo.waitFor(1, TimeUnit.MINUTES));

@@ -10,21 +10,18 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import starling.core.media.Codec;
 import starling.core.media.MediaKind;
 import starling.core.mp4.Mp4Muxer;
 import starling.core.recording.UnfinishedFile;
 import starling.core.recording.VideoTrack;
 
-/**
- * Browsers play H.265 in an MP4 of ours, which {@link RecordingTest} cannot show: none sends it without a graphics card. Chromium needs one to
- * decode it, too; without, it plays the sound, and the test ends as skipped.
- */
-@Tag("slow")
+/** Firefox plays H.265 in an MP4 of ours. {@link RecordingTest} cannot show that: no browser sends H.265 without a graphics card. */
+@Tag("trial")
+@Tag("recording")
 @ExtendWith(Stage.Extension.class)
 class H265PlaybackTest {
     private static final int SECONDS = 6;
@@ -33,11 +30,11 @@ class H265PlaybackTest {
     @TempDir
     private Path dir;
 
-    @ParameterizedTest
-    @EnumSource
-    void shouldPlayAndSeekWithTheRecordedLength(Browser.Kind kind, Stage stage) throws Exception {
+    @Test
+    void shouldPlayAndSeekWithTheRecordedLength(Stage stage) throws Exception {
+        Browser.Kind kind = Browser.Kind.FIREFOX;
         assumeTrue(Files.isExecutable(kind.executable()) && RecordedFile.canBeRead(), kind + " or FFmpeg is missing");
-        Page page = stage.launch(kind, "h265", "--autoplay-policy=no-user-gesture-required").open(stage.pages().url());
+        Page page = stage.launch(kind, "h265").open(stage.pages().url());
 
         JsonNode played = new RecordedFile(record()).playedBy(page);
 

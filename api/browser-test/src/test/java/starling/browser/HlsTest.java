@@ -9,14 +9,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** What one browser sends, another one watches in its player, by {@code scripts/starling hls}. */
 @Tag("slow")
 @ExtendWith(Stage.Extension.class)
+@Timeout(600)
 class HlsTest {
     private static final String WATCHED = """
             async () => {
@@ -29,11 +29,19 @@ class HlsTest {
               return { width: video.videoWidth, sound: video.webkitAudioDecodedByteCount };
             }""";
 
-    @ParameterizedTest
-    @Timeout(240)
-    @CsvSource({"H264, 1, the sender, 0", "VP9, 2, a signal, 143"})
-    void shouldBeWatchedLiveAndKeptFromTheBeginning(String codec, int asked, String endedBy, int exitCode, Stage stage)
-            throws Exception {
+    @Test
+    void shouldBeWatchedLiveAndEndWithTheSender(Stage stage) throws Exception {
+        watch("H264", 1, "the sender", 0, stage);
+    }
+
+    @Test
+    @Tag("trial")
+    @Tag("recording")
+    void shouldTranscodeAndEndOnASignal(Stage stage) throws Exception {
+        watch("VP9", 2, "a signal", 143, stage);
+    }
+
+    private static void watch(String codec, int asked, String endedBy, int exitCode, Stage stage) throws Exception {
         assumeTrue(RecordedFile.canBeRead(), "FFmpeg is not installed");
         Path directory = Directories.module().resolve("target/hls-" + codec);
         Cluster.delete(directory);

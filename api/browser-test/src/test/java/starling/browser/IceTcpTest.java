@@ -16,7 +16,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import starling.core.datachannel.ChannelOffer;
 
 /** Browsers that reach a node over TCP without TURN. */
-@Tag("slow")
+@Tag("trial")
+@Tag("network")
 @ExtendWith(Stage.Extension.class)
 class IceTcpTest {
     private static final Duration LIMIT = Duration.ofMinutes(1);

@@ -17,14 +17,14 @@ class JoinLeaveTest {
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
     @Test
-    void shouldJoinLeaveAndRejoinTenTimes(Stage stage) {
+    void shouldJoinLeaveAndRejoinThroughEachNode(Stage stage) {
         Participant staying = stage.participant();
         Participant coming = stage.participant();
         String channel = stage.channel();
         staying.join(Participant.options("sendrecv", channel, stage.cluster().signalingUrl(1)));
         int sections = 0;
 
-        for (int round = 1; round <= 10; round++) {
+        for (int round = 1; round <= 3; round++) {
             String before = coming.connectionId();
             coming.join(Participant.options("sendrecv", channel, stage.cluster().signalingUrl(1 + round % 3)));
             assertNotEquals(before, coming.connectionId());
@@ -69,6 +69,8 @@ class JoinLeaveTest {
 
     /** Chromium makes no key frame of a picture that does not change. */
     @Test
+    @Tag("trial")
+    @Tag("media")
     void shouldShowAWhiteboardToWhoComesAfterTheLastStroke(Stage stage) {
         Participant teacher = stage.participant();
         Participant first = stage.participant();

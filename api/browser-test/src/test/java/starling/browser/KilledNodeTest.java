@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a backend hears of a node's process that is killed while it has connections, and comes back. */
-@Tag("slow")
+@Tag("trial")
+@Tag("cluster")
 class KilledNodeTest {
     private static final int CHANNELS = 3;
     /** One of each channel that is on one node, and one on each node of the others. */

@@ -13,7 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A link that loses 10 % of the packets and delays the others by 50 ms, in each direction of each leg alone. */
-@Tag("slow")
+@Tag("trial")
+@Tag("media")
 @Isolated("judges how well pictures move")
 @ExtendWith(Stage.Extension.class)
 class LossyLinkTest {

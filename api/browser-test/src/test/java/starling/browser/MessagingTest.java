@@ -113,6 +113,8 @@ class MessagingTest {
     }
 
     @Test
+    @Tag("trial")
+    @Tag("signaling")
     void shouldBringWhatFiftySayAtOnceToEachOther(Stage stage) {
         int people = 50;
         Participant crowd = stage.participant();
@@ -135,6 +137,8 @@ class MessagingTest {
 
     /** Whatever he is ended for, his silence or what waits for him: that what waits ends him has tests in virtual time. */
     @Test
+    @Tag("trial")
+    @Tag("signaling")
     void shouldEndWhoStopsReadingAndNobodyElse(Stage stage) throws Exception {
         String channel = stage.channel();
         Browser stopping = stage.launch("stopping", "--allow-loopback-in-peer-connection");
@@ -169,6 +173,8 @@ class MessagingTest {
     }
 
     @Test
+    @Tag("trial")
+    @Tag("pages")
     void shouldWriteToEachOtherOnTheDevtoolsPage(Stage stage) {
         String query = "?connect=1&labels=chat&size=320x180&fps=10&channel=" + stage.channel();
         Page ada = stage.page(stage.spread().node(1).address().devtoolsUrl() + query + "&name=Ada");

@@ -26,7 +26,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Calls go from node to node while people talk. How long they pause is judged, so nothing runs beside it. */
-@Tag("slow")
+@Tag("trial")
+@Tag("migration")
 @Isolated
 @ExtendWith(Stage.Extension.class)
 class MovingTest {

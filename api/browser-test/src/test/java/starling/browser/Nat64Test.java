@@ -10,7 +10,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Somebody whose network has only IPv6, as many mobile ones, and reaches a node that has only IPv4 through NAT64. */
-@Tag("slow")
+@Tag("trial")
+@Tag("network")
 @Isolated("changes the addresses of this machine")
 @ExtendWith(Stage.Extension.class)
 @EnabledIf(value = "isPossible", disabledReason = "needs root, ip, tayga and /dev/net/tun")

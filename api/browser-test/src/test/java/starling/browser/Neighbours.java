@@ -59,7 +59,7 @@ final class Neighbours implements Scene.Place, AutoCloseable {
         for (NodeProcess node : nodes) {
             node.awaitStarted();
         }
-        nodes.get(0).initCluster();
+        nodes.get(0).initCluster(List.of(nodes.get(0)));
         nodes.get(0).awaitReady();
         nodes.get(1).register(nodes.get(0));
         for (NodeProcess node : nodes) {

@@ -2,6 +2,7 @@ package starling.browser;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -10,8 +11,12 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
 /** One Starling node: a process started with scripts/starling, as an operator starts it. */
@@ -20,11 +25,15 @@ final class NodeProcess {
     private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
             .connectTimeout(Duration.ofSeconds(5)).build();
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Set<String> UNFINISHED = Set.of("ClusterNodeUnreachable", "ClusterOutcomeUnknown",
+            "ClusterJoinTimeout", "ClusterOperationInProgress", "ClusterNoMajority");
+    private static final List<NodeProcess> STARTED = new CopyOnWriteArrayList<>();
 
     private final NodeAddress address;
     private final Path directory;
     private final Path program;
     private final Process process;
+    private volatile Instant stopped = Instant.MAX;
 
     private NodeProcess(NodeAddress address, Path directory, Path program, Process process) {
         this.address = address;
@@ -57,7 +66,18 @@ final class NodeProcess {
         NodeProcess node = new NodeProcess(address, directory, program, process);
         // Whoever ends the tests before their time ends the nodes, too.
         Runtime.getRuntime().addShutdownHook(new Thread(node::kill, "node-killer"));
+        STARTED.add(node);
         return node;
+    }
+
+    /** The nodes of all tests that were not yet stopped or killed at that moment. */
+    static List<NodeProcess> runningSince(Instant moment) {
+        return STARTED.stream().filter(node -> node.stopped.isAfter(moment)).toList();
+    }
+
+    /** When a test first stopped or killed it; {@link Instant#MAX} before. */
+    Instant stopped() {
+        return stopped;
     }
 
     /** Nodes of a test live for too short a time to get back what the better compiler costs. */
@@ -157,34 +177,54 @@ final class NodeProcess {
         return answer.body().isEmpty() ? JSON.nullNode() : JSON.readTree(answer.body());
     }
 
-    /** Makes a cluster of this node alone, for which the caller waits: a busy one has not always begun to serve when that is answered. */
-    void initCluster() throws IOException, InterruptedException {
-        HttpResponse<String> answer = post("Sora_20221221.InitCluster",
-                "{\"node_name_list\": [\"" + address.name() + "\"]}");
-        if (answer.statusCode() != 200 && !answer.body().contains("ClusterOutcomeUnknown")) {
-            throw new IOException("InitCluster at " + address.name() + ": " + answer.body());
-        }
+    /** Makes a cluster of these nodes, which include this one. They may not serve yet when this returns. */
+    void initCluster(List<NodeProcess> nodes) throws IOException, InterruptedException {
+        changeCluster("Sora_20221221.InitCluster", Map.of("node_name_list",
+                nodes.stream().map(node -> node.address().name()).toList()), "ClusterAlreadyInitialized");
+    }
+
+    /** Adds this node to the cluster of another one. */
+    void register(NodeProcess contact) throws IOException, InterruptedException {
+        changeCluster("Sora_20211215.RegisterClusterNode", Map.of("contact_node_name", contact.address().name()),
+                "ClusterAlreadyInitialized", "ClusterNodeAlreadyRegistered");
+    }
+
+    void purge(NodeProcess dead) throws IOException, InterruptedException {
+        changeCluster("Sora_20211215.PurgeClusterNode", Map.of("node_name", dead.address().name(), "force", true),
+                "ClusterNodeUnknown");
     }
 
     /**
-     * Adds this node to the cluster of another one. As an operator does, asks again when that was too busy to answer in time, and looks whether it
-     * has come about all the same.
+     * On a busy machine a change can outlast its call. Like an operator, this repeats the call after the errors that say so.
+     *
+     * @param done the errors which say that an earlier call has taken effect
      */
-    void register(NodeProcess contact) throws IOException, InterruptedException {
-        await("join the cluster of " + contact.address().name(), () -> {
-            try {
-                operation("Sora_20211215.RegisterClusterNode",
-                        "{\"contact_node_name\": \"" + contact.address().name() + "\"}");
+    private void changeCluster(String target, Map<String, Object> parameters, String... done)
+            throws IOException, InterruptedException {
+        String body = JSON.writeValueAsString(parameters);
+        List<String> errors = new ArrayList<>();
+        await("complete " + target, () -> {
+            HttpResponse<String> answer = post(target, body);
+            String error = answer.statusCode() == 200 ? "" : JSON.readTree(answer.body()).path("error_type").asText();
+            if (answer.statusCode() == 200 || (List.of(done).contains(error) && !errors.isEmpty())) {
                 return true;
-            } catch (IOException e) {
-                if (!e.getMessage().contains("ClusterNodeUnreachable")
-                        && !e.getMessage().contains("ClusterOutcomeUnknown")) {
-                    throw e;
-                }
-                return contact.operation("Sora_20211215.ListClusterNodes", "").findValuesAsText("node_name")
-                        .contains(address.name());
             }
+            errors.add(answer.body());
+            if (!UNFINISHED.contains(error)) {
+                throw new IOException(target + " at " + address.name() + ": " + errors);
+            }
+            return false;
         });
+    }
+
+    /**
+     * Moves a channel to this node. A client that is too slow for one attempt stays where it is, so this asks until nobody has stayed.
+     *
+     * @param selection {@code channel_id}, and optionally {@code connection_id}
+     */
+    void takeOver(ObjectNode selection) throws IOException, InterruptedException {
+        String body = selection.put("node_name", address.name()).toString();
+        await("take " + body, () -> operation("Starling_20261225.MoveChannel", body).path("stayed").asInt(1) == 0);
     }
 
     /** The answer of an operation, whatever it is. */
@@ -229,6 +269,7 @@ final class NodeProcess {
 
     /** Asks the node to end. */
     void stop() {
+        noteStop();
         process.destroy();
     }
 
@@ -240,7 +281,12 @@ final class NodeProcess {
         }
     }
 
+    private void noteStop() {
+        stopped = stopped.equals(Instant.MAX) ? Instant.now() : stopped;
+    }
+
     void kill() {
+        noteStop();
         process.descendants().forEach(ProcessHandle::destroyForcibly);
         process.destroyForcibly();
     }

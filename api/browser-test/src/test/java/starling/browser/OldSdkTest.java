@@ -17,6 +17,8 @@ class OldSdkTest {
     /** Versions before 2024.2 fail in {@code setParameters()} if the answer to such a wish has no encodings. */
     @ParameterizedTest
     @ValueSource(strings = {"simulcast", "spotlight"})
+    @Tag("trial")
+    @Tag("signaling")
     void shouldTalkWithSimulcastAndWithSpotlight(String wish, Stage stage) {
         Participant old = stage.participant();
         Participant current = stage.participant();

@@ -37,7 +37,7 @@ class PagesTest {
     @ParameterizedTest
     @MethodSource("pages")
     void shouldBeLightAndUsableByEverybody(boolean forOperators, String path, String part, String words, Stage stage) {
-        Reader reader = new Reader(stage.launch("pages").open(url(stage, forOperators, path))).reads(part, words);
+        Reader reader = new Reader(stage.page(url(stage, forOperators, path))).reads(part, words);
 
         int bytes = reader.page().call(LOADED).intValue();
         System.out.println("/" + path + ": " + bytes + " bytes");
@@ -47,9 +47,11 @@ class PagesTest {
 
     @ParameterizedTest
     @MethodSource("pages")
+    @Tag("trial")
+    @Tag("pages")
     void shouldComeUpAlthoughAModuleWasLostTwice(boolean forOperators, String path, String part, String words,
             Stage stage) {
-        Page page = stage.launch("pages").open("about:blank");
+        Page page = stage.page("about:blank");
 
         page.visitLosing(url(stage, forOperators, path), "shared/words.js", 2);
 
@@ -57,6 +59,8 @@ class PagesTest {
     }
 
     @Test
+    @Tag("trial")
+    @Tag("pages")
     void shouldFoldTheFormOfTheDevtoolsAwayAndKeepTheFocus(Stage stage) {
         String url = stage.cluster().node(1).address().devtoolsUrl() + "?size=320x180&fps=10&channel="
                 + stage.channel();
@@ -72,6 +76,8 @@ class PagesTest {
     }
 
     @Test
+    @Tag("trial")
+    @Tag("pages")
     void shouldPlayARecordingToWhoKnowsTheToken(Stage stage) throws Exception {
         NodeProcess node = stage.node("pages", "127.0.0.143", "");
         stage.page(node.address().devtoolsUrl() + "?connect=1&size=320x180&fps=10&channel=film&name=Ada");

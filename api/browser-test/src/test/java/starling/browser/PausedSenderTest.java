@@ -15,7 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A browser sends nothing of what its only viewer, on another node, leaves out. */
-@Tag("slow")
+@Tag("trial")
+@Tag("media")
 @ExtendWith(Stage.Extension.class)
 class PausedSenderTest {
     private static final Duration LIMIT = Duration.ofMinutes(1);
@@ -89,8 +90,7 @@ class PausedSenderTest {
         anna.until("r.sending.length === 0", LIMIT);
         NodeProcess next = stage.spread().node(3);
 
-        next.operation("Starling_20261225.MoveChannel",
-                Driver.parameters().put("channel_id", channel).put("node_name", next.address().name()).toString());
+        next.takeOver(Driver.parameters().put("channel_id", channel));
         long sent = sent(anna
                 .until("r.transport?.address === '" + next.address().host() + "' && r.sending.length === 0", LIMIT));
         next.operation("Sora_20231220.StartRecording", Driver.parameters().put("channel_id", channel).toString());

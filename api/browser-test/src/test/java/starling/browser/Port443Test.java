@@ -16,9 +16,11 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtendWith;
 import starling.core.cert.DtlsCertificate;
 import starling.partition.FreePorts;
+import starling.testing.Timing;
 
 /** People whose network lets only TCP port 443 through: nginx has signaling and TURN there. */
 @Tag("slow")
+@Tag("network")
 @ExtendWith(Stage.Extension.class)
 @EnabledIf(value = "starling.browser.Nginx#isInstalled", disabledReason = "needs Debian's nginx and libnginx-mod-stream")
 class Port443Test {
@@ -66,7 +68,7 @@ class Port443Test {
         assertEquals("relay tls, relay tls, relay tcp", way(ada) + ", " + way(bob) + ", " + way(carol));
         System.out.printf("set up through TURN with TLS in %d and %d ms, without in %d ms%n", ada.setUp().toMillis(),
                 bob.setUp().toMillis(), carol.setUp().toMillis());
-        assertTrue(bob.setUp().compareTo(SET_UP_LIMIT) < 0, () -> "set up in " + bob.setUp());
+        Timing.judge(bob.setUp().compareTo(SET_UP_LIMIT) < 0, "set up in " + bob.setUp());
         assertTrue(node.operation(OPERATION, "").isObject(), "the API is there, but not for everybody");
         Page page = browser.open("https://" + site + "/");
         assertEquals("404 426", status(page, "/") + " " + status(page, "/signaling"));

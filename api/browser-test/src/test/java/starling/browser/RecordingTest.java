@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is left of a call: files that everybody can play, with sound and picture where they belong. */
@@ -28,7 +29,29 @@ class RecordingTest {
     private static final double MOST_APART = 0.06;
 
     @ParameterizedTest
+    @CsvSource({"webm, VP8", "mp4, H264"})
+    void shouldWriteAFileThatPlays(String format, String codec, Stage stage) throws Exception {
+        String channel = stage.channel();
+        Participant viewer = stage.participant()
+                .join(Participant.options("recvonly", channel, stage.cluster().signalingUrl(1)));
+        NodeProcess node = stage.cluster().nodeOf(viewer.served());
+        String recording = record(node, channel, format);
+        Participant sender = stage.participant()
+                .join(Participant.options("sendonly", channel, viewer.served()).codec(codec));
+        viewer.untilSees(sender, 30, LIMIT);
+
+        node.operation("Sora_20231220.StopRecording", "{\"channel_id\": \"" + channel + "\"}");
+
+        String file = report(node, recording).at("/archives/0/file_path").asText();
+        assertTrue(file.endsWith("." + format), file);
+        JsonNode played = new RecordedFile(Path.of(file)).playedBy(stage.page("about:blank"));
+        assertTrue(played.get("duration").doubleValue() > 1 && played.get("width").intValue() > 0, played::toString);
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"webm", "mp4"})
+    @Tag("trial")
+    @Tag("recording")
     void shouldKeepSoundAndPictureTogether(String format, Stage stage) throws Exception {
         LossyRelay line = stage.closeAfterTest(new LossyRelay(stage.cluster().mediaAddresses(),
                 new LossyRelay.Impairment(LossyRelay.Direction.UP, 0.05, Duration.ofMillis(30).toNanos()), 7));
@@ -55,6 +78,8 @@ class RecordingTest {
     }
 
     @Test
+    @Tag("trial")
+    @Tag("recording")
     void shouldPlayMp4OfEachCodecAcrossAChangeOfSize(Stage stage) throws Exception {
         String channel = stage.channel();
         Participant viewer = stage.participant();
@@ -89,6 +114,8 @@ class RecordingTest {
     }
 
     @Test
+    @Tag("trial")
+    @Tag("recording")
     void shouldFinishTheFilesOfAKilledNode(Stage stage) throws Exception {
         NodeProcess node = stage.node("recording-killed", "127.0.0.38", "");
         String channel = stage.channel();

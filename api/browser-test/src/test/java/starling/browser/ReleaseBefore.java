@@ -8,20 +8,11 @@ import java.util.List;
 
 /** The version that a cluster is upgraded from, built from its commit into a source tree of its own below {@code target}. */
 final class ReleaseBefore {
-    /** What {@code upgrade.from} says for the commit tagged last. */
-    private static final String LAST = "last";
-    /** Counts as released as long as nothing is tagged. */
-    private static final String BEFORE_THE_FIRST_TAG = "5f1ea422";
-
     private ReleaseBefore() {}
 
-    /**
-     * Returns its source tree; a commit is built once.
-     *
-     * @param from a commit, or {@value #LAST}
-     */
+    /** Returns the source tree of a commit or tag, which is built once. */
     static Path build(String from) throws IOException, InterruptedException {
-        String commit = run(Directories.root(), "git", "rev-parse", "--verify", wanted(from) + "^{commit}");
+        String commit = run(Directories.root(), "git", "rev-parse", "--verify", from + "^{commit}");
         Path tree = Directories.root().resolve("target/upgrade-from").resolve(commit);
         Path built = tree.resolve("built");
         if (!Files.exists(built)) {
@@ -35,14 +26,6 @@ final class ReleaseBefore {
             Files.createFile(built);
         }
         return tree;
-    }
-
-    private static String wanted(String from) throws IOException, InterruptedException {
-        if (!from.equals(LAST)) {
-            return from;
-        }
-        String tags = run(Directories.root(), "git", "tag", "--merged", "HEAD", "--sort=-creatordate");
-        return tags.isEmpty() ? BEFORE_THE_FIRST_TAG : tags.lines().findFirst().orElseThrow();
     }
 
     private static String run(Path directory, String... command) throws IOException, InterruptedException {

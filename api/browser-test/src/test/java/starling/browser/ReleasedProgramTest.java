@@ -22,7 +22,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * What was written against the release before works with today's nodes, unchanged; a later version may say more, and never less. Builds
- * the release: {@code -Dupgrade.from=last}, or a commit.
+ * the release: {@code -Dupgrade.from=COMMIT}.
  */
 @EnabledIfSystemProperty(named = "upgrade.from", matches = ".+")
 class ReleasedProgramTest {

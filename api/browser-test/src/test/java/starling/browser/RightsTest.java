@@ -130,6 +130,8 @@ class RightsTest {
     }
 
     @Test
+    @Tag("trial")
+    @Tag("signaling")
     void shouldKeepWhatWasDecidedWhenOneComesBackAndTellNobodyOfWhoIsHidden() throws Exception {
         call(host, "Mute", aboutGuest());
         call(host, "LockChannel", Driver.parameters());

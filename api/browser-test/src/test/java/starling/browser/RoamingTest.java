@@ -2,7 +2,6 @@ package starling.browser;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import starling.testing.Timing;
 
 /** Somebody on the way: behind a router that hides its addresses, changes its line, or lets no UDP through. */
 @Tag("slow")
@@ -40,6 +40,7 @@ class RoamingTest {
     }
 
     @Test
+    @Tag("network")
     void shouldCallOnFromAnotherAddress(Stage stage) throws Exception {
         Call call = new Call(stage);
         Participant phone = call.phone(true);
@@ -50,7 +51,7 @@ class RoamingTest {
         double seen = phone.longestGap(other);
         double shown = other.longestGap(phone);
         System.out.printf("still while the address changed: %.0f ms there, %.0f ms here%n", seen, shown);
-        assertTrue(Math.max(seen, shown) <= LONGEST_GAP_MILLISECONDS, seen + " ms there, " + shown + " ms here");
+        Timing.judge(Math.max(seen, shown) <= LONGEST_GAP_MILLISECONDS, seen + " ms there, " + shown + " ms here");
         for (Participant one : List.of(phone, other)) {
             assertFalse(one.report().get("notifications").toString().contains("connection.destroyed"), "one call");
         }
@@ -60,6 +61,8 @@ class RoamingTest {
 
     /** Whoever comes anew from the new address neither waits for what is left at the old one, nor has it beside them for long. */
     @Test
+    @Tag("trial")
+    @Tag("network")
     void shouldComeAgainFromAnotherAddress(Stage stage) throws Exception {
         Call call = new Call(stage);
         Participant phone = call.phone(false);
@@ -77,6 +80,8 @@ class RoamingTest {
 
     /** No packet of the old connection gets through again, and the server misses it only later. */
     @Test
+    @Tag("trial")
+    @Tag("network")
     void shouldComeBackOnTheCallPageWhenTheNetworkDoes(Stage stage, @TempDir Path dir) throws Exception {
         TestNetwork network = stage.closeAfterTest(TestNetwork.add("roaming"));
         String page = stage.node("roaming", HOST, "api_loopback_address_only = false\n").address().callUrl();
@@ -102,6 +107,8 @@ class RoamingTest {
     }
 
     @Test
+    @Tag("trial")
+    @Tag("network")
     void shouldGetAroundAFirewallThatDropsUdp(Stage stage) throws Exception {
         Call call = new Call(stage);
         call.network.tell("block-udp");
@@ -118,6 +125,8 @@ class RoamingTest {
     /** A firewall, or a VPN that comes up, in the middle of a call. Firefox sends by the dead path until ICE begins anew. */
     @ParameterizedTest
     @EnumSource(Browser.Kind.class)
+    @Tag("trial")
+    @Tag("network")
     void shouldCallOnWhenUdpDies(Browser.Kind kind, Stage stage) throws Exception {
         assumeTrue(Files.isExecutable(kind.executable()), kind + " is not installed");
         Call call = new Call(stage, kind);

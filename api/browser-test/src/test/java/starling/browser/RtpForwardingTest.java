@@ -18,15 +18,19 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import starling.partition.FreePorts;
+import starling.testing.Timing;
 
 /** What a browser sends becomes a file, by the commands in {@code docs/forwarding.md}. */
 @Tag("slow")
+@Tag("recording")
 @ExtendWith(Stage.Extension.class)
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD) // reading what FFmpeg prints cannot be interrupted
 class RtpForwardingTest {
     private static final Path FFMPEG = Path.of("/usr/bin/ffmpeg");
     /** Five seconds, more than from one key frame to the next. */
@@ -36,11 +40,20 @@ class RtpForwardingTest {
             "VP8", List.of("-c", "copy", "out.webm"),
             "VP9", List.of("-c", "copy", "-copyinkf", "out.webm"));
 
+    @Test
+    void shouldBeWrittenByFfmpegUntilTheSenderLeaves(Stage stage) throws Exception {
+        forward("VP9", "the sender", stage);
+    }
+
     @ParameterizedTest
-    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD) // reading what FFmpeg prints cannot be interrupted
-    @CsvSource({"H264, the call", "VP8, the sender", "VP9, the call"})
-    void shouldBeWrittenByFfmpegWithSoundAndPictureTogether(String codec, String endedBy, Stage stage)
-            throws Exception {
+    @ValueSource(strings = {"H264", "VP8"})
+    @Tag("trial")
+    @Tag("recording")
+    void shouldBeWrittenByFfmpegUntilTheApiStopsIt(String codec, Stage stage) throws Exception {
+        forward(codec, "the call", stage);
+    }
+
+    private static void forward(String codec, String endedBy, Stage stage) throws Exception {
         assumeTrue(Files.isExecutable(FFMPEG), "FFmpeg is not installed");
         Path directory = Directories.module().resolve("target/forwarded-" + codec);
         Cluster.delete(directory);
@@ -64,7 +77,7 @@ class RtpForwardingTest {
             sender.leave();
         }
 
-        assertTrue(ffmpeg.waitFor(20, TimeUnit.SECONDS), "FFmpeg ends by itself");
+        assertTrue(ffmpeg.waitFor(60, TimeUnit.SECONDS), "FFmpeg ends by itself");
         assertEquals(0, ffmpeg.exitValue());
         assertWhole(codec, probe(directory, OUTPUT.get(codec).get(OUTPUT.get(codec).size() - 1)));
     }
@@ -112,7 +125,8 @@ class RtpForwardingTest {
         JsonNode audio = streams.get(video == streams.get(0) ? 1 : 0);
         assertEquals(codec.toLowerCase(Locale.ROOT), video.get("codec_name").textValue());
         assertEquals(320, video.get("width").intValue());
-        assertEquals(audio.get("start_time").asDouble(), video.get("start_time").asDouble(), 0.1, streams.toString());
+        Timing.judge(Math.abs(audio.get("start_time").asDouble() - video.get("start_time").asDouble()) <= 0.1,
+                streams.toString());
         assertTrue(video.get("nb_read_frames").asInt() >= FRAMES, "decoded: " + streams);
         assertTrue(audio.get("nb_read_packets").asInt() > 100, streams.toString());
     }

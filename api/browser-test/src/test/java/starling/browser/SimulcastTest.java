@@ -44,6 +44,8 @@ class SimulcastTest {
 
     /** And the largest to who asks for none. */
     @Test
+    @Tag("trial")
+    @Tag("media")
     void shouldShowEachReceiverTheSizeItAsksFor(Stage stage) throws Exception {
         String channel = stage.channel();
         Participant small = stage.participant().join(receive(stage, channel, 1).rid("r0"));
@@ -113,6 +115,8 @@ class SimulcastTest {
     }
 
     @Test
+    @Tag("trial")
+    @Tag("media")
     void shouldTakeOlderSdksAsSenders(Stage stage) {
         String channel = stage.channel();
         List<Participant> senders = List.of(
@@ -129,6 +133,8 @@ class SimulcastTest {
 
     /** {@code bit_rate} is what all who send in a channel may use together. */
     @Test
+    @Tag("trial")
+    @Tag("media")
     void shouldShareTheBitRateAmongThoseWhoAreThere(Stage stage) {
         int kbps = 800;
         Participant.Join join = Participant.options("sendonly", stage.channel(), stage.spread().signalingUrl(1))
@@ -151,6 +157,8 @@ class SimulcastTest {
     }
 
     @Test
+    @Tag("trial")
+    @Tag("pages")
     void shouldChooseOnTheDevtoolsPage(Stage stage) {
         String query = "?connect=1&audio=false&size=960x540&fps=15&codec=VP8&bitrate=1500&channel=" + stage.channel();
         Page sender = stage

@@ -31,7 +31,7 @@ class SpeechTest {
     Path heard;
 
     @Test
-    @Timeout(300)
+    @Timeout(600)
     void shouldBeHeardThroughAKilledGatewayAndAMove(Stage stage) throws Exception {
         int port = stage.gatewayPort();
         Process gateway = gateway(stage, port);
@@ -60,8 +60,8 @@ class SpeechTest {
         untilRequests(listener, 2);
 
         cluster.node(1).operation(API + "UnsubscribeAudioStreamingResultPush", ids + "}");
-        cluster.node(1).operation("Starling_20261225.MoveChannel",
-                ids + ",\"node_name\":\"" + cluster.node(3).address().name() + "\"}");
+        cluster.node(3).takeOver(
+                Driver.parameters().put("channel_id", channel).put("connection_id", speaker.connectionId()));
         untilRequests(listener, 3);
         Map<String, Boolean> subscribed = new HashMap<>();
         cluster.node(2).operation("Sora_20230628.ListAudioStreamingResultPushState", room + "}")

@@ -100,7 +100,7 @@ final class Stage implements AutoCloseable {
             node.awaitStopped();
         });
         node.awaitStarted();
-        node.initCluster();
+        node.initCluster(List.of(node));
         node.awaitReady();
         return node;
     }

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** How long nobody is served in the channels of a node that has died, or was stopped. Prints the times: {@code -Dtakeover.rounds=10}. */
-@Tag("slow")
+@Tag("trial")
+@Tag("cluster")
 @Isolated("it judges how soon nodes act")
 class TakeoverTest {
     private static final int NODES = 3;

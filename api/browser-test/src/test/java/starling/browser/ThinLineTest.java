@@ -14,7 +14,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Viewers whose line carries less than others would like to send them: they get less, and no still picture. */
-@Tag("slow")
+@Tag("trial")
+@Tag("media")
 @Isolated("judges how well pictures move")
 @ExtendWith(Stage.Extension.class)
 class ThinLineTest {

@@ -28,7 +28,8 @@ import starling.partition.FreePorts;
  * A backend that is slow, hangs, refuses or sends 10 MB, as auth, session and event webhook at once, while others join
  * and send media: a node's process, the load tool's process, and clients in channels of trouble.
  */
-@Tag("slow")
+@Tag("trial")
+@Tag("signaling")
 class TroubledBackendTest {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final int CLIENTS_OF_EACH = 20;

@@ -24,7 +24,8 @@ class TwoPeopleTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("trial")
+    @Tag("network")
     void shouldReachTurnAtLoopbackWithoutSpecialFlags(Stage stage) {
         Browser ordinary = stage.launch("ordinary");
 
@@ -53,7 +54,7 @@ class TwoPeopleTest {
 
         for (Page page : new Page[]{first, second}) {
             page.call(DEVTOOLS_UNTIL,
-                    Driver.parameters().put("condition", SHOWN_ON_DEVTOOLS).put("milliseconds", 20_000));
+                    Driver.parameters().put("condition", SHOWN_ON_DEVTOOLS).put("milliseconds", LIMIT.toMillis()));
         }
         first.screenshot(Path.of("target/devtools.png"));
         String idOnFirst = first.call("() => document.getElementById('connection-id').textContent").textValue();
@@ -87,7 +88,8 @@ class TwoPeopleTest {
 
     /** Browsers play no tone before that, and give up the wish for one when the call ends. */
     @Test
-    @Tag("slow")
+    @Tag("trial")
+    @Tag("pages")
     void shouldLeaveTheDevtoolsPageBeforeAnybodyHasClicked(Stage stage) {
         Browser careful = stage.launch("careful", "--allow-loopback-in-peer-connection",
                 "--autoplay-policy=document-user-activation-required");

@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What happens in real calls and seldom in tests. */
-@Tag("slow")
+@Tag("trial")
+@Tag("media")
 @ExtendWith(Stage.Extension.class)
 class UnusualMomentsTest {
     private static final Duration LIMIT = Duration.ofMinutes(1);

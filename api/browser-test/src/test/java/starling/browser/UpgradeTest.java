@@ -17,7 +17,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Three nodes of the version before are replaced by this one's, one by one as {@code docs/operations.md} says, and back again, while
- * people who know all URLs are in calls. Builds the version before: {@code -Dupgrade.from=last}, or a commit.
+ * people who know all URLs are in calls. Builds the version before: {@code -Dupgrade.from=COMMIT}.
  */
 @Tag("slow")
 @EnabledIfSystemProperty(named = "upgrade.from", matches = ".+")

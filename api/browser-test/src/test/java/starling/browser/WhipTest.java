@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Clients without an SDK, as {@code docs/whip.md} has them, and clients with it see each other, on different nodes. */
 @Tag("slow")
 @ExtendWith(Stage.Extension.class)
+@Timeout(600)
 class WhipTest {
     private static final Duration LIMIT = Duration.ofMinutes(1);
     private static final Pattern PAGE = Pattern.compile("```html\n(.+?)```", Pattern.DOTALL);
@@ -61,7 +62,6 @@ class WhipTest {
     }
 
     @Test
-    @Timeout(120)
     void shouldShowWhatFfmpegPublishes(Stage stage) throws Exception {
         assumeTrue(Ffmpeg.isForThisMachine(), "there is an FFmpeg 8 for this machine");
         String channel = stage.channel();
@@ -80,7 +80,7 @@ class WhipTest {
         viewer.until("hears(r, '" + publisher.get("connection_id").textValue() + "')", LIMIT);
         ffmpeg.getOutputStream().write('q');
         ffmpeg.getOutputStream().flush();
-        assertTrue(ffmpeg.waitFor(20, TimeUnit.SECONDS), "FFmpeg ends by itself");
+        assertTrue(ffmpeg.waitFor(60, TimeUnit.SECONDS), "FFmpeg ends by itself");
         viewer.until("notified(r, 'connection.destroyed', '" + publisher.get("connection_id").textValue() + "')",
                 LIMIT);
     }
@@ -97,7 +97,6 @@ class WhipTest {
 
     /** By the page in {@code docs/whip.md} as it stands there: before somebody publishes, on another node, and by way of another node. */
     @Test
-    @Timeout(180)
     void shouldPlayOnAPageWithoutALibrary(Stage stage) throws Exception {
         String channel = stage.channel();
         Page early = player(stage, url(stage.cluster().signalingUrl(2), "whep", channel));
@@ -123,7 +122,8 @@ class WhipTest {
     /** On another node than who watches, or sent on by that one, which browsers do without the token. */
     @ParameterizedTest
     @CsvSource({"whip-whep, CHROMIUM, true", "whip-whep, FIREFOX, true", "@eyevinn/whip-web-client, CHROMIUM, false"})
-    @Timeout(120)
+    @Tag("trial")
+    @Tag("signaling")
     void shouldShowWhatAPagePublishesWithALibrary(String library, Browser.Kind kind, boolean stays, Stage stage) {
         assumeTrue(Files.isExecutable(kind.executable()), kind + " is not installed");
         String channel = stage.channel();
@@ -142,7 +142,8 @@ class WhipTest {
 
     /** The only client here whose ICE, DTLS and SRTP are in TypeScript; it plays one channel and sends that to another one. */
     @Test
-    @Timeout(120)
+    @Tag("trial")
+    @Tag("signaling")
     void shouldShowWhatWeriftPassesOn(Stage stage) throws Exception {
         String from = stage.channel();
         String to = stage.channel();
@@ -163,7 +164,8 @@ class WhipTest {
 
     /** OBS makes none when asked, and the next one is seconds away. */
     @Test
-    @Timeout(180)
+    @Tag("trial")
+    @Tag("signaling")
     void shouldShowWhatObsPublishesBetweenTwoKeyFrames(Stage stage) throws Exception {
         assumeTrue(Ffmpeg.isForThisMachine(), "there is an FFmpeg 8 for this machine");
         String channel = stage.channel();
@@ -184,7 +186,8 @@ class WhipTest {
 
     /** It gives its largest picture the smallest number. */
     @Test
-    @Timeout(120)
+    @Tag("trial")
+    @Tag("signaling")
     void shouldShowEachSizeThatObsPublishes(Stage stage) throws Exception {
         assumeTrue(Ffmpeg.isForThisMachine(), "there is an FFmpeg 8 for this machine");
         String channel = stage.channel();

@@ -39,7 +39,8 @@ class FuzzTest {
 
     /** The long run is {@code scripts/fuzz}. */
     @Test
-    @Tag("slow")
+    @Tag("trial")
+    @Tag("parsers")
     @Timeout(180)
     void shouldFindNothingInAFewSeconds(@TempDir Path directory) throws Exception {
         Path corpus = directory.resolve("corpus");

@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import starling.api.TestNode;
 import starling.api.webhook.WebhookReceiver;
 
+@Tag("slow")
 class CheckAddressMainTest {
     private static final int PATIENCE_MILLIS = 20_000;
 

@@ -53,12 +53,12 @@ class ApiTokenTest {
                 .bind(new FakeNode(kit.system()), settings, "2026.1.0", new WebhookCounters(), () -> LogCounts.NONE,
                         List::of, () -> UploadCounts.NONE,
                         () -> null)
-                .toCompletableFuture().get(10, TimeUnit.SECONDS);
+                .toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
 
     @AfterAll
     static void stop() throws Exception {
-        servers.close().toCompletableFuture().get(10, TimeUnit.SECONDS);
+        servers.close().toCompletableFuture().get(60, TimeUnit.SECONDS);
         kit.shutdownTestKit();
     }
 

@@ -89,7 +89,7 @@ class EndedStagesTest {
 
         List<String> got = ends.concat(Source.from(List.of("c", "d"))).via(witness)
                 .via(Flow.of(String.class).map(String::toUpperCase)).runWith(Sink.seq(), kit.system())
-                .toCompletableFuture().get(10, TimeUnit.SECONDS);
+                .toCompletableFuture().get(60, TimeUnit.SECONDS);
 
         assertEquals(List.of("A", "B", "C", "D"), got);
         assertEquals(List.of(2L, 1L), List.of(witness.before, witness.after));

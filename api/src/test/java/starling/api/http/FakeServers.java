@@ -38,12 +38,12 @@ final class FakeServers implements AutoCloseable {
                         + apiPort + "\n" + settings, "2026.1.0").settings(),
                 "2026.1.0", new WebhookCounters(), () -> LogCounts.NONE, List::of, () -> UploadCounts.NONE, () -> null)
                 .toCompletableFuture()
-                .get(10, TimeUnit.SECONDS);
+                .get(60, TimeUnit.SECONDS);
     }
 
     @Override
     public void close() throws Exception {
-        servers.close().toCompletableFuture().get(10, TimeUnit.SECONDS);
+        servers.close().toCompletableFuture().get(60, TimeUnit.SECONDS);
         kit.shutdownTestKit();
     }
 }

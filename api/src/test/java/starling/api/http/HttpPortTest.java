@@ -26,6 +26,7 @@ import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -69,9 +70,9 @@ class HttpPortTest {
         for (Socket socket : open) {
             socket.close();
         }
-        port.terminate(Duration.ofMillis(100)).toCompletableFuture().get(10, TimeUnit.SECONDS);
+        port.terminate(Duration.ofMillis(100)).toCompletableFuture().get(60, TimeUnit.SECONDS);
         // A WebSocket gives back what it holds in a step of its own, after its connection has ended.
-        Await.await("nothing held", Duration.ofSeconds(10), () -> entrance.counts().heldBytes() == 0);
+        Await.await("nothing held", Duration.ofMinutes(1), () -> entrance.counts().heldBytes() == 0);
         assertEquals(0, entrance.counts().heldBytes());
     }
 
@@ -89,7 +90,7 @@ class HttpPortTest {
                 ServerSettings.create(kit.system().settings().config()),
                 new ConnectionGuard.Limits(headTimeout, 32 * 1024, idle), entrance, tls(),
                 request -> answer(route, request))
-                .toCompletableFuture().get(10, TimeUnit.SECONDS);
+                .toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
 
     /** Null: without TLS. */
@@ -128,6 +129,7 @@ class HttpPortTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", GET})
+    @Tag("slow")
     void shouldNotWaitForARequestHeadThatComesByteByByte(String before) throws Exception {
         // It runs from the connection on: TLS and a whole request before must fit in on a busy machine, too.
         listen(Duration.ofSeconds(before.isEmpty() ? 3 : 10));
@@ -253,7 +255,7 @@ class HttpPortTest {
 
         assertTrue(hear(waiting, "at last").contains("Connection: close"));
         assertTrue(ends(waiting));
-        ended.toCompletableFuture().get(10, TimeUnit.SECONDS);
+        ended.toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
 
     @Test

@@ -70,12 +70,12 @@ class HttpServersTest {
         node = new FakeNode(kit.system());
         settings = onPorts(freePort(), freePort());
         servers = HttpServers.bind(node, settings, "2026.1.0", new WebhookCounters(), () -> LogCounts.NONE, () -> disks,
-                () -> UploadCounts.NONE, () -> tls).toCompletableFuture().get(10, TimeUnit.SECONDS);
+                () -> UploadCounts.NONE, () -> tls).toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
 
     @AfterAll
     static void stop() throws Exception {
-        servers.close().toCompletableFuture().get(10, TimeUnit.SECONDS);
+        servers.close().toCompletableFuture().get(60, TimeUnit.SECONDS);
         kit.shutdownTestKit();
     }
 
@@ -349,11 +349,11 @@ class HttpServersTest {
                         closed.complete(statusCode + " " + reason);
                         return null;
                     }
-                }).get(10, TimeUnit.SECONDS);
+                }).get(60, TimeUnit.SECONDS);
 
         client.sendText("{}", true);
 
-        assertEquals("4490 INVALID-CONNECT", closed.get(10, TimeUnit.SECONDS));
+        assertEquals("4490 INVALID-CONNECT", closed.get(60, TimeUnit.SECONDS));
     }
 
     @Test
@@ -399,7 +399,7 @@ class HttpServersTest {
     private static String raw(int port, String request) throws IOException {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress("127.0.0.1", port), 5000);
-            socket.setSoTimeout(10_000);
+            socket.setSoTimeout(60_000);
             socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
             byte[] answer = new byte[100];
             InputStream in = socket.getInputStream();

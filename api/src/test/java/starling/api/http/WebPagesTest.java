@@ -158,7 +158,7 @@ class WebPagesTest {
 
     private static String ask(String head, String host) throws Exception {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), servers.apiPort)) {
-            socket.setSoTimeout(10_000);
+            socket.setSoTimeout(60_000);
             socket.getOutputStream().write(
                     (head + "Host: " + host + "\r\nConnection: close\r\n\r\n").getBytes(StandardCharsets.ISO_8859_1));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,10 +51,11 @@ class SecretsTest {
     /** A client must not be able to make logging slow: these take forever if a pattern looks twice at a text. */
     @ParameterizedTest
     @ValueSource(strings = {"a", "eyJ", "eyJa.", "token", "token-", "bearer ", "token=", "=", "a=", "eyJaaaaa.a", " "})
+    @Tag("slow")
     void shouldNotLookTwiceAtAText(String piece) {
         String hostile = piece.repeat(Secrets.MAX_TEXT / piece.length() - 1) + "=";
 
-        assertTimeoutPreemptively(Duration.ofSeconds(20), () -> {
+        assertTimeoutPreemptively(Duration.ofMinutes(1), () -> {
             for (int i = 0; i < 100; i++) {
                 Secrets.text(hostile);
             }

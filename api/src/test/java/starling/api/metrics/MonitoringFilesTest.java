@@ -18,6 +18,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -117,6 +118,7 @@ class MonitoringFilesTest {
     @ParameterizedTest
     @CsvSource({"StarlingDiskFills, 300, 0", "StarlingDiskFills, 450, 1", "StarlingDiskScarce, 450, 0",
             "StarlingDiskScarce, 510, 1"})
+    @Tag("slow")
     void shouldWarnHoursBeforeADiskIsFull(String alert, int minute, int expected, @TempDir Path dir) throws Exception {
         assumeTrue(InstalledTool.exists("promtool"), "promtool is not installed");
         Path test = Files.writeString(dir.resolve("test.yml"), """

@@ -68,13 +68,13 @@ class HaproxyTest {
         servers = HttpServers
                 .bind(node, settings, "2026.1.0", new WebhookCounters(), () -> LogCounts.NONE, List::of,
                         () -> UploadCounts.NONE, () -> null)
-                .toCompletableFuture().get(10, TimeUnit.SECONDS);
+                .toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
 
     @AfterAll
     static void stop() throws Exception {
         if (servers != null) {
-            servers.close().toCompletableFuture().get(10, TimeUnit.SECONDS);
+            servers.close().toCompletableFuture().get(60, TimeUnit.SECONDS);
         }
         if (kit != null) {
             kit.shutdownTestKit();

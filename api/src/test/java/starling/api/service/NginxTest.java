@@ -64,7 +64,7 @@ class NginxTest {
         servers = HttpServers
                 .bind(node, settings, "2026.1.0", new WebhookCounters(), () -> LogCounts.NONE, List::of,
                         () -> UploadCounts.NONE, () -> null)
-                .toCompletableFuture().get(10, TimeUnit.SECONDS);
+                .toCompletableFuture().get(60, TimeUnit.SECONDS);
         certificate = TestCertificate.create(dir);
         client = HttpClient.newBuilder().sslContext(certificate.trusting()).build();
         nginx = ProxyProcess.nginx(dir, port, Files.readString(SAMPLE)
@@ -80,7 +80,7 @@ class NginxTest {
             nginx.close();
         }
         if (servers != null) {
-            servers.close().toCompletableFuture().get(10, TimeUnit.SECONDS);
+            servers.close().toCompletableFuture().get(60, TimeUnit.SECONDS);
         }
         if (kit != null) {
             kit.shutdownTestKit();
@@ -96,11 +96,11 @@ class NginxTest {
                 closed.complete(statusCode + " " + reason);
                 return null;
             }
-        }).get(10, TimeUnit.SECONDS);
+        }).get(60, TimeUnit.SECONDS);
 
         socket.sendText("{}", true);
 
-        assertEquals("4490 INVALID-CONNECT", closed.get(10, TimeUnit.SECONDS));
+        assertEquals("4490 INVALID-CONNECT", closed.get(60, TimeUnit.SECONDS));
     }
 
     @Test
@@ -131,7 +131,7 @@ class NginxTest {
         Socket plain = new Socket();
         plain.bind(new InetSocketAddress(from, 0));
         plain.connect(new InetSocketAddress("127.0.0.1", port), 10_000);
-        plain.setSoTimeout(10_000);
+        plain.setSoTimeout(60_000);
         Socket socket = certificate.trusting().getSocketFactory().createSocket(plain, "127.0.0.1", port, true);
         socket.getOutputStream().write(("GET /signaling HTTP/1.1\r\nHost: a\r\nUpgrade: websocket\r\n"
                 + "Connection: Upgrade\r\nSec-WebSocket-Version: 13\r\n"

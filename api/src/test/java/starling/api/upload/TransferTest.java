@@ -10,11 +10,13 @@ import static starling.api.upload.UploadingNode.RECORDING;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import starling.partition.S3Server;
 
 /** A real server that dies in the middle of a large file, or refuses. */
+@Tag("slow")
 class TransferTest extends BucketCase {
     private static final int PART = Checksums.PART_BYTES;
     private static final int LARGE = 2 * PART + 12_345;

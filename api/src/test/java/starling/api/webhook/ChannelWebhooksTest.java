@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import starling.cluster.journal.SessionVanished;
 import starling.cluster.node.NodeName;
@@ -463,6 +464,7 @@ class ChannelWebhooksTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldGiveUpAReceiverThatHangsAfterTheTimeout() throws Exception {
         CountDownLatch hang = new CountDownLatch(1);
         try (EventReceiver receiver = new EventReceiver(body -> {
@@ -486,6 +488,7 @@ class ChannelWebhooksTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldKeepTheOrderOfEachChannelAndCountEveryEventOfABurst() throws Exception {
         int channels = 50;
         int each = 100;

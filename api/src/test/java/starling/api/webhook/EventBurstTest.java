@@ -52,7 +52,8 @@ import starling.media.port.MediaMeter;
  * Ten thousand events a second for a receiver that does not keep up, from the report to the request. Prints what it measured;
  * {@code -Dstarling.burst.seconds} makes it longer.
  */
-@Tag("slow")
+@Tag("trial")
+@Tag("signaling")
 class EventBurstTest {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final int RATE = 10_000;

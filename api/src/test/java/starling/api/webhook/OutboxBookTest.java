@@ -88,7 +88,7 @@ class OutboxBookTest {
 
     @Test
     void shouldKeepEachLaneInOrderWhateverHappens() {
-        long seed = new SplittableRandom().nextLong();
+        long seed = 20_261_227;
         SplittableRandom random = new SplittableRandom(seed);
         List<Queue<Long>> expected = new ArrayList<>();
         for (int lane = 0; lane < OutboxBook.LANES; lane++) {

@@ -29,6 +29,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import starling.cluster.journal.OutboxStore;
@@ -298,6 +299,7 @@ class OutboxTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldHoldTenThousandEventsForASlowReceiverInOrder() throws Exception {
         int channels = 50;
         CountDownLatch slow = new CountDownLatch(1);

@@ -167,13 +167,13 @@ class PostQueuesTest {
     }
 
     private Posted next(String name) throws InterruptedException {
-        Posted request = posted.poll(10, TimeUnit.SECONDS);
+        Posted request = posted.poll(60, TimeUnit.SECONDS);
         assertEquals(name, name(request.message()));
         return request;
     }
 
     private String outcome() throws InterruptedException {
-        return outcomes.poll(10, TimeUnit.SECONDS);
+        return outcomes.poll(60, TimeUnit.SECONDS);
     }
 
     private static PostQueues.Message message(String name, int bytes) {

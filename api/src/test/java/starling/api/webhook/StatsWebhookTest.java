@@ -19,6 +19,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -168,6 +169,7 @@ class StatsWebhookTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldLoseAndCountWhatIsTooMuchWhileItCannotWrite() throws Exception {
         start(Optional.of(URL));
         String long1 = "[{\"text\":\"" + "x".repeat(1 << 20) + "\"}]";

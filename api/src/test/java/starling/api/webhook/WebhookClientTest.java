@@ -22,6 +22,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import starling.api.tls.TestPki;
@@ -126,6 +127,7 @@ class WebhookClientTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldCloseTheConnectionToAReceiverThatNeverEnds() throws Exception {
         // The answer must have begun by then on a busy machine, too.
         try (WebhookClient client = client(Duration.ofSeconds(10))) {

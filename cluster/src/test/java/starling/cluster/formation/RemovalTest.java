@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,6 +25,7 @@ class RemovalTest {
 
     /** Two owners of a channel are worse than a wait. */
     @Test
+    @Tag("slow")
     void shouldRemoveNobodyWhoMayStillServe() {
         int removed = 0;
         List<String> faults = new ArrayList<>();

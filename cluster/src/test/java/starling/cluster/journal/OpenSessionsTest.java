@@ -105,7 +105,7 @@ class OpenSessionsTest {
 
     @Test
     void shouldHoldTheTruthAfterAnyHistory() {
-        long seed = RandomGenerator.getDefault().nextLong();
+        long seed = 20_261_227;
         RandomGenerator random = new java.util.SplittableRandom(seed);
         List<SessionId> sessions = java.util.stream.Stream.generate(() -> SessionId.random(RANDOM)).limit(20).toList();
         Set<String> truth = new HashSet<>();

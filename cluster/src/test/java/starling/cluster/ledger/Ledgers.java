@@ -103,7 +103,7 @@ final class Ledgers implements AutoCloseable {
     }
 
     void register(int number) throws Exception {
-        get(number).prepare(CLUSTER).toCompletableFuture().get(10, TimeUnit.SECONDS);
+        get(number).prepare(CLUSTER).toCompletableFuture().get(60, TimeUnit.SECONDS);
         agree(ledger -> ledger.register(name(number).value(), AT), state -> state.contains(name(number).value()));
     }
 

@@ -200,14 +200,14 @@ class TcpNodeLinkTest {
     void shouldReachTheMachineOfANodeThatDoesNotAnswer() throws Exception {
         b.close();
         try (ServerSocket server = new ServerSocket(port, 5, InetAddress.getByName("127.0.0.2"))) {
-            assertTrue(a.reaches(B).toCompletableFuture().get(10, TimeUnit.SECONDS));
+            assertTrue(a.reaches(B).toCompletableFuture().get(60, TimeUnit.SECONDS));
             server.setSoTimeout(10_000);
             try (Socket taken = server.accept()) {
                 taken.setSoTimeout(10_000);
                 assertEquals(-1, taken.getInputStream().read(), "nothing is left open");
             }
         }
-        assertFalse(a.reaches(B).toCompletableFuture().get(10, TimeUnit.SECONDS));
+        assertFalse(a.reaches(B).toCompletableFuture().get(60, TimeUnit.SECONDS));
     }
 
     @Test

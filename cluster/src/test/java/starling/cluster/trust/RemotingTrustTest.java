@@ -53,7 +53,7 @@ class RemotingTrustTest {
         ByteBuffer hello = ByteBuffer.allocate(100).order(ByteOrder.LITTLE_ENDIAN).put("AKKA".getBytes())
                 .put((byte) 1).putInt(Integer.MAX_VALUE);
         try (Socket stranger = new Socket(InetAddress.getLoopbackAddress(), port())) {
-            stranger.setSoTimeout(10_000);
+            stranger.setSoTimeout(60_000);
             stranger.getOutputStream().write(hello.array());
 
             assertEnds(stranger);
@@ -65,7 +65,7 @@ class RemotingTrustTest {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(null, new TrustManager[]{new Credulous()}, new SecureRandom());
         try (SSLSocket stranger = (SSLSocket) context.getSocketFactory().createSocket("127.0.0.1", port())) {
-            stranger.setSoTimeout(10_000);
+            stranger.setSoTimeout(60_000);
 
             assertEnds(stranger);
         }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,6 +18,7 @@ import starling.core.bwe.Measurements.Sample;
 /**
  * The estimator on lines as people have them, with three encodings of 150, 500 and 2,500 kbit/s to choose from.
  */
+@Tag("slow")
 class LinkScenarioTest {
     private static final int SEEDS = Integer.getInteger("starling.bwe.seeds", 100);
     private static final long MBIT = 1_000_000;

@@ -8,6 +8,7 @@ import static starling.core.bwe.VirtualTime.SECONDS;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,6 +17,7 @@ import starling.core.spotlight.FocusChange.Step;
 import starling.core.spotlight.Schedule.Kind;
 
 /** Meetings in virtual time, with 1 % loss and 15 ms of jitter, and their figures. {@code -Dstarling.spotlight.seeds=1000} for more. */
+@Tag("slow")
 class SpotlightSimulationTest {
     private static final int SEEDS = Integer.getInteger("starling.spotlight.seeds", 100);
     private static final int VOICES = 4;

@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A few schedules against real processes; scripts/partition-test runs as many as one likes. */
-@Tag("slow")
+@Tag("trial")
+@Tag("cluster")
 class ShortSchedulesTest {
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
 

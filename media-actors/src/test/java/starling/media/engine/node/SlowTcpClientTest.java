@@ -30,7 +30,8 @@ import starling.media.engine.EngineSettings;
  * how busy the machine is, too. So bytes are counted: a client that gets no time to read still has no more in front of its sound than the server
  * let out.
  */
-@Tag("slow")
+@Tag("trial")
+@Tag("network")
 class SlowTcpClientTest {
     private static final int SLOW_KBPS = 200;
     private static final int SECONDS = 12;
