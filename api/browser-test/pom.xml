@@ -12,8 +12,6 @@
   <name>Starling browser tests</name>
 
   <properties>
-    <!-- Classes run side by side in one process, where they share browser and nodes. -->
-    <test.forks>1</test.forks>
     <training.skip>true</training.skip>
   </properties>
 
@@ -30,6 +28,13 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- Classes run side by side in one process, where they share browser and nodes. -->
+          <forkCount>1</forkCount>
+        </configuration>
+      </plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId>
         <executions>

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import javax.xml.XMLConstants;
 import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,6 +23,7 @@ import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 
 /** Modules depend in one direction: core, media-actors, cluster, api; the api sees no packet. */
+@Tag("slow")
 class ApiArchitectureTest {
     private static final JavaClasses STARLING = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())

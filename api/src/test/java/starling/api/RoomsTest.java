@@ -14,12 +14,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A package is a room that one can know. Who finds one too full, or everybody in it knowing everybody, puts up a wall: a package of its own
  * for what belongs together, or an interface for what one class needs of another.
  */
+@Tag("slow")
 class RoomsTest {
     private static final int MOST_FILES = 35;
     private static final int LARGEST_CIRCLE = 6;

@@ -15,6 +15,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,6 +24,7 @@ import starling.media.channel.HubNews;
 import starling.media.port.BranchPort;
 
 /** The cluster places and finds channels; it serves no HTTP and touches no packet. */
+@Tag("slow")
 class ClusterArchitectureTest {
     private static final JavaClasses CLUSTER = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())

@@ -6,6 +6,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -13,6 +14,7 @@ import starling.media.actor.LocalRegistry;
 import starling.media.actor.NodeActor;
 
 /** The engine knows no actor, the ports neither, the actors know no socket, and none knows cluster or HTTP. */
+@Tag("slow")
 class MediaArchitectureTest {
     private static final JavaClasses MEDIA = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())

@@ -30,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -507,6 +508,7 @@ class OperatorMainTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldSayHowFarACaptureIs(@TempDir Path dir) throws Exception {
         for (int i = 0; i < 4 * 31; i++) {
             answers.add(captured("running", i, new byte[10_000]));

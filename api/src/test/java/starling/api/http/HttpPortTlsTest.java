@@ -10,11 +10,13 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import starling.api.tls.TestPki;
 
 /** The same strangers where TLS ends in the node. */
+@Tag("slow")
 class HttpPortTlsTest extends HttpPortTest {
     private static SSLContext context;
 

@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import starling.api.Await;
@@ -38,6 +39,7 @@ import starling.core.conf.SettingsReader;
 import starling.core.settings.NodeSettings;
 
 /** The machine's HAProxy in front of a node made for this test. */
+@Tag("slow")
 class HaproxyTest {
     private static final Path SAMPLE = Path.of(System.getProperty("basedir", ".")).toAbsolutePath().normalize()
             .getParent().resolve("config/haproxy.cfg.sample");

@@ -23,6 +23,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import starling.api.FakeNode;
@@ -36,6 +37,7 @@ import starling.core.conf.SettingsReader;
 import starling.core.settings.NodeSettings;
 
 /** {@code config/nginx.conf.sample}, run by the machine's nginx in front of a node made for this test. */
+@Tag("slow")
 class NginxTest {
     private static final Path SAMPLE = Path.of(System.getProperty("basedir", ".")).toAbsolutePath().normalize()
             .getParent().resolve("config/nginx.conf.sample");

@@ -16,12 +16,14 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
 
 /** What goes into a bucket that works, in which order, and what is deleted. */
+@Tag("slow")
 class UploaderTest extends BucketCase {
     private static final String MEDIA = "archive-" + ALICE + ".webm";
     private static final String JSON = "archive-" + ALICE + ".json";

@@ -39,6 +39,7 @@ import starling.core.settings.JournalSettings;
 import starling.core.settings.WebhookSettings;
 
 /** The outbox over a real file, to a real HTTP server. */
+@Tag("slow")
 class OutboxTest {
     private static final JournalSettings IN_FILE = new JournalSettings(Optional.empty(), "starling", Optional.empty());
     private static final NodeName NODE = new NodeName("node-01@127.0.0.1");
@@ -299,7 +300,6 @@ class OutboxTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldHoldTenThousandEventsForASlowReceiverInOrder() throws Exception {
         int channels = 50;
         CountDownLatch slow = new CountDownLatch(1);

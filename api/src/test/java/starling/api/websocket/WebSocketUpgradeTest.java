@@ -34,6 +34,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import starling.core.limit.SharedBudget;
 import starling.media.port.SignalingInput;
@@ -218,6 +219,7 @@ class WebSocketUpgradeTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldEndAConnectionWhoseClientDoesNotAnswerTheCloseFrame() throws Exception {
         // The client must have read what was sent by then on a busy machine, too.
         limits = new WebSocketLimits(1000, 2000, 100_000, 1000, Duration.ofSeconds(5));

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import starling.cluster.Await;
@@ -24,6 +25,7 @@ import starling.core.id.SessionId;
 import starling.core.settings.JournalSettings;
 
 /** A real file system that is full for a while; making one needs root. */
+@Tag("slow")
 class FullDiskTest {
     private static final JournalSettings IN_FILE = new JournalSettings(Optional.empty(), "starling", Optional.empty());
     private static final RandomGenerator RANDOM = RandomGenerator.of("L64X128MixRandom");

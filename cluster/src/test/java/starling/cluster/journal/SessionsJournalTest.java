@@ -39,6 +39,7 @@ import starling.core.id.SessionId;
 import starling.core.settings.JournalSettings;
 
 /** Lives of one node after each other, on a real file. */
+@Tag("slow")
 class SessionsJournalTest {
     private static final NodeName NODE = new NodeName("node-01@127.0.0.1");
     private static final JournalSettings IN_FILE = new JournalSettings(Optional.empty(), "starling", Optional.empty());
@@ -238,7 +239,6 @@ class SessionsJournalTest {
     /** What is cut off may have been free space. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 4, 6, 7})
-    @Tag("slow")
     void shouldLoseNothingSilentlyWhereverTheFileIsCutOff(int eighths) throws Exception {
         try (Life first = new Life(IN_FILE, dir, true)) {
             first.journal.events().sessionCreated(ROOM, SESSION);

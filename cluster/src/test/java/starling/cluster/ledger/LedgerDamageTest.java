@@ -16,11 +16,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import starling.cluster.ledger.LedgerException.Reason;
 
 /** What is damaged or another's is refused, and the way out that the message names works. */
+@Tag("slow")
 class LedgerDamageTest {
     @TempDir
     private static Path formed;

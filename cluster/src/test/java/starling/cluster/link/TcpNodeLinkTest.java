@@ -39,6 +39,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,6 +50,7 @@ import starling.core.settings.ClusterSecretSettings;
 import starling.partition.FreePorts;
 
 /** Two nodes on addresses of this machine. */
+@Tag("slow")
 class TcpNodeLinkTest {
     private static final ActorTestKit KIT = ActorTestKit.create("links",
             ConfigFactory.parseResources("starling-node.conf").withFallback(ConfigFactory.load()));

@@ -7,9 +7,11 @@ import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Most associations only wait for their end, thousands of them at a time. */
+@Tag("slow")
 class DtlsMemoryTest {
     private static final int ASSOCIATIONS = 300;
     /** Half as much again as there was when this was written. */

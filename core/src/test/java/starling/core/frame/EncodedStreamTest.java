@@ -7,12 +7,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import starling.core.media.Codec;
 import starling.core.media.MediaKind;
 
 /** What encoders made comes out byte for byte, though packets overtake each other and some come only as retransmissions. */
+@Tag("slow")
 class EncodedStreamTest {
     private static final int MAX_PAYLOAD = 1_180;
     /** A retransmission comes behind so many other packets. */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static starling.core.srtp.Packets.OFFSET;
 import static starling.core.srtp.Packets.SSRC;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import starling.core.Allocated;
@@ -36,6 +37,7 @@ class SrtpAllocationTest {
 
     @ParameterizedTest
     @EnumSource(SrtpProfile.class)
+    @Tag("slow")
     void shouldAllocateNothingWithTheCipherEither(SrtpProfile profile) {
         assumeTrue(SrtpCiphers.isGcmDirect() || !profile.isGcm());
         SrtpSender sender = Packets.sender(profile, 1);

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
@@ -23,6 +24,7 @@ import starling.core.member.RecordingFormat;
 import starling.media.channel.Recording;
 
 /** A node is killed while it records, at any moment, and begins again. What it leaves is a copy of its directory. */
+@Tag("slow")
 @ParameterizedClass
 @EnumSource(RecordingFormat.class)
 class KilledRecorderTest {

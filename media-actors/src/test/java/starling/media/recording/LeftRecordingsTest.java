@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
@@ -227,6 +228,7 @@ class LeftRecordingsTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldRecordWhileItFinishesAThousandFiles() throws IOException {
         Path work = work(left);
         String name = "archive-" + sender.id();

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
@@ -204,6 +205,7 @@ class RecorderTroubleTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldNumberManySplitFiles() {
         recording = node.recording(1, true, format);
         TestSender sender = join(Codec.OPUS);

@@ -347,10 +347,11 @@ class SessionGateTest {
         say(new HubNews.SessionOpen(life, session, SessionTerms.NONE));
         first.entered();
         say(new HubNews.Teller(life, true));
+        fixture.pass(Duration.ofSeconds(59));
         first.leaves();
         fixture.reports.expect(ChannelReport.ConnectionFailed.class);
 
-        fixture.pass(Duration.ofMinutes(1));
+        fixture.pass(Duration.ofSeconds(1));
 
         assertEquals(session, fixture.reports.expect(ChannelReport.SessionUpdated.class).facts().session());
         kit.stop(channel);

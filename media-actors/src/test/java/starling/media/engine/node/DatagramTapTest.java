@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,6 +30,7 @@ import starling.core.media.TransportKind;
 import starling.media.engine.DatagramTap;
 
 /** What is shown of real sessions, with DTLS and SRTP over real sockets, beside what their clients have sent and got. */
+@Tag("slow")
 class DatagramTapTest {
     private SocketCalls calls;
 

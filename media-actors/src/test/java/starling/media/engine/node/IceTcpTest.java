@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -113,6 +114,7 @@ class IceTcpTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 7, 4_096})
+    @Tag("slow")
     void shouldCarryMediaHoweverItIsTorn(int atOnce) throws IOException {
         start(true, List.of());
         SocketClient sender = calls.join(offered -> new FramedWire(connect(new byte[0]), atOnce));

@@ -4,11 +4,13 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import starling.core.media.LocalTransport;
 
 /** Clients over IPv6, with real sockets, at a node with two loops that takes IPv4 as well. */
+@Tag("slow")
 class Ipv6Test {
     private SocketCalls calls;
 

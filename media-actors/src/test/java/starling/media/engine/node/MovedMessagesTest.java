@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -129,6 +130,7 @@ class MovedMessagesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6})
+    @Tag("slow")
     void shouldGiveEverybodyEverythingOnceAndInOrderWhileAllMove(int seed) {
         Random random = new Random(seed);
         List<Wanderer> all = IntStream.range(0, 5).mapToObj(Wanderer::new).toList();

@@ -13,6 +13,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import starling.core.ice.IceTimers;
@@ -25,6 +26,7 @@ import starling.core.settings.TurnTcpSettings;
 import starling.media.engine.EngineSettings;
 
 /** A client of the TURN server over TCP gets into another network: its connection is dead, and it makes another one. */
+@Tag("slow")
 class MovingTcpClientTest {
     private static final ChannelId CHANNEL = new ChannelId("room");
     private static final int KBPS = 10_000;

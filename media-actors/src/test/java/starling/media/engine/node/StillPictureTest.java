@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -104,6 +105,7 @@ class StillPictureTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void shouldBeSeenAfterAnHour(Place place) {
         draw(12);
         pass(3_600);
@@ -153,6 +155,7 @@ class StillPictureTest {
     /** Somebody has asked it for a key frame in vain meanwhile. */
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void shouldShowACameraAsItIsAMinuteAfterItWasSilent(Place place) {
         viewer(place).receives(sender.client, Codec.VP8);
         film(20);
