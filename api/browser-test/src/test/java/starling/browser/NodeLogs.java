@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -24,21 +23,6 @@ record NodeLogs(NodeProcess node, Instant from, int printed) {
     /** From now on. */
     static NodeLogs of(NodeProcess node) throws IOException {
         return new NodeLogs(node, Instant.now(), node.console().length());
-    }
-
-    /** The last lines from before a test stopped the node: those of the shutdown would hide what went wrong. */
-    static List<String> last(NodeProcess node, int count) throws IOException {
-        Path file = node.directory().resolve("log").resolve(INTERNAL);
-        String text = Files.exists(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "";
-        List<String> lines = new ArrayList<>();
-        for (String line : text.substring(0, text.lastIndexOf('\n') + 1).lines().toList()) { // the last may be half written
-            JsonNode json = JSON.readTree(line);
-            if (Instant.parse(json.path("timestamp").asText()).isBefore(node.stopped())) {
-                lines.add(String.join(" ", json.path("timestamp").asText(), json.path("level").asText(),
-                        json.path("msg").asText(), json.path("exception").asText()).strip());
-            }
-        }
-        return lines.subList(Math.max(0, lines.size() - count), lines.size());
     }
 
     /** Errors, and whatever operators see with a stack trace. */

@@ -8,7 +8,7 @@ import starling.core.buffer.SharedEncoding;
 final class Frames {
     private static final int FIN = 0x80;
     private static final int MAX_REASON_BYTES = 123;
-    private static final SharedEncoding SHARED = new SharedEncoding();
+    private static final SharedEncoding<byte[]> SHARED = new SharedEncoding<>();
 
     private Frames() {}
 

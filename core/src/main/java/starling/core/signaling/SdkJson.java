@@ -4,13 +4,14 @@ import java.util.HexFormat;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
+import starling.core.buffer.SharedEncoding;
 import starling.core.terms.SoraClientType;
 
 /**
  * Rewrites valid JSON that a native SDK cannot parse. Metadata and push data come from other clients and from the application, and a
  * parse error ends the receiver's connection in the C++ and Rust SDKs.
  *
- * <p>A message that needs no change normally stays the same object, so it is still compressed once for all receivers.
+ * <p>Receivers of one message share its rewritten text, so that it is still compressed and framed once for all of them.
  */
 @NullMarked
 final class SdkJson {
@@ -19,18 +20,25 @@ final class SdkJson {
     /** An escaped backslash is matched too, so that the text after it is not taken for an escape. */
     private static final Pattern SURROGATE = Pattern
             .compile("(?i)\\\\(?:u(d[89ab]..)\\\\u(d[c-f]..)|u(d[89a-f]..)|\\\\)");
+    private static final UnaryOperator<String> UNESCAPED = shared(SdkJson::unescapeSurrogates);
+    private static final UnaryOperator<String> FOR_CPP = shared(json -> limitDepth(unescapeSurrogates(json)));
 
     private SdkJson() {}
+
+    private static UnaryOperator<String> shared(UnaryOperator<String> rewrite) {
+        SharedEncoding<String> rewritten = new SharedEncoding<>();
+        return json -> rewritten.of(json, rewrite);
+    }
 
     /** The rewrite that a client needs, by its {@code sora_client}. */
     static UnaryOperator<String> of(String soraClient) {
         return switch (SoraClientType.of(soraClient)) {
             case SORA_CPP_SDK, SORA_FLUTTER_SDK, SORA_PYTHON_SDK, SORA_UNITY_SDK, WEBRTC_LOAD_TESTING_TOOL_ZAKURO,
                     WEBRTC_NATIVE_CLIENT_MOMO ->
-                json -> limitDepth(unescapeSurrogates(json));
-            case SORA_IOS_SDK -> SdkJson::unescapeSurrogates;
+                FOR_CPP;
+            case SORA_IOS_SDK -> UNESCAPED;
             // The Rust SDK has no SoraClientType: statistics count it as unknown.
-            default -> soraClient.startsWith("Sora Rust SDK") ? SdkJson::unescapeSurrogates : UnaryOperator.identity();
+            default -> soraClient.startsWith("Sora Rust SDK") ? UNESCAPED : UnaryOperator.identity();
         };
     }
 

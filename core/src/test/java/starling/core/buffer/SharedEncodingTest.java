@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
 class SharedEncodingTest {
-    private final SharedEncoding encodings = new SharedEncoding();
+    private final SharedEncoding<byte[]> encodings = new SharedEncoding<>();
 
     private byte[] encode(String text) {
         return encodings.of(text, value -> value.getBytes(StandardCharsets.UTF_8));

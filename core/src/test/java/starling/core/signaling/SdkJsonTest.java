@@ -34,6 +34,13 @@ class SdkJsonTest {
         assertSame(json, CPP.apply(json));
     }
 
+    @Test
+    void shouldRewriteOnceForAllReceivers() {
+        String json = '"' + "\\ud83d\\ude00".repeat(100) + '"';
+
+        assertSame(CPP.apply(json), SdkJson.of("Sora Unity SDK 2025.2.0").apply(json));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"Sora JavaScript SDK 2025.2.0", "Sora Android SDK 2025.2.0", ""})
     void shouldChangeNothingForOtherClients(String soraClient) {

@@ -15,7 +15,7 @@ import starling.core.signaling.SignalingSession;
  * once. Thread safe.
  */
 final class DataChannelText {
-    private static final SharedEncoding SHARED = new SharedEncoding();
+    private static final SharedEncoding<byte[]> SHARED = new SharedEncoding<>();
     /** Each holds a quarter of a megabyte outside the heap; actors run on few threads. */
     private static final ThreadLocal<Deflater> DEFLATER = ThreadLocal.withInitial(Deflater::new);
     private static final ThreadLocal<Inflater> INFLATER = ThreadLocal.withInitial(Inflater::new);
