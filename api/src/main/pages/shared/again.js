@@ -1,5 +1,5 @@
-// A browser gives up what it is loading when its network changes, and a page that lacks one of its modules does nothing at all. So this is
-// no module. It loads the page again, and waits longer each time, since one change of the network brings others.
+// Reloads the page if one of its modules was lost, as happens when the network changes during loading. This is a classic script, because no
+// module runs in that case. The pauses grow, since network changes come in bursts.
 
 {
   const PAUSES = [1000, 2000, 4000];

@@ -399,7 +399,7 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
         answerWaiting();
     }
 
-    /** Its node was back before it was missed. */
+    /** The node restarted before the cluster noticed that its previous process had ended. */
     private void replaced(NodeRef predecessor) {
         streams.close(predecessor);
         desk.gone(predecessor);

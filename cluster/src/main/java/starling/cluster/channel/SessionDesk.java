@@ -180,7 +180,7 @@ final class SessionDesk {
         send.accept(node, new HubNews.Seats(branch.life, branch.report, given, refused));
     }
 
-    /** How many members the branches have whose seats are not known yet: a branch tells them behind its summary. */
+    /** Counts the members of nodes that have sent their summary but not yet the report with their seats. */
     private int unreported() {
         return book.branches().stream().filter(held -> {
             Branch branch = branches.get(held.node());

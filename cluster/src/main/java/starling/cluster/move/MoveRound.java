@@ -38,7 +38,7 @@ public final class MoveRound {
     static final long OVERDUE_NANOS = Duration.ofSeconds(2).toNanos();
     static final long AGAIN_NANOS = Duration.ofMillis(500).toNanos();
     /**
-     * For a client that does not follow, where it is cut otherwise, and for a silent node, where no other one is wanted. Either may only have been
+     * Attempts for a client that does not follow a drain, and for a target that does not answer an ordered move. Either may only have been
      * slow, as a node is with its first calls.
      */
     static final int ATTEMPTS = 3;

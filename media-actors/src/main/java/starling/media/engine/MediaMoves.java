@@ -17,13 +17,13 @@ public interface MediaMoves {
     CompletionStage<Optional<ExpectedMedia>> announce(ConnectionId connection);
 
     /**
-     * On the next node: completes when its loop has closed what it was told to of this connection, as the session of an attempt before; at once
-     * if the loop does not keep up.
+     * On the next node: completes when the loop has run the commands already queued for this connection, such as closing the session of an
+     * earlier attempt. Completes at once if the loop's queue is full.
      */
     CompletionStage<?> vacated(ConnectionId connection);
 
     /**
-     * There: opens a session that sends nothing but checks, and answers none.
+     * On the next node: opens a session that sends nothing but checks, and answers none.
      *
      * @throws IllegalStateException if the connection has one here, or the loop does not keep up: nothing was opened
      */

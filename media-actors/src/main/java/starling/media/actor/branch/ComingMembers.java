@@ -19,7 +19,7 @@ import starling.media.move.ChannelTies;
 
 /** Members that move to this branch from other nodes. Bounded by the node's limit of connections. Part of {@link BranchActor}. */
 final class ComingMembers {
-    /** So long one waits for the branch to be ready. Longer than its node waits, which asks again after silence, and not after a refusal. */
+    /** How long a member waits for this channel. Longer than the source node's timeout, because that node retries after a timeout but not after a refusal. */
     static final Duration PATIENCE = Duration.ofSeconds(7);
 
     private record Waiting(MemberMove.Expect member, long sinceNanos) {}
