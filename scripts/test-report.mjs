@@ -1,5 +1,5 @@
 // Sums up Surefire's reports at the end of scripts/test: the slowest classes, each failure with its log, and the totals.
-// Arguments: the source tree, the exit code of Maven, the exit code of scripts/lint.
+// Arguments: the source tree, the exit code of Maven, the exit code of scripts/lint, the tier.
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,7 +13,11 @@ const LINE_CHARACTERS = 500;
 const MESSAGE_LINES = 40;
 const ENTITIES = { lt: '<', gt: '>', amp: '&', quot: '"', apos: "'" };
 
-function modules(root) {
+const [root, build, lint, tier] = process.argv.slice(2);
+// A named test alone is run with its assertions on real time, which these tiers leave out.
+const TIER_OPTIONS = { quick: ' -Dstarling.timing=false', ci: ' --ci' };
+
+function modules() {
   return [...readFileSync(join(root, 'pom.xml'), 'utf8').matchAll(/<module>(.*?)<\/module>/g)].map(([, name]) => name);
 }
 
@@ -45,8 +49,8 @@ function readSuite(module, directory, file) {
   return { name, seconds: number('time'), tests: number('tests'), failed: number('failures') + number('errors'), skipped: number('skipped'), failures };
 }
 
-function readSuites(root) {
-  return modules(root).flatMap((module) => {
+function readSuites() {
+  return modules().flatMap((module) => {
     const directory = join(root, module, 'target/surefire-reports');
     const files = existsSync(directory) ? readdirSync(directory) : [];
     return files.filter((file) => /^TEST-.*\.xml$/.test(file)).map((file) => readSuite(module, directory, file));
@@ -69,11 +73,10 @@ function printFailure({ module, suite, test, trace, output }, index) {
     console.log(`    ${line.slice(0, LINE_CHARACTERS)}`);
   }
   const method = /^\w+/.exec(test)?.[0];
-  console.log(`    Again: scripts/test -pl ${module} -am '-Dtest=${suite}${method ? `#${method}` : ''}'`);
+  console.log(`    Again: scripts/test${TIER_OPTIONS[tier] ?? ''} -pl ${module} -am '-Dtest=${suite}${method ? `#${method}` : ''}'`);
 }
 
-const [root, build, lint] = process.argv.slice(2);
-const suites = readSuites(root);
+const suites = readSuites();
 const sum = (field) => suites.reduce((total, suite) => total + suite[field], 0);
 
 console.log('The slowest test classes, in seconds:');

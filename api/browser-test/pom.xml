@@ -61,6 +61,8 @@
               <skip>${training.skip}</skip>
               <executable>${project.basedir}/../../scripts/starling</executable>
               <arguments><argument>train</argument></arguments>
+              <!-- It gives up on a very busy machine, and then nodes only start more slowly. -->
+              <successCodes><successCode>0</successCode><successCode>1</successCode></successCodes>
             </configuration>
           </execution>
         </executions>

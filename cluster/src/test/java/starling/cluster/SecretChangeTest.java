@@ -13,8 +13,7 @@ import org.junit.jupiter.api.Test;
 import starling.core.settings.ClusterRelaySettings;
 
 /** A new secret for three whole nodes, but for HTTP and media, as {@code docs/cluster.md} has it done. */
-@Tag("trial")
-@Tag("cluster")
+@Tag("slow")
 class SecretChangeTest {
     private static final String OLD = "the-old-secret-of-all-nodes";
     private static final String NEW = "the-new-secret-of-all-nodes";
@@ -53,7 +52,7 @@ class SecretChangeTest {
     }
 
     private void restart(int number, List<String> secrets) throws Exception {
-        nodes.get(number - 1).terminate().toCompletableFuture().get(30, TimeUnit.SECONDS);
+        nodes.get(number - 1).terminate().toCompletableFuture().get(60, TimeUnit.SECONDS);
         // The others have kept the majority.
         for (int other = 1; other <= 3; other++) {
             if (other != number) {

@@ -15,6 +15,7 @@ class BadNetworkTest {
     private static final int LOW_KBPS = 200;
 
     private static LossyRelay relay(Stage stage, LossyRelay.Direction direction, double loss) throws IOException {
+        System.out.println("seed " + SEED);
         return stage.closeAfterTest(new LossyRelay(stage.cluster().mediaAddresses(),
                 new LossyRelay.Impairment(direction, loss, 0), SEED));
     }

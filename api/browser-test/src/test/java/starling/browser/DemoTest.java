@@ -18,6 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,9 +59,11 @@ class DemoTest {
 
     /** Set while a demo of ours may run; also for the case that the tests are ended from outside. */
     private Thread stop;
+    private List<LogTail> tails = List.of();
 
     @AfterEach
     void stop() {
+        tails.forEach(LogTail::freeze);
         if (stop != null) {
             Runtime.getRuntime().removeShutdownHook(stop);
             stopDemo();
@@ -77,11 +81,13 @@ class DemoTest {
     }
 
     @Test
-    void shouldCarryAHundredConnectionsLoseANodeAndLeaveNothingBehind(Stage stage) throws Exception {
+    void shouldCarryTheLoadToolLoseANodeAndLeaveNothingBehind(Stage stage) throws Exception {
         assumeTrue(demoProcesses().isEmpty() && portsAreFree(), "a demo or something else has the demo's ports");
         stop = new Thread(DemoTest::stopDemo, "demo-stop");
         Runtime.getRuntime().addShutdownHook(stop);
 
+        tails = IntStream.rangeClosed(1, NODES)
+                .mapToObj(node -> LogTail.follow(Directories.root().resolve(".demo/node-0" + node))).toList();
         // The kernel may lend the default, 49010, to an outgoing connection of another test.
         Finished started = script("demo", "--detach", "--set",
                 "cluster_listen_min_port=" + FreePorts.freePorts(Cluster.PORTS, NODES));
@@ -94,12 +100,13 @@ class DemoTest {
         assertTrue(again.output().contains("already running"), again.output());
         assertEquals(processes, demoProcesses());
 
-        if (Timing.isJudged()) { // the load tool fails if a packet is lost or late
-            Finished load = script("load", "--url=ws://127.0.0.1:5000/signaling",
-                    "--url=ws://127.0.0.2:5000/signaling", "--url=ws://127.0.0.3:5000/signaling", "--channels=10",
-                    "--receivers=9", "--video-kbps=300", "--seconds=5");
-            assertEquals(0, load.exitCode(), load.output());
-        }
+        int channels = Timing.isJudged() ? 10 : 1;
+        Finished load = script("load", "--url=ws://127.0.0.1:5000/signaling", "--url=ws://127.0.0.2:5000/signaling",
+                "--url=ws://127.0.0.3:5000/signaling", "--channels=" + channels, "--receivers=9", "--video-kbps=300",
+                "--seconds=5", "--join-timeout=120", "--json");
+        assertTrue(Pattern.compile("\"joined\" ?: ?" + 10 * channels + ",").matcher(load.output()).find(),
+                load.output());
+        Timing.judge(load.exitCode() == 0, load.output()); // it fails if a packet is lost or late
 
         stopOneAndWatch(stage);
 

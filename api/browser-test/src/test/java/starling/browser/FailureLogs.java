@@ -1,6 +1,5 @@
 package starling.browser;
 
-import java.io.IOException;
 import java.time.Instant;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -14,7 +13,6 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  */
 public final class FailureLogs implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
     private static final ExtensionContext.Namespace NAMESPACE = ExtensionContext.Namespace.create(FailureLogs.class);
-    private static final int LINES = 20;
 
     private static final class LastLines extends Exception {
         LastLines(String text) {
@@ -33,20 +31,14 @@ public final class FailureLogs implements BeforeAllCallback, BeforeEachCallback,
     }
 
     @Override
-    public void afterEach(ExtensionContext context) throws IOException {
-        Throwable failure = context.getExecutionException().orElse(null);
-        if (failure == null) {
-            return;
-        }
-        for (NodeProcess node : NodeProcess
-                .runningSince(context.getStore(NAMESPACE).get(Instant.class, Instant.class))) {
-            failure.addSuppressed(
-                    new LastLines(node.address().name() + "\n" + String.join("\n", NodeLogs.last(node, LINES))));
-        }
+    public void afterEach(ExtensionContext context) {
+        Instant began = context.getStore(NAMESPACE).get(Instant.class, Instant.class);
+        context.getExecutionException().ifPresent(failure -> LogTail.runningSince(began)
+                .forEach(tail -> failure.addSuppressed(new LastLines(tail.text()))));
     }
 
     @Override
-    public void afterAll(ExtensionContext context) throws IOException {
+    public void afterAll(ExtensionContext context) {
         afterEach(context);
     }
 }

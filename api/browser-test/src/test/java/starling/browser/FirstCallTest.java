@@ -28,6 +28,7 @@ class FirstCallTest {
         starter.environment().put("TMPDIR", temporary.toString());
         Process demo = starter.redirectErrorStream(true).start();
         List<ProcessHandle> started;
+        List<LogTail> tails = List.of();
         try {
             List<String> printed = demo.inputReader(StandardCharsets.UTF_8).lines()
                     .takeWhile(line -> !line.equals("ready")).toList();
@@ -35,6 +36,9 @@ class FirstCallTest {
                     .orElseThrow(() -> new AssertionError(printed))
                     .replaceFirst(".* ", "");
             started = demo.descendants().toList();
+            try (Stream<Path> work = Files.list(temporary)) {
+                tails = work.map(LogTail::follow).toList();
+            }
             Browser browser = Guest.browser(stage, dir);
 
             Guest ada = Guest.at(browser, link).join("Ada");
@@ -45,6 +49,7 @@ class FirstCallTest {
             ada.reader().use("#chat-button").write("#say-text", "hello");
             grace.reader().use("#chat-button").reads("#said p", "hello");
         } finally {
+            tails.forEach(LogTail::freeze);
             demo.destroy();
             assertTrue(demo.waitFor(1, TimeUnit.MINUTES));
         }

@@ -11,12 +11,10 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
 /** One Starling node: a process started with scripts/starling, as an operator starts it. */
@@ -27,19 +25,19 @@ final class NodeProcess {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Set<String> UNFINISHED = Set.of("ClusterNodeUnreachable", "ClusterOutcomeUnknown",
             "ClusterJoinTimeout", "ClusterOperationInProgress", "ClusterNoMajority");
-    private static final List<NodeProcess> STARTED = new CopyOnWriteArrayList<>();
 
     private final NodeAddress address;
     private final Path directory;
     private final Path program;
     private final Process process;
-    private volatile Instant stopped = Instant.MAX;
+    private final LogTail tail;
 
     private NodeProcess(NodeAddress address, Path directory, Path program, Process process) {
         this.address = address;
         this.directory = directory;
         this.program = program;
         this.process = process;
+        this.tail = LogTail.follow(directory);
     }
 
     static NodeProcess start(NodeAddress address, Path directory) throws IOException {
@@ -66,18 +64,7 @@ final class NodeProcess {
         NodeProcess node = new NodeProcess(address, directory, program, process);
         // Whoever ends the tests before their time ends the nodes, too.
         Runtime.getRuntime().addShutdownHook(new Thread(node::kill, "node-killer"));
-        STARTED.add(node);
         return node;
-    }
-
-    /** The nodes of all tests that were not yet stopped or killed at that moment. */
-    static List<NodeProcess> runningSince(Instant moment) {
-        return STARTED.stream().filter(node -> node.stopped.isAfter(moment)).toList();
-    }
-
-    /** When a test first stopped or killed it; {@link Instant#MAX} before. */
-    Instant stopped() {
-        return stopped;
     }
 
     /** Nodes of a test live for too short a time to get back what the better compiler costs. */
@@ -269,7 +256,7 @@ final class NodeProcess {
 
     /** Asks the node to end. */
     void stop() {
-        noteStop();
+        tail.freeze();
         process.destroy();
     }
 
@@ -281,12 +268,8 @@ final class NodeProcess {
         }
     }
 
-    private void noteStop() {
-        stopped = stopped.equals(Instant.MAX) ? Instant.now() : stopped;
-    }
-
     void kill() {
-        noteStop();
+        tail.freeze();
         process.descendants().forEach(ProcessHandle::destroyForcibly);
         process.destroyForcibly();
     }

@@ -18,42 +18,38 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Stage.Extension.class)
 class NodeReplacementTest {
     @Test
-    void shouldDrainOneNodeAndReplaceAnotherThatDied(Stage stage) throws Exception {
+    void shouldMoveACallDrainANodeAndReplaceOneThatDied(Stage stage) throws Exception {
         try (Cluster cluster = Cluster.start("replacement", "127.0.53.", MovingCall.SETTINGS)) {
             MovingCall call = new MovingCall(stage.channel(), cluster.signalingUrl(1), stage.participant(),
                     stage.participant(), UnaryOperator.identity());
-            NodeProcess drained = cluster.nodeOf(call.people.get(0).served());
+            NodeProcess survivor = cluster.node(cluster.nodeOf(call.people.get(0).served()).address().number() % 3 + 1);
 
-            NodeProcess target = drain(cluster, drained, call);
-            assertEquals(0, drained.command("drain", "--cancel").waitFor());
-            kill(cluster, target, call);
-            replace(cluster, target, drained);
+            survivor.takeOver(Driver.parameters().put("channel_id", call.channel));
+            call.goOn();
+            call.assertNothingNoticed();
+
+            drain(survivor);
+            call.people.forEach(Participant::leave);
+            Participant.Join again = Participant.options("sendrecv", stage.channel(), cluster.signalingUrls());
+            call.people.forEach(person -> person.join(again));
+            NodeProcess victim = cluster.nodeOf(call.people.get(0).served());
+            assertNotEquals(survivor, victim, "a drained node takes no call");
+            assertEquals(0, survivor.command("drain", "--cancel").waitFor());
+
+            victim.kill();
+            victim.awaitStopped();
+            call.people.forEach(person -> person.rejoin(again, MovingCall.LIMIT));
+            call.goOn();
+            call.people.forEach(Participant::leave);
+
+            replace(cluster, victim, survivor);
         }
     }
 
-    /** Returns the node that has the call afterwards. */
-    private static NodeProcess drain(Cluster cluster, NodeProcess node, MovingCall call) throws Exception {
+    /** On a busy machine a drain closes clients that are too slow to move, so only {@link DrainByMovingTest} asserts that it closes none. */
+    private static void drain(NodeProcess node) throws Exception {
         assertEquals(0, node.drain("--move", 120), Files.readString(node.directory().resolve("drain.log")));
-
-        call.goOn();
-        call.assertNothingNoticed();
-        String host = call.people.get(0)
-                .until("r.transport && r.transport.address !== '" + node.address().host() + "'", MovingCall.LIMIT)
-                .at("/transport/address").asText();
-        return cluster.node(Integer.parseInt(host.replaceAll(".*\\.", "")));
-    }
-
-    private static void kill(Cluster cluster, NodeProcess node, MovingCall call) throws Exception {
-        node.kill();
-        node.awaitStopped();
-
-        Participant.Join again = Participant.options("sendrecv", call.channel, cluster.signalingUrls());
-        for (Participant person : call.people) {
-            person.rejoin(again, MovingCall.LIMIT);
-            assertNotEquals(node.address().signalingUrl(), person.served());
-        }
-        call.goOn();
-        call.people.forEach(Participant::leave);
+        assertEquals(0, node.operation("Sora_20171010.GetStatsReport", "").path("total_ongoing_connections").asInt(-1));
     }
 
     private static void replace(Cluster cluster, NodeProcess dead, NodeProcess contact) throws Exception {

@@ -59,6 +59,11 @@ class PagesTest {
     }
 
     @Test
+    void shouldLoadTheCallPageAgainIfAModuleWasLost(Stage stage) {
+        shouldComeUpAlthoughAModuleWasLostTwice(false, "call/", "#audio", "ミュート", stage);
+    }
+
+    @Test
     @Tag("trial")
     @Tag("pages")
     void shouldFoldTheFormOfTheDevtoolsAwayAndKeepTheFocus(Stage stage) {
