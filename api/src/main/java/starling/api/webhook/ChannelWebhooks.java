@@ -114,7 +114,7 @@ public final class ChannelWebhooks implements AutoCloseable {
         try {
             Outbox outbox = Outbox.start(store, new OutboxReceiver(delivery::headers,
                     message -> client.post(url, message.headers(), message.body()), delivery),
-                    settings.eventWebhook().workers(), Outbox.Limits.STANDARD, Clocks.SYSTEM.steady());
+                    settings.eventWebhook().workers(), Outbox.Limits.STANDARD, Clocks.SYSTEM);
             counters.outboxTells(outbox::value);
             return outbox;
         } catch (IOException e) {

@@ -16,6 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import starling.cluster.journal.OutboxStore;
 import starling.core.id.ChannelId;
+import starling.media.port.Clocks;
 
 /**
  * Queues that outlive the process: a message is stored first, then posted until it is answered 2xx, then removed. A crash in
@@ -85,9 +86,10 @@ final class Outbox implements MessageQueues {
      * @param store is closed by {@link #close}
      * @throws IOException if it cannot be read
      */
-    static Outbox start(OutboxStore store, OutboxReceiver receiver, int workers, Limits limits, InstantSource clock)
+    static Outbox start(OutboxStore store, OutboxReceiver receiver, int workers, Limits limits, Clocks clocks)
             throws IOException {
-        Outbox outbox = new Outbox(store, receiver, workers, limits, clock);
+        // Steady, so that no event expires because the system clock is set.
+        Outbox outbox = new Outbox(store, receiver, workers, limits, clocks.steady());
         store.scan((id, lane, size) -> outbox.book.add(id, Math.floorMod(lane, OutboxBook.LANES), size));
         if (outbox.book.messages() > 0) {
             LOG.info("OUTBOX | {} events of an earlier life wait for their receiver", outbox.book.messages());

@@ -45,6 +45,7 @@ import starling.core.settings.EventWebhookSettings;
 import starling.core.settings.JournalSettings;
 import starling.core.settings.WebhookSettings;
 import starling.media.port.ChannelReport;
+import starling.media.port.Clocks;
 import starling.media.port.ConnectionFacts;
 import starling.media.port.MediaMeter;
 
@@ -167,7 +168,7 @@ class EventBurstTest {
                     new NodeName("node-01@127.0.0.1")),
                     new OutboxReceiver(delivery::headers,
                             message -> client.post(url, message.headers(), message.body()), delivery),
-                    5, Outbox.Limits.STANDARD, InstantSource.system());
+                    5, Outbox.Limits.STANDARD, Clocks.SYSTEM);
         } catch (IOException e) {
             throw new AssertionError(e);
         }

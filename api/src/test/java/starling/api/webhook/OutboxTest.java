@@ -37,6 +37,7 @@ import starling.cluster.node.NodeName;
 import starling.core.id.ChannelId;
 import starling.core.settings.JournalSettings;
 import starling.core.settings.WebhookSettings;
+import starling.media.port.Clocks;
 
 /** The outbox over a real file, to a real HTTP server. */
 @Tag("slow")
@@ -52,7 +53,8 @@ class OutboxTest {
 
     private final BlockingQueue<JsonNode> errors = new LinkedBlockingQueue<>();
     private final AtomicReference<Instant> now = new AtomicReference<>(Instant.parse("2026-11-23T10:00:00Z"));
-    private InstantSource clock = now::get;
+    private volatile InstantSource clock = now::get;
+    private volatile Duration clockSetBy = Duration.ZERO;
     private Outbox.Limits limits = new Outbox.Limits(Outbox.Limits.STANDARD.stored(),
             Outbox.Limits.STANDARD.unstored(), SHORT);
     private WebhookCounters counters = new WebhookCounters();
@@ -158,7 +160,7 @@ class OutboxTest {
         CountDownLatch writes = new CountDownLatch(1);
         CountDownLatch slow = new CountDownLatch(1);
         AtomicBoolean interrupted = new AtomicBoolean();
-        clock = () -> {
+        InstantSource blocking = () -> {
             writes.countDown();
             try {
                 slow.await();
@@ -169,6 +171,7 @@ class OutboxTest {
         };
         try (EventReceiver receiver = new EventReceiver(body -> 200)) {
             start(receiver);
+            clock = blocking;
             send("room", 0);
             assertTrue(writes.await(20, TimeUnit.SECONDS));
 
@@ -211,6 +214,24 @@ class OutboxTest {
             await("the next", LIMIT, () -> counters.value(WebhookCounter.EVENT_SUCCESSFUL) == 1);
             assertEquals(1, counters.value(WebhookCounter.EVENT_DROPPED));
             assertTrue(errors.stream().anyMatch(line -> line.path("error").asText().equals("EXPIRED")));
+        }
+    }
+
+    @Test
+    void shouldExpireNothingWhenTheSystemClockIsSetForward() throws Exception {
+        // An event's age is checked when it fails, so one more failure follows.
+        AtomicInteger later = new AtomicInteger();
+        try (EventReceiver receiver = new EventReceiver(
+                body -> clockSetBy.isZero() || later.getAndIncrement() == 0 ? 503 : 200)) {
+            start(receiver);
+            send("room", 0, 1);
+            await("a failure", LIMIT, () -> counters.value(WebhookCounter.EVENT_FAILED) > 0);
+
+            clockSetBy = Duration.ofDays(2);
+
+            await("an empty outbox", LIMIT, () -> counters.value(WebhookCounter.EVENT_SUCCESSFUL)
+                    + counters.value(WebhookCounter.EVENT_DROPPED) == 2);
+            assertEquals(0, counters.value(WebhookCounter.EVENT_DROPPED));
         }
     }
 
@@ -342,7 +363,8 @@ class OutboxTest {
                     try {
                         made.add(Outbox.start(store, new OutboxReceiver(own::headers,
                                 message -> client.post(receiver.url(), message.headers(), message.body()), own), 5,
-                                limits, clock));
+                                limits, new Clocks(() -> TimeUnit.MILLISECONDS.toNanos(clock.millis()),
+                                        () -> now.get().plus(clockSetBy))));
                         return made.get(0);
                     } catch (java.io.IOException e) {
                         throw new AssertionError(e);
