@@ -129,6 +129,7 @@ final class ReleasedPrograms implements AutoCloseable {
         ObjectNode known = JSON.createObjectNode().put("node_name", nodes.get(1).address().name())
                 .put("contact_node_name", node().address().name()).put("ip_address", "127.0.0.1")
                 .put("spotlight_number", 2);
+        known.put("locked", false); // a locked channel would keep out the people whom later calls disconnect
         known.putArray("node_name_list").add(node().address().name());
         if (channel.isEmpty()) {
             return known;
