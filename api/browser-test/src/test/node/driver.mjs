@@ -42,6 +42,9 @@ function firefoxOptions(args) {
   return { firefoxUserPrefs: { ...FIREFOX_PREFERENCES, ...permitted }, args: args.filter((one) => one !== LOOPBACK) };
 }
 
+// Only for what hangs: a node that has just started can need half a minute for its first page on a busy machine.
+const TIMEOUT_MILLISECONDS = 120_000;
+
 const browsers = new Map();
 const pages = new Map();
 
@@ -63,7 +66,7 @@ const commands = {
       ? [firefox, { channel: 'moz-firefox', ...firefoxOptions(args) }]
       : [chromium, { args: [...CHROMIUM_ARGUMENTS, ...args] }];
     const server = await type.launchServer({
-      executablePath: executable, headless: true, handleSIGINT: false, handleSIGTERM: false, timeout: 60_000, ...specific,
+      executablePath: executable, headless: true, handleSIGINT: false, handleSIGTERM: false, timeout: TIMEOUT_MILLISECONDS, ...specific,
     });
     browsers.set(browser, { server, client: await type.connect(server.wsEndpoint()) });
     return { pid: server.process().pid, version: browsers.get(browser).client.version() };
@@ -84,7 +87,7 @@ const commands = {
   async open({ browser, page: name, url, width, height }) {
     const context = await browsers.get(browser).client.newContext({ viewport: { width, height } });
     const opened = await context.newPage();
-    opened.setDefaultTimeout(30_000);
+    opened.setDefaultTimeout(TIMEOUT_MILLISECONDS);
     const console_ = [];
     opened.on('console', (message) => console_.push(`${message.type()}: ${message.text()}`));
     opened.on('pageerror', (error) => console_.push(`error: ${error.stack}`));

@@ -290,6 +290,8 @@ async function newConnection(options) {
     simulcastRequestRid: options.simulcastRequestRid,
     audioStreamingLanguageCode: options.language,
     dataChannelSignaling: options.dataChannelSignaling, ignoreDisconnectWebSocket: options.ignoreDisconnectWebSocket,
+    // By default the SDK gives a node 3 s to accept its WebSocket.
+    signalingCandidateTimeout: 60_000,
     dataChannels: options.messages };
   if (options.role !== 'recvonly' && video) {
     Object.assign(wanted, options.codec && { videoCodecType: options.codec }, options.bitrate && { videoBitRate: options.bitrate });

@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** The Node.js process that drives the browsers (src/test/node/driver.mjs): commands out, answers in, a line each. */
 final class Driver implements AutoCloseable {
-    private static final long COMMAND_TIMEOUT_SECONDS = 90;
+    private static final long COMMAND_TIMEOUT_SECONDS = 180;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Process process;
