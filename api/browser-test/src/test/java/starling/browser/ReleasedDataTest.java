@@ -62,6 +62,14 @@ class ReleasedDataTest {
         });
     }
 
+    @ParameterizedTest
+    @CsvFileSource(resources = "/released/trials.csv", numLinesToSkip = 1)
+    @Tag("trial")
+    @Tag("cluster")
+    void shouldOpenOlderDataWhole(String data, int events, int vanished, int recordings) throws Exception {
+        shouldOpenWhole(data, events, vanished, recordings);
+    }
+
     private static Path unpack(String data) throws IOException, InterruptedException, URISyntaxException {
         Path state = Directories.module().resolve("target/released").resolve(data);
         Cluster.delete(state);
