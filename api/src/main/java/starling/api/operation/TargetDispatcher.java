@@ -125,7 +125,9 @@ public final class TargetDispatcher {
         if (body.isEmpty()) {
             return run(operation, JsonNodeFactory.instance.objectNode(), caller);
         }
-        Optional<JsonNode> json = RequestBody.parse(body.get());
+        Optional<JsonNode> json = RequestBody.parse(body.get())
+                // Generated clients, such as Go's, write absent parameters as null.
+                .map(given -> given.isNull() ? JsonNodeFactory.instance.objectNode() : given);
         if (json.isEmpty()) {
             return done(ApiAnswer.error(DispatchError.INVALID_JSON, JsonNodeFactory.instance.arrayNode()
                     .add(JsonNodeFactory.instance.objectNode().put("invalid", "parse").put("message",

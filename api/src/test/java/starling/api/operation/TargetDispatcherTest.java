@@ -28,6 +28,8 @@ class TargetDispatcherTest {
                     Parameters.of(new Parameters.Parameter("name", Parameters.Type.STRING),
                             new Parameters.Parameter("list", Parameters.Type.STRINGS)),
                     TargetDispatcherTest::done),
+            Operation.changing("Sora_20990101.Optional",
+                    Parameters.of(Parameters.Parameter.optional("name", Parameters.Type.STRING)), TargetDispatcherTest::done),
             Operation.changing("Sora_20990101.Crash", Parameters.NONE, p -> {
                 throw new IllegalStateException("made for this test");
             }), Operation.changing("Sora_20990101.Refused", Parameters.NONE, p -> CompletableFuture.failedFuture(
@@ -80,6 +82,15 @@ class TargetDispatcherTest {
         assertEquals(data, reason.get("data").toString().replace('"', '\''));
         assertEquals(path, reason.get("path").toString().replace('"', '\''));
         assertEquals(true, reason.get("schema").isObject());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Optional, 200", "Named, 400", "Plain, 400"})
+    void shouldTakeTheBodyNullForAnEmptyObject(String operation, String status) {
+        String answer = answer("POST", "Sora_20990101." + operation, "null\n");
+
+        assertEquals(answer("POST", "Sora_20990101." + operation, "{}"), answer);
+        assertEquals(status, answer.substring(0, 3));
     }
 
     @Test

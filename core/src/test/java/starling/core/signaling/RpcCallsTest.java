@@ -38,6 +38,13 @@ class RpcCallsTest {
     }
 
     @Test
+    void shouldTakeNullForNoParams() {
+        Effect.Call call = (Effect.Call) calls.read(request(NAME, "").replace("{\"key\":\"k\"}", "null"), 0).get(0);
+
+        assertEquals("{}", call.params().toString());
+    }
+
+    @Test
     void shouldAllowAMethodThatTheWebhookNamesByItsOlderName() {
         assertEquals(Effect.Call.class,
                 new RpcCalls(List.of(OLDER_NAME), 0).read(request(NAME, ""), 0).get(0).getClass());
