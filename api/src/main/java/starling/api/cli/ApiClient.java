@@ -14,10 +14,11 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
+import starling.api.outgoing.HttpClients;
 import starling.cluster.ClusterOperations;
 import starling.cluster.node.NodeName;
+import starling.core.settings.UrlHost;
 
 /** Calls the HTTP API of one node. */
 final class ApiClient {
@@ -30,7 +31,7 @@ final class ApiClient {
 
     private final URI api;
     private final Optional<String> token;
-    private final HttpClient http = HttpClient.newBuilder().connectTimeout(CONNECT_LIMIT).build();
+    private final HttpClient http = HttpClients.builder().connectTimeout(CONNECT_LIMIT).build();
     /** Empty: whichever answers, or the right one has. */
     private Optional<String> expected;
 
@@ -66,7 +67,7 @@ final class ApiClient {
     /** Of this machine, on the way to the node. If that is here, the way to its name, by which other nodes come, too. */
     InetAddress ownAddress() throws CommandException {
         try (DatagramSocket way = new DatagramSocket()) {
-            InetAddress node = InetAddress.getByName(api.getHost());
+            InetAddress node = InetAddress.getByName(UrlHost.of(api).orElseThrow().name());
             Optional<NodeName> name = node.isLoopbackAddress() ? NodeName.parse(nodeName("")) : Optional.empty();
             way.connect(new InetSocketAddress(name.isPresent() ? InetAddress.getByName(name.get().address()) : node,
                     ANY_PORT));
@@ -78,7 +79,7 @@ final class ApiClient {
     }
 
     private String nodeName(String untold) throws CommandException {
-        return read(send(request(api.resolve("/health")).GET().build())).path("node_name").asText(untold);
+        return read(send(api.resolve("/health"), HttpRequest.newBuilder())).path("node_name").asText(untold);
     }
 
     /** Another node may have the port of one that does not run. It tells its name to who may call it. */
@@ -115,23 +116,16 @@ final class ApiClient {
 
     /** To the node called, and to another one it names: newer JDKs follow there, but without the token. */
     private HttpResponse<String> send(URI node, String target, Optional<ObjectNode> body) throws CommandException {
-        return send(request(node).header("x-sora-target", target)
+        return send(node, HttpRequest.newBuilder().header("x-sora-target", target)
                 .POST(body.map(json -> HttpRequest.BodyPublishers.ofString(json.toString()))
-                        .orElseGet(HttpRequest.BodyPublishers::noBody))
-                .build());
-    }
-
-    private HttpRequest.Builder request(URI uri) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(uri).timeout(ANSWER_LIMIT);
-        token.ifPresent(text -> request.header("authorization", "Bearer " + text));
-        return request;
+                        .orElseGet(HttpRequest.BodyPublishers::noBody)));
     }
 
     private static URI elsewhere(HttpResponse<String> answer) throws CommandException {
         String location = answer.headers().firstValue("location").orElse("");
         try {
             URI uri = URI.create(location);
-            if (uri.getHost() != null && List.of("http", "https").contains(uri.getScheme())) {
+            if (UrlHost.isCallable(uri)) {
                 return uri;
             }
         } catch (IllegalArgumentException e) {
@@ -150,9 +144,10 @@ final class ApiClient {
         }
     }
 
-    private HttpResponse<String> send(HttpRequest request) throws CommandException {
+    private HttpResponse<String> send(URI url, HttpRequest.Builder request) throws CommandException {
+        token.ifPresent(text -> request.header("authorization", "Bearer " + text));
         try {
-            return http.send(request, HttpResponse.BodyHandlers.ofString());
+            return http.send(HttpClients.build(request.timeout(ANSWER_LIMIT), url), HttpResponse.BodyHandlers.ofString());
         } catch (IOException e) {
             throw new CommandException(CommandException.FAILED,
                     api + " does not answer (expected: the API of a running node; listen_address and api_port, or --api)");

@@ -7,6 +7,7 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import starling.core.settings.UrlHost;
 
 /**
  * The commands of {@code scripts/starling} that talk to a running node: {@code status}, {@code cluster}, {@code drain}, {@code move}, {@code record}, {@code hls}, {@code why} and
@@ -99,7 +100,7 @@ public final class OperatorMain {
     private static URI url(String text) throws CommandException {
         try {
             URI uri = URI.create(text);
-            if (uri.getHost() != null && List.of("http", "https").contains(uri.getScheme())) {
+            if (UrlHost.isCallable(uri)) {
                 return uri.getPath().isEmpty() ? uri.resolve("/") : uri;
             }
         } catch (IllegalArgumentException e) {

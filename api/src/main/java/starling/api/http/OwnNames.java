@@ -6,11 +6,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import starling.core.settings.NodeSettings;
+import starling.core.settings.UrlHost;
 
 /**
  * The host names by which this node can be meant: those that its configuration and its machine say. No name server is asked, since whoever
@@ -24,9 +24,9 @@ final class OwnNames {
     static Set<String> of(NodeSettings settings) {
         Stream<String> urls = Stream.concat(settings.network().apiCorsOrigins().stream(),
                 Stream.of(settings.cluster().apiUrl(), settings.cluster().signalingUrl()));
-        return Stream.of(urls.map(url -> URI.create(url).getHost()), settings.media().turnFqdn().stream(),
+        return Stream.of(urls.flatMap(url -> UrlHost.of(URI.create(url)).stream()).map(UrlHost::name), settings.media().turnFqdn().stream(),
                 Stream.of(settings.nodeHost()), machine().stream())
-                .flatMap(names -> names).filter(Objects::nonNull).map(name -> name.toLowerCase(Locale.ROOT))
+                .flatMap(names -> names).map(name -> name.toLowerCase(Locale.ROOT))
                 .collect(Collectors.toUnmodifiableSet());
     }
 

@@ -29,6 +29,7 @@ import org.apache.hc.core5.ssl.SSLContexts;
 import org.apache.hc.core5.util.Timeout;
 import starling.core.id.SessionId;
 import starling.core.member.Member;
+import starling.core.settings.UrlHost;
 
 /**
  * HTTP/2 to the speech gateway, with prior knowledge or over TLS. Each request has a connection of its own: one that the gateway does not
@@ -54,8 +55,8 @@ final class GatewayClient implements AutoCloseable {
     GatewayClient(URI url, Optional<SSLContext> trust, Duration timeout) {
         boolean secure = url.getScheme().equals("https");
         this.url = url;
-        this.host = new HttpHost(url.getScheme(), url.getHost(),
-                url.getPort() >= 0 ? url.getPort() : secure ? 443 : 80);
+        UrlHost gateway = UrlHost.of(url).orElseThrow();
+        this.host = new HttpHost(url.getScheme(), gateway.name(), gateway.port() >= 0 ? gateway.port() : secure ? 443 : 80);
         this.timeout = Timeout.of(timeout);
         this.tls = secure
                 ? Optional.of(new H2ClientTlsStrategy(trust.orElseGet(SSLContexts::createSystemDefault),

@@ -26,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
+import starling.api.outgoing.HttpClients;
 import starling.api.tls.ClientTls;
 import starling.core.settings.WebhookSettings;
 import starling.core.settings.WebhookTlsSettings;
@@ -41,14 +42,6 @@ public final class WebhookClient implements AutoCloseable {
     static final int MAX_OUTSTANDING = 4096;
     private static final int THREADS = 4;
     private static final ObjectMapper MAPPER = new ObjectMapper();
-
-    static {
-        // An idle connection is given up before common receivers do (Node.js: 5 s): a request on one that is just being
-        // closed would be lost. The JDK knows no other way to say it, and its own default is 20 min.
-        if (System.getProperty("jdk.httpclient.keepalive.timeout") == null) {
-            System.setProperty("jdk.httpclient.keepalive.timeout", "2");
-        }
-    }
 
     private final HttpClient.Builder builder;
     /** Made for the first request: it has a thread of its own and takes a while, and many nodes have no webhook. */
@@ -79,7 +72,7 @@ public final class WebhookClient implements AutoCloseable {
             return thread;
         });
         threads.allowCoreThreadTimeOut(true);
-        builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
+        builder = HttpClients.builder().version(HttpClient.Version.HTTP_1_1)
                 .followRedirects(HttpClient.Redirect.NEVER).proxy(HttpClient.Builder.NO_PROXY).executor(threads);
         new ClientTls(ClientTls.WEBHOOKS, settings.tls()).context().ifPresent(builder::sslContext);
     }
@@ -107,11 +100,10 @@ public final class WebhookClient implements AutoCloseable {
      * future himself.
      */
     public CompletableFuture<WebhookAnswer> post(URI url, Map<String, String> headers, ObjectNode body) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(url).header("content-type", "application/json")
+        HttpRequest.Builder request = HttpRequest.newBuilder().header("content-type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofByteArray(bytes(body)));
         headers.forEach(request::header);
         authorization.ifPresent(value -> request.header("authorization", value));
-        HttpRequest built = request.build();
         HttpClient sender;
         try {
             sender = client();
@@ -122,7 +114,7 @@ public final class WebhookClient implements AutoCloseable {
             return CompletableFuture.failedFuture(new WebhookException(WebhookException.Kind.OVERLOADED,
                     "too many requests wait for their answers"));
         }
-        CompletableFuture<HttpResponse<byte[]>> exchange = sender.sendAsync(built,
+        CompletableFuture<HttpResponse<byte[]>> exchange = HttpClients.sendAsync(sender, request, url,
                 response -> new LimitedBody(MAX_ANSWER_BYTES));
         CompletableFuture<WebhookAnswer> timed = exchange
                 .thenApply(response -> new WebhookAnswer(response.statusCode(), response.body()))

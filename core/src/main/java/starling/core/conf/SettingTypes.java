@@ -21,6 +21,7 @@ import starling.core.settings.AddressRange;
 import starling.core.settings.ClusterSecretSettings;
 import starling.core.settings.IpLiteral;
 import starling.core.settings.UploadSettings;
+import starling.core.settings.UrlHost;
 import starling.core.text.Written;
 
 /** The types of values in {@code sora.conf} ({@code docs/configuration.md}). */
@@ -31,7 +32,7 @@ final class SettingTypes {
     private static final Pattern INTERVAL = Pattern
             .compile("([0-9][0-9_]{0,17}(?:\\.[0-9]{1,9})?)\\s*(ms|s|min|h)", Pattern.CASE_INSENSITIVE);
     private static final Pattern NODE_NAME = Pattern.compile("[A-Za-z0-9._-]{1,100}@([A-Za-z0-9._-]{1,150})");
-    private static final Pattern ORIGIN = Pattern.compile("https?://([A-Za-z0-9.-]+|\\[[0-9a-f:.]+])(:[0-9]{1,5})?");
+    private static final Pattern ORIGIN = Pattern.compile("https?://([A-Za-z0-9._-]+|\\[[0-9a-f:.]+])(:[0-9]{1,5})?");
     private static final Pattern FQDN = Pattern
             .compile("(?=.{1,253}$)[0-9A-Za-z-]{1,63}(\\.[0-9A-Za-z-]{1,63})*");
     private static final Pattern ONLY_DIGITS_AND_DOTS = Pattern.compile("[0-9.]+");
@@ -170,7 +171,7 @@ final class SettingTypes {
             String text = withSmallScheme(written);
             try {
                 URI uri = new URI(text);
-                boolean fits = text.length() <= MAX_TEXT && uri.getScheme() != null && uri.getHost() != null
+                boolean fits = text.length() <= MAX_TEXT && uri.getScheme() != null && UrlHost.of(uri).isPresent()
                         && schemes.contains(uri.getScheme());
                 return fits ? Optional.of(text) : Optional.empty();
             } catch (URISyntaxException e) {
@@ -194,13 +195,12 @@ final class SettingTypes {
 
     /** Where to post to. A password in it would be printed and logged. */
     static SettingType<URI> webhookUrl() {
-        return type("http or https URL with a host, without user and fragment", written -> {
+        return type("http or https URL with a host (no _ in it with https), without user and fragment", written -> {
             String text = withSmallScheme(written);
             try {
                 URI uri = new URI(text);
-                boolean fits = text.length() <= MAX_TEXT && uri.getHost() != null && uri.getRawUserInfo() == null
-                        && uri.getRawFragment() == null && uri.getPort() <= 65_535
-                        && ("http".equals(uri.getScheme()) || "https".equals(uri.getScheme()));
+                boolean fits = text.length() <= MAX_TEXT && UrlHost.isCallable(uri) && uri.getRawUserInfo() == null
+                        && uri.getRawFragment() == null;
                 return fits ? Optional.of(uri) : Optional.empty();
             } catch (URISyntaxException e) {
                 return Optional.empty();

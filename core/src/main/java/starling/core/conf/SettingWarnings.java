@@ -9,6 +9,7 @@ import starling.core.settings.ClusterSettings;
 import starling.core.settings.IpLiteral;
 import starling.core.settings.NetworkSettings;
 import starling.core.settings.NodeSettings;
+import starling.core.settings.UrlHost;
 
 /** What an operator may not have meant; a node starts with it all the same. */
 public final class SettingWarnings {
@@ -37,6 +38,12 @@ public final class SettingWarnings {
                             + network.apiAddress().getHostAddress() + " (api_loopback_address_only)"));
         }
         ClusterSettings cluster = settings.cluster();
+        // Akka parses the addresses of other nodes with URI.
+        if (cluster.enabled() && URI.create("//" + settings.nodeHost()).getHost() == null) {
+            warnings.add(new SettingWarning("CLUSTER-NODE-NAME", "node_name = " + settings.nodeName()
+                    + ": no cluster can form with this host name (expected: an IP address, or a name without _ whose last"
+                    + " part begins with a letter, such as a network alias of the container)"));
+        }
         if (cluster.open()) {
             warnings.add(new SettingWarning("CLUSTER-OPEN",
                     "cluster = true without cluster_secret: whoever reaches " + settings.nodeHost() + ":"
@@ -60,7 +67,7 @@ public final class SettingWarnings {
         if (!settings.cluster().enabled() || !settings.network().apiAddress().isLoopbackAddress()) {
             return false;
         }
-        String host = URI.create(settings.cluster().apiUrl()).getHost();
+        String host = UrlHost.of(URI.create(settings.cluster().apiUrl())).orElseThrow().name();
         return !host.equals("localhost") && !host.matches("127(\\.[0-9]+){3}|\\[::1]");
     }
 }

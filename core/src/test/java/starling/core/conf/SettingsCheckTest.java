@@ -62,7 +62,7 @@ class SettingsCheckTest {
     @Test
     void shouldAskForAReceiverOfWhatTheOutboxKeeps() {
         assertEquals(List.of(
-                "event_webhook_url: missing in 1 lines (expected: http or https URL with a host, without user and fragment)"),
+                "event_webhook_url: missing in 1 lines (expected: http or https URL with a host (no _ in it with https), without user and fragment)"),
                 problems("event_webhook_outbox = true\n"));
     }
 

@@ -382,17 +382,47 @@ class SettingsReaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"ftp://a/", "http://", "http:/a", "//a/b", "http://a/#b",
-            "http://a:99999/", "http://a b/", "https://"})
+            "http://a:99999/", "http://a b/", "https://", "http://a_b:99999/", "http://a_b:x/", "http://a_b..c/",
+            "http://300.1.1.1/", "https://a_b/"})
     void shouldRefuseAWebhookUrl(String url) {
         assertEquals("line 1: auth_webhook_url = " + url
-                + " (expected: http or https URL with a host, without user and fragment)",
+                + " (expected: http or https URL with a host (no _ in it with https), without user and fragment)",
                 refusal("auth_webhook_url = " + url));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"shop_backend:8000", "_a", "tasks.web.1", "a-.b.:80"})
+    void shouldAcceptHostNamesOfContainersInEveryUrl(String authority) throws Exception {
+        String url = "http://" + authority;
+        NodeSettings settings = read("""
+                auth_webhook_url = URL/auth
+                session_webhook_url = URL
+                event_webhook_url = URL
+                stats_webhook_url = URL
+                audio_streaming_url = URL
+                api_cors_origin = URL
+                cluster = true
+                cluster_api_url = URL/
+                cluster_signaling_url = wss://node_1/signaling
+                """.replace("URL", url));
+
+        assertEquals(url + "/auth", settings.webhooks().authUrl().orElseThrow().toString());
+        assertTrue(SettingWarnings.of(settings).toString().contains("cluster_api_url = " + url + "/, but"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, sora_1, true", "true, web.1, true", "true, sora-1, false", "false, sora_1, false"})
+    void shouldWarnOfANodeNameThatOtherNodesCannotAddress(boolean cluster, String host, boolean warns) throws Exception {
+        NodeSettings settings = read("cluster = " + cluster + "\nnode_name = a@" + host
+                + "\ncluster_api_url = http://a/\ncluster_signaling_url = ws://a/");
+
+        assertEquals(warns, SettingWarnings.of(settings).toString().contains("node_name = a@" + host));
     }
 
     @Test
     void shouldRefuseAWebhookUrlWithAPasswordAndNotShowIt() {
         assertEquals("line 1: auth_webhook_url = http://***@a/"
-                + " (expected: http or https URL with a host, without user and fragment)",
+                + " (expected: http or https URL with a host (no _ in it with https), without user and fragment)",
                 refusal("auth_webhook_url = http://user:pass@a/"));
     }
 
