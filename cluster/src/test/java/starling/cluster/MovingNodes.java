@@ -79,11 +79,10 @@ final class MovingNodes implements AutoCloseable {
     static final int NODES = 4;
     static final Duration SESSION_IDLE = Duration.ofSeconds(10);
     /** For an actor system of which all is done when a call returns. */
-    static final Config CONFIG = VirtualTime.CONFIG.withFallback(ConfigFactory.parseString("""
+    static final Config CONFIG = VirtualTime.SYNCHRONOUS.withFallback(ConfigFactory.parseString("""
             akka.actor.provider = local
             akka.logger-startup-timeout = 60s
             akka.log-dead-letters = off
-            akka.actor.default-dispatcher.type = akka.testkit.CallingThreadDispatcherConfigurator
             """)).withFallback(ConfigFactory.parseResources("starling-cluster.conf"))
             .withFallback(ConfigFactory.load());
 
