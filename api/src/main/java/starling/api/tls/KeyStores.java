@@ -2,13 +2,10 @@ package starling.api.tls;
 
 import java.io.IOException;
 import java.security.GeneralSecurityException;
-import java.security.InvalidKeyException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
-import java.security.PublicKey;
-import java.security.Signature;
-import java.security.SignatureException;
 import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
 import java.util.List;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
@@ -24,7 +21,7 @@ public final class KeyStores {
     /** Those who may have signed the other end's certificate. */
     public static TrustManager[] trusted(PemFile authorities) throws IOException, GeneralSecurityException {
         KeyStore store = empty();
-        List<Certificate> certificates = authorities.certificates();
+        List<X509Certificate> certificates = authorities.authorities();
         for (int i = 0; i < certificates.size(); i++) {
             store.setCertificateEntry("ca" + i, certificates.get(i));
         }
@@ -41,9 +38,13 @@ public final class KeyStores {
     public static KeyManager[] own(PemFile fullChain, PemFile privateKey) throws IOException, GeneralSecurityException {
         KeyStore store = empty();
         PrivateKey key = privateKey.privateKey();
-        List<Certificate> chain = fullChain.certificates();
-        if (!fit(key, chain.get(0).getPublicKey())) {
-            throw privateKey.unusable("the key of the first certificate in " + fullChain.key());
+        List<X509Certificate> chain = fullChain.chain();
+        try {
+            if (!PrivateKeys.matches(key, chain.get(0).getPublicKey())) {
+                throw privateKey.unusable("the key of the first certificate in " + fullChain.key());
+            }
+        } catch (GeneralSecurityException e) {
+            throw privateKey.unusable(PemFile.SUPPORTED_KEY);
         }
         store.setKeyEntry("own", key, NO_PASSWORD, chain.toArray(new Certificate[0]));
         KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
@@ -51,31 +52,9 @@ public final class KeyStores {
         return factory.getKeyManagers();
     }
 
-    /** Whether what one signs the other confirms. */
-    private static boolean fit(PrivateKey key, PublicKey other) throws GeneralSecurityException {
-        if (key.getAlgorithm().equals("RSA") != other.getAlgorithm().equals("RSA")) {
-            return false;
-        }
-        String algorithm = switch (key.getAlgorithm()) {
-            case "RSA" -> "SHA256withRSA";
-            case "EC" -> "SHA256withECDSA";
-            default -> "EdDSA";
-        };
-        try {
-            Signature signature = Signature.getInstance(algorithm);
-            signature.initSign(key);
-            signature.update((byte) 1);
-            byte[] signed = signature.sign();
-            signature.initVerify(other);
-            signature.update((byte) 1);
-            return signature.verify(signed);
-        } catch (InvalidKeyException | SignatureException e) {
-            return false; // keys of different kinds
-        }
-    }
-
+    /** Only in memory. A PKCS12 store would refuse a chain with cross-signed alternatives. */
     private static KeyStore empty() throws IOException, GeneralSecurityException {
-        KeyStore store = KeyStore.getInstance("PKCS12");
+        KeyStore store = KeyStore.getInstance("JKS");
         store.load(null, null);
         return store;
     }

@@ -2,21 +2,28 @@ package starling.api.tls;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.PrivateKey;
-import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
-import java.security.spec.InvalidKeySpecException;
-import java.security.spec.PKCS8EncodedKeySpec;
-import java.util.Base64;
+import java.security.cert.X509Certificate;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
+import org.bouncycastle.openssl.CertificateTrustBlock;
+import org.bouncycastle.openssl.X509TrustedCertificateBlock;
 import starling.core.text.SavedText;
 import starling.core.text.SavedText.NoTextException;
 
@@ -26,38 +33,125 @@ import starling.core.text.SavedText.NoTextException;
  * @param key the setting
  */
 public record PemFile(String key, String path) {
-    private static final Pattern PRIVATE_KEY = Pattern
-            .compile("-----BEGIN PRIVATE KEY-----([A-Za-z0-9+/=\\s]+)-----END PRIVATE KEY-----");
+    static final String SUPPORTED_KEY = "an undamaged RSA, RSA-PSS or Ed25519 key, or an EC key on P-256, P-384 or P-521";
     private static final String READABLE = "a readable file";
-    private static final List<String> KEY_ALGORITHMS = List.of("EC", "RSA", "EdDSA");
+    private static final String CERTIFICATES = "PEM certificates";
+    /** The CA bundle of a Linux distribution has less than 1 MiB. */
+    private static final int MAX_MIB = 8;
+    private static final Set<ASN1ObjectIdentifier> SERVER_USES = Set.of(KeyPurposeId.id_kp_serverAuth.toOID(),
+            KeyPurposeId.anyExtendedKeyUsage.toOID());
 
-    /** At least one. */
-    public List<Certificate> certificates() throws IOException {
-        try {
-            List<Certificate> all = List.copyOf(CertificateFactory.getInstance("X.509")
-                    .generateCertificates(new ByteArrayInputStream(read())));
-            if (!all.isEmpty()) {
-                return all;
-            }
-        } catch (GeneralSecurityException e) {
-            throw unusable("PEM certificates");
-        }
-        throw unusable("PEM certificates");
+    /** At least one, in the order of the file. */
+    public List<X509Certificate> certificates() throws IOException {
+        return certificates(false);
     }
 
-    public PrivateKey privateKey() throws IOException, GeneralSecurityException {
-        Matcher pem = PRIVATE_KEY.matcher(new String(read(), StandardCharsets.ISO_8859_1));
-        if (pem.find()) {
-            for (String algorithm : KEY_ALGORITHMS) {
-                try {
-                    return KeyFactory.getInstance(algorithm)
-                            .generatePrivate(new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(pem.group(1))));
-                } catch (InvalidKeySpecException | IllegalArgumentException e) {
-                    continue; // another algorithm's key
+    /** The certificates without those that OpenSSL's trust settings exclude from verifying servers. At least one. */
+    List<X509Certificate> authorities() throws IOException {
+        return certificates(true);
+    }
+
+    /**
+     * The first certificate, then its issuers from the bottom up, then cross-signed alternatives. Duplicates and unrelated certificates
+     * are left out.
+     */
+    List<X509Certificate> chain() throws IOException {
+        List<X509Certificate> all = certificates();
+        Set<X509Certificate> chain = new LinkedHashSet<>();
+        Deque<X509Certificate> pending = new ArrayDeque<>(all.subList(0, 1));
+        while (!pending.isEmpty()) {
+            X509Certificate next = pending.pop();
+            if (chain.add(next)) {
+                for (int i = all.size() - 1; i > 0; i--) {
+                    if (all.get(i).getSubjectX500Principal().equals(next.getIssuerX500Principal())) {
+                        pending.push(all.get(i));
+                    }
                 }
             }
         }
-        throw unusable("a PEM private key that begins with -----BEGIN PRIVATE KEY-----");
+        return List.copyOf(chain);
+    }
+
+    /** The first key in the file that is not encrypted. */
+    public PrivateKey privateKey() throws IOException, GeneralSecurityException {
+        List<PemBlock> blocks = blocks(read());
+        for (PemBlock block : blocks) {
+            if (block.hasPrivateKey() && !block.isEncrypted()) {
+                requireComplete(block);
+                try {
+                    return PrivateKeys.decode(block.der());
+                } catch (IOException | GeneralSecurityException | RuntimeException e) {
+                    throw unusable(SUPPORTED_KEY);
+                }
+            }
+        }
+        if (blocks.stream().anyMatch(PemBlock::hasPrivateKey)) {
+            throw unusable("a key that is not encrypted; remove the passphrase with: openssl pkey -in " + path + " -out NEW_FILE");
+        }
+        throw unusable(blocks.isEmpty()
+                ? "a PEM private key that begins with -----BEGIN PRIVATE KEY-----"
+                : "a PEM private key" + found(blocks));
+    }
+
+    private List<X509Certificate> certificates(boolean toVerifyServers) throws IOException {
+        byte[] bytes = read();
+        List<PemBlock> blocks = blocks(bytes);
+        if (blocks.isEmpty()) {
+            try {
+                return decode(bytes);
+            } catch (CertificateException e) {
+                throw unusable(CERTIFICATES);
+            }
+        }
+        List<X509Certificate> all = new ArrayList<>();
+        int number = 0;
+        for (PemBlock block : blocks.stream().filter(PemBlock::hasCertificates).toList()) {
+            requireComplete(block);
+            number++;
+            try {
+                if (!toVerifyServers || allowsServers(block)) {
+                    all.addAll(decode(block.der()));
+                }
+            } catch (IOException | CertificateException | RuntimeException e) {
+                throw unusable(CERTIFICATES + "; number " + number + " cannot be read: " + e.getMessage());
+            }
+        }
+        if (all.isEmpty()) {
+            throw unusable(CERTIFICATES + (number == 0 ? found(blocks) : " whose trust settings allow serverAuth"));
+        }
+        return all;
+    }
+
+    /** One certificate, or several in PKCS #7. */
+    private static List<X509Certificate> decode(byte[] der) throws CertificateException {
+        CertificateFactory factory = CertificateFactory.getInstance("X.509");
+        try {
+            // Unlike generateCertificates, this ignores trust settings after the certificate.
+            return List.of((X509Certificate) factory.generateCertificate(new ByteArrayInputStream(der)));
+        } catch (CertificateException e) {
+            var several = factory.generateCertificates(new ByteArrayInputStream(der));
+            if (several.isEmpty()) {
+                throw e;
+            }
+            return several.stream().map(X509Certificate.class::cast).toList();
+        }
+    }
+
+    private static boolean allowsServers(PemBlock block) throws IOException {
+        CertificateTrustBlock trust = block.hasTrustSettings() ? new X509TrustedCertificateBlock(block.der()).getTrustBlock() : null;
+        return trust == null || (Collections.disjoint(trust.getProhibitions(), SERVER_USES)
+                && (trust.getUses().isEmpty() || !Collections.disjoint(trust.getUses(), SERVER_USES)));
+    }
+
+    /** A renewal may be seen half written. */
+    private void requireComplete(PemBlock block) throws IOException {
+        if (!block.complete()) {
+            throw unusable("a complete file; a line -----END " + block.label() + "----- is missing");
+        }
+    }
+
+    private static String found(List<PemBlock> blocks) {
+        return blocks.stream().map(PemBlock::label).distinct().limit(4).collect(Collectors.joining(", ", "; the file has only ", ""));
     }
 
     FileTime changed() throws IOException {
@@ -70,15 +164,22 @@ public record PemFile(String key, String path) {
 
     private byte[] read() throws IOException {
         byte[] bytes;
-        try {
-            bytes = Files.readAllBytes(Path.of(path));
+        try (InputStream in = Files.newInputStream(Path.of(path))) {
+            bytes = in.readNBytes((MAX_MIB << 20) + 1);
         } catch (IOException e) {
             throw unusable(READABLE);
         }
+        if (bytes.length > MAX_MIB << 20) {
+            throw unusable("a PEM file of at most " + MAX_MIB + " MiB");
+        }
+        return bytes;
+    }
+
+    private static List<PemBlock> blocks(byte[] bytes) {
         try {
-            return SavedText.of(bytes).getBytes(StandardCharsets.UTF_8);
+            return PemBlock.all(SavedText.of(bytes));
         } catch (NoTextException e) {
-            return bytes; // DER, or remarks in an old code page around what counts
+            return PemBlock.all(new String(bytes, StandardCharsets.ISO_8859_1)); // DER, or remarks in an old code page
         }
     }
 

@@ -7,7 +7,7 @@ import java.util.Optional;
  *
  * @param caCertificates those who may have signed the receiver's certificate; empty: those the machine trusts
  * @param fullChain the node's own certificate and what lies between it and its root; empty: it shows none
- * @param privateKey of that certificate, PKCS #8; given if and only if {@code fullChain} is
+ * @param privateKey of that certificate; given if and only if {@code fullChain} is
  */
 public record WebhookTlsSettings(Optional<String> caCertificates, Optional<String> fullChain,
         Optional<String> privateKey) {
