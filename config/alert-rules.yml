@@ -124,6 +124,22 @@ groups:
         annotations:
           summary: "The disk of {{ $labels.directory }} on {{ $labels.instance }} will be full within four hours"
           description: "Look for what grows. Old log files beyond log_rotate_max_backups go by themselves, accounts and recordings do not."
+      - alert: StarlingCertificateExpiring
+        expr: (starling_certificate_expiry_timestamp_seconds - time()) <= 14 * 86400 >= 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A certificate in {{ $labels.setting }} of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
+          description: "Renew it. CERTIFICATE-EXPIRING in sora.jsonl names it. Only tls_fullchain_file is reloaded without a restart."
+      - alert: StarlingCertificateInvalid
+        expr: starling_certificate_expiry_timestamp_seconds < time() or starling_certificate_valid_from_timestamp_seconds > time()
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "A certificate in {{ $labels.setting }} of {{ $labels.instance }} has expired or is not yet valid"
+          description: "Replace it. CERTIFICATE-EXPIRED or CERTIFICATE-NOT-YET-VALID in sora.jsonl names it."
       - alert: StarlingLogLinesLost
         expr: increase(starling_log_lines_lost_total[5m]) > 0
         for: 0m

@@ -3,6 +3,7 @@ package starling.api.cli;
 import java.io.PrintStream;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -83,6 +84,7 @@ public final class CheckConfigMain {
                 check.doubts().stream().map(warning -> "warning: " + warning.text()).toList());
         boolean complete = problems.isEmpty();
         problems.addAll(NamedFilesCheck.problems(check.files()));
+        doubts.addAll(NamedFilesCheck.warnings(check.files(), Instant.now()));
         if (complete) {
             NodeSettings settings = settings(text);
             checkDirectory("log_dir", settings.logDir(), problems, doubts);

@@ -2,13 +2,16 @@ package starling.api.cli;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import starling.api.invite.KeysFile;
+import starling.api.tls.CertificatePeriod;
 import starling.api.tls.ClientTls;
+import starling.api.tls.PemFile;
 import starling.api.tls.ServerTls;
 import starling.api.upload.UploadAccess;
 import starling.api.webhook.WebhookClient;
@@ -34,6 +37,12 @@ final class NamedFilesCheck {
         files.forEach(check::open);
         check.read();
         return check.problems;
+    }
+
+    /** A line for each certificate that is expiring, expired or not yet valid. */
+    static List<String> warnings(List<NamedFile> files, Instant now) {
+        return files.stream().flatMap(file -> CertificatePeriod.read(new PemFile(file.key(), file.path())).stream())
+                .flatMap(period -> period.warning(now).stream()).map(warning -> "warning: " + warning.text()).toList();
     }
 
     private void open(NamedFile file) {

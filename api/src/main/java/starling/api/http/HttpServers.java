@@ -24,6 +24,7 @@ import starling.api.log.LogCounts;
 import starling.api.metrics.NodeMetricsText;
 import starling.api.operation.RpcDispatcher;
 import starling.api.operation.TargetDispatcher;
+import starling.api.tls.CertificatePeriod;
 import starling.api.upload.UploadCounts;
 import starling.api.webhook.WebhookCounters;
 import starling.api.whip.WhipRoute;
@@ -56,7 +57,7 @@ public final class HttpServers {
      */
     public static CompletionStage<HttpServers> bind(StarlingNode node, NodeSettings settings, String version,
             WebhookCounters counters, Supplier<LogCounts> logs, Supplier<List<DiskRoom>> disks,
-            Supplier<UploadCounts> uploads, Supplier<SSLContext> tls) {
+            Supplier<UploadCounts> uploads, Supplier<SSLContext> tls, Supplier<List<CertificatePeriod>> certificates) {
         ActorSystem<?> system = node.system();
         Materializer materializer = SystemMaterializer.get(system).materializer();
         Duration ping = settings.signaling().keepAlive().pingInterval();
@@ -75,7 +76,7 @@ public final class HttpServers {
                 new PassedCalls(dispatcher, settings.nodeName(), node.cluster()::listNodes, system),
                 new ReadRoute(dispatcher, node::status, disks,
                         () -> NodeMetricsText.of(node, counters, logs.get(), disks.get(), entrance.counts(),
-                                uploads.get()),
+                                uploads.get(), certificates.get()),
                         new OperatorPages(settings), new ClusterPage(node, InstantSource.system()),
                         new RecordingsPage(node, InstantSource.system()), token, pages),
                 pages, new CrossOrigin(settings.network().apiCorsOrigins(), token.asked()), token, BODY_TIMEOUT,

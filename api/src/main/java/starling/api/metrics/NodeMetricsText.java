@@ -3,8 +3,10 @@ package starling.api.metrics;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import starling.api.disk.DiskRoom;
 import starling.api.log.LogCounts;
+import starling.api.tls.CertificatePeriod;
 import starling.api.upload.UploadCounts;
 import starling.api.webhook.OutboxGauge;
 import starling.api.webhook.WebhookCounters;
@@ -32,7 +34,7 @@ public final class NodeMetricsText {
     private NodeMetricsText() {}
 
     public static String of(StarlingNode node, WebhookCounters webhooks, LogCounts logs, List<DiskRoom> disks,
-            EntranceCounts entrance, UploadCounts uploads) {
+            EntranceCounts entrance, UploadCounts uploads, List<CertificatePeriod> certificates) {
         PrometheusText text = new PrometheusText();
         NodeStatistics statistics = node.control().statistics();
         status(text, node.status(), statistics.version());
@@ -59,6 +61,7 @@ public final class NodeMetricsText {
                 logs.suppressed());
         text.single(PREFIX + "log_files_failing", "Log files that cannot be written.", logs.failing());
         disks(text, disks);
+        certificates(text, certificates);
         entrance(text, entrance);
         ProcessMetrics.write(text);
         return text.toString();
@@ -74,6 +77,21 @@ public final class NodeMetricsText {
         text.metric("starling_disk_scarce", "1 if it is time to make room there.");
         disks.forEach(disk -> text.sample("starling_disk_scarce", "directory", disk.directory().key(),
                 disk.scarce() ? 1 : 0));
+    }
+
+    private static void certificates(PrometheusText text, List<CertificatePeriod> periods) {
+        Map<String, Long> starts = new TreeMap<>();
+        Map<String, Long> ends = new TreeMap<>();
+        for (CertificatePeriod period : periods) {
+            starts.merge(period.file().key(), period.notBefore().getEpochSecond(), Math::max);
+            ends.merge(period.file().key(), period.notAfter().getEpochSecond(), Math::min);
+        }
+        String expiry = "starling_certificate_expiry_timestamp_seconds";
+        text.metric(expiry, "Unix time at which a loaded certificate chain, or the last certificate of a CA file, expires.");
+        ends.forEach((key, seconds) -> text.sample(expiry, "setting", key, seconds));
+        String start = "starling_certificate_valid_from_timestamp_seconds";
+        text.metric(start, "Unix time from which a loaded certificate chain, or the first certificate of a CA file, is valid.");
+        starts.forEach((key, seconds) -> text.sample(start, "setting", key, seconds));
     }
 
     private static void entrance(PrometheusText text, EntranceCounts counts) {

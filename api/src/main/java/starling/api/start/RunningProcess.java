@@ -28,6 +28,7 @@ import starling.api.log.LogFiles;
 import starling.api.stats.ConnectionLog;
 import starling.api.stats.PastQuality;
 import starling.api.stats.QualityLog;
+import starling.api.tls.CertificateWatch;
 import starling.api.tls.ServerTls;
 import starling.api.upload.Uploads;
 import starling.api.webhook.WebhookCounters;
@@ -65,11 +66,13 @@ public final class RunningProcess {
     private final ConnectionLog connections;
     private final QualityLog quality;
     private final DiskWatch disks;
+    private final CertificateWatch certificates;
     private final Uploads uploads;
     private volatile boolean stopping;
 
     private RunningProcess(LogFiles logs, PidFile pidFile, StarlingNode node, HttpServers servers,
-            Webhooks webhooks, ConnectionLog connections, QualityLog quality, DiskWatch disks, Uploads uploads) {
+            Webhooks webhooks, ConnectionLog connections, QualityLog quality, DiskWatch disks, Uploads uploads,
+            CertificateWatch certificates) {
         this.logs = logs;
         this.pidFile = pidFile;
         this.node = node;
@@ -78,6 +81,7 @@ public final class RunningProcess {
         this.connections = connections;
         this.quality = quality;
         this.disks = disks;
+        this.certificates = certificates;
         this.uploads = uploads;
     }
 
@@ -167,6 +171,7 @@ public final class RunningProcess {
             Optional<MediaIpv6> ipv6, int loops, PidFile pidFile, NodeStart nodeStart, LogFiles logs,
             PrintStream out, Webhooks webhooks) throws IOException, StartException {
         Supplier<SSLContext> tls = ServerTls.open(settings.tls());
+        CertificateWatch certificates = new CertificateWatch(settings, tls);
         ConnectionLog connections = new ConnectionLog(logs.lines(LogFile.CONNECTION)::write, InstantSource.system());
         QualityLog quality = new QualityLog(logs.lines(LogFile.QUALITY)::write, InstantSource.system());
         Uploads uploads = Uploads.of(settings.recording(), webhooks::uploaded);
@@ -179,8 +184,9 @@ public final class RunningProcess {
         logs.namesKnownBy(node.control()::connectionName);
         DiskWatch disks = DiskWatch.of(settings);
         webhooks.resume();
-        HttpServers servers = listen(node, settings, version, webhooks.counters(), logs, disks, uploads, tls);
+        HttpServers servers = listen(node, settings, version, webhooks.counters(), logs, disks, uploads, tls, certificates);
         disks.start();
+        certificates.start();
         uploads.start();
         if (settings.cluster().enabled()) {
             logs.whenFailing(node.control()::logsFailing);
@@ -196,7 +202,7 @@ public final class RunningProcess {
                 + shown(settings.network().apiAddress(), settings.network().apiPort()) + "/");
         LOG.info("STARTED | signaling_port={} api_port={}", settings.network().signalingPort(),
                 settings.network().apiPort());
-        return new RunningProcess(logs, pidFile, node, servers, webhooks, connections, quality, disks, uploads);
+        return new RunningProcess(logs, pidFile, node, servers, webhooks, connections, quality, disks, uploads, certificates);
     }
 
     private static NodeEvents signaling(LogFiles logs) {
@@ -205,11 +211,11 @@ public final class RunningProcess {
     }
 
     private static HttpServers listen(StarlingNode node, NodeSettings settings, String version,
-            WebhookCounters counters, LogFiles logs, DiskWatch disks, Uploads uploads, Supplier<SSLContext> tls)
-            throws StartException {
+            WebhookCounters counters, LogFiles logs, DiskWatch disks, Uploads uploads, Supplier<SSLContext> tls,
+            CertificateWatch certificates) throws StartException {
         try {
-            return HttpServers.bind(node, settings, version, counters, logs::counts, disks::rooms, uploads::counts, tls)
-                    .toCompletableFuture().get(START_SECONDS, TimeUnit.SECONDS);
+            return HttpServers.bind(node, settings, version, counters, logs::counts, disks::rooms, uploads::counts, tls,
+                    certificates::periods).toCompletableFuture().get(START_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
             node.terminate();
             Throwable cause = e.getCause() instanceof CompletionException && e.getCause().getCause() != null
@@ -278,6 +284,7 @@ public final class RunningProcess {
         await("end the actor system", node.terminate(), atMost(STEP_SECONDS, deadline));
         webhooks.close();
         disks.close();
+        certificates.close();
         quality.close();
         await("write connection.jsonl", connections.written(), STEP_SECONDS);
         LOG.info("STOPPED");

@@ -80,6 +80,7 @@ public record ClientTls(String prefix, WebhookTlsSettings settings) {
         return settings.fullChain().isEmpty()
                 ? null
                 : KeyStores.own(new PemFile(prefix + "fullchain_file", settings.fullChain().get()),
-                        new PemFile(prefix + "privkey_file", settings.privateKey().orElseThrow()));
+                        new PemFile(prefix + "privkey_file", settings.privateKey().orElseThrow()))
+                        .keyManagers().toArray(new KeyManager[0]);
     }
 }

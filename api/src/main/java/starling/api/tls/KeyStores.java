@@ -16,6 +16,9 @@ import javax.net.ssl.TrustManagerFactory;
 public final class KeyStores {
     private static final char[] NO_PASSWORD = new char[0];
 
+    /** @param chain what the key managers send */
+    record Identity(List<KeyManager> keyManagers, List<X509Certificate> chain) {}
+
     private KeyStores() {}
 
     /** Those who may have signed the other end's certificate. */
@@ -35,7 +38,7 @@ public final class KeyStores {
      *
      * @param fullChain the node's certificate, then the intermediate ones
      */
-    public static KeyManager[] own(PemFile fullChain, PemFile privateKey) throws IOException, GeneralSecurityException {
+    static Identity own(PemFile fullChain, PemFile privateKey) throws IOException, GeneralSecurityException {
         KeyStore store = empty();
         PrivateKey key = privateKey.privateKey();
         List<X509Certificate> chain = fullChain.chain();
@@ -49,7 +52,7 @@ public final class KeyStores {
         store.setKeyEntry("own", key, NO_PASSWORD, chain.toArray(new Certificate[0]));
         KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         factory.init(store, NO_PASSWORD);
-        return factory.getKeyManagers();
+        return new Identity(List.of(factory.getKeyManagers()), chain);
     }
 
     /** Only in memory. A PKCS12 store would refuse a chain with cross-signed alternatives. */

@@ -96,14 +96,14 @@ public record PemFile(String key, String path) {
     private List<X509Certificate> certificates(boolean toVerifyServers) throws IOException {
         byte[] bytes = read();
         List<PemBlock> blocks = blocks(bytes);
+        List<X509Certificate> all = new ArrayList<>();
         if (blocks.isEmpty()) {
             try {
-                return decode(bytes);
+                all.addAll(decode(bytes));
             } catch (CertificateException e) {
                 throw unusable(CERTIFICATES);
             }
         }
-        List<X509Certificate> all = new ArrayList<>();
         int number = 0;
         for (PemBlock block : blocks.stream().filter(PemBlock::hasCertificates).toList()) {
             requireComplete(block);
@@ -126,14 +126,10 @@ public record PemFile(String key, String path) {
     private static List<X509Certificate> decode(byte[] der) throws CertificateException {
         CertificateFactory factory = CertificateFactory.getInstance("X.509");
         try {
-            // Unlike generateCertificates, this ignores trust settings after the certificate.
-            return List.of((X509Certificate) factory.generateCertificate(new ByteArrayInputStream(der)));
+            return factory.generateCertificates(new ByteArrayInputStream(der)).stream().map(X509Certificate.class::cast).toList();
         } catch (CertificateException e) {
-            var several = factory.generateCertificates(new ByteArrayInputStream(der));
-            if (several.isEmpty()) {
-                throw e;
-            }
-            return several.stream().map(X509Certificate.class::cast).toList();
+            // This call ignores what follows the certificate: OpenSSL's trust settings.
+            return List.of((X509Certificate) factory.generateCertificate(new ByteArrayInputStream(der)));
         }
     }
 
@@ -151,7 +147,9 @@ public record PemFile(String key, String path) {
     }
 
     private static String found(List<PemBlock> blocks) {
-        return blocks.stream().map(PemBlock::label).distinct().limit(4).collect(Collectors.joining(", ", "; the file has only ", ""));
+        return blocks.isEmpty()
+                ? ""
+                : blocks.stream().map(PemBlock::label).distinct().limit(4).collect(Collectors.joining(", ", "; the file has only ", ""));
     }
 
     FileTime changed() throws IOException {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,6 +20,7 @@ import starling.core.settings.TlsSettings;
  */
 public final class ServerTls implements Supplier<SSLContext> {
     private static final Logger LOG = LoggerFactory.getLogger(ServerTls.class);
+    static final String FULL_CHAIN = "tls_fullchain_file";
     static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(10);
     /** Of clients that come back without a ticket. One can fill 31 KB with what it said, which stay for a day after it has gone. */
     static final int MOST_SESSIONS = 100;
@@ -26,6 +28,7 @@ public final class ServerTls implements Supplier<SSLContext> {
     private final CertificateFiles files;
     private final LongSupplier clock;
     private SSLContext context;
+    private List<CertificatePeriod> periods = List.of();
     /** When the files that were taken had been changed, and those that were looked at last. */
     private List<FileTime> taken;
     private List<FileTime> seen;
@@ -79,6 +82,12 @@ public final class ServerTls implements Supplier<SSLContext> {
         return context;
     }
 
+    /** The validity of the chain that the next client gets. Takes renewed files, also when no client connects. */
+    synchronized List<CertificatePeriod> periods() {
+        get();
+        return periods;
+    }
+
     private void look() {
         List<FileTime> now = List.of();
         try {
@@ -99,7 +108,7 @@ public final class ServerTls implements Supplier<SSLContext> {
     }
 
     private PemFile fullChain() {
-        return new PemFile("tls_fullchain_file", files.fullChain());
+        return new PemFile(FULL_CHAIN, files.fullChain());
     }
 
     private PemFile privateKey() {
@@ -113,8 +122,10 @@ public final class ServerTls implements Supplier<SSLContext> {
     private SSLContext read() throws IOException {
         try {
             SSLContext read = SSLContext.getInstance("TLS");
-            read.init(KeyStores.own(fullChain(), privateKey()), null, null);
+            KeyStores.Identity own = KeyStores.own(fullChain(), privateKey());
+            read.init(own.keyManagers().toArray(new KeyManager[0]), null, null);
             read.getServerSessionContext().setSessionCacheSize(MOST_SESSIONS);
+            periods = CertificatePeriod.of(fullChain(), own.chain());
             return read;
         } catch (GeneralSecurityException e) {
             throw new IOException("tls_fullchain_file and tls_privkey_file cannot be used together: " + e.getMessage(),

@@ -10,6 +10,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import starling.api.SavedForms;
 import starling.api.start.Environment;
 import starling.api.start.StartException;
+import starling.api.tls.PemSamples;
 import starling.core.conf.SettingsReader;
 import starling.core.settings.ClusterSecretSettings;
 import starling.core.settings.NodeSettings;
@@ -126,6 +128,20 @@ class CheckConfigMainTest {
                 problems: 4, to look at: 0, harmless: 0, keys given: 5
                 """.replace("DIR", dir.toString()).replace("SECRET", ClusterSecretSettings.EXPECTATION),
                 printed(file));
+    }
+
+    @Test
+    void shouldWarnAboutAnExpiredCertificate() throws Exception {
+        Path pem = Files.writeString(dir.resolve("old.pem"), PemSamples.pem(PemSamples.SIGNER) + PemSamples
+                .pem(PemSamples.certificate("Leaf", "CA", PemSamples.SIGNER, Instant.EPOCH, Instant.parse("2020-01-02T03:04:05Z"))));
+        Path file = Files.writeString(dir.resolve("a.conf"),
+                "tls_fullchain_file = PEM\ntls_privkey_file = PEM\nwebhook_tls_verify_cacert_file = PEM".replace("PEM", pem.toString()));
+
+        assertEquals(CheckConfigMain.GOOD, check(file.toString()));
+        String expired = " = " + pem + ": the certificate CN=Leaf expired at 2020-01-02T03:04:05Z; replace it in the file";
+        assertTrue(printed().contains("warning: tls_fullchain_file" + expired + "\n"), printed());
+        assertTrue(printed().contains("warning: webhook_tls_verify_cacert_file" + expired + " and restart the node\n"), printed());
+        assertEquals(CheckConfigMain.DOUBTS, check("--strict", file.toString()));
     }
 
     @Test

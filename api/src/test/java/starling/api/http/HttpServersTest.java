@@ -70,7 +70,7 @@ class HttpServersTest {
         node = new FakeNode(kit.system());
         settings = onPorts(freePort(), freePort());
         servers = HttpServers.bind(node, settings, "2026.1.0", new WebhookCounters(), () -> LogCounts.NONE, () -> disks,
-                () -> UploadCounts.NONE, () -> tls).toCompletableFuture().get(60, TimeUnit.SECONDS);
+                () -> UploadCounts.NONE, () -> tls, List::of).toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
 
     @AfterAll
@@ -363,7 +363,7 @@ class HttpServersTest {
             CompletionException e = assertThrows(CompletionException.class, () -> HttpServers
                     .bind(node, onPorts(freePort(), port), "2026.1.0", new WebhookCounters(), () -> LogCounts.NONE,
                             List::of, () -> UploadCounts.NONE,
-                            () -> tls)
+                            () -> tls, List::of)
                     .toCompletableFuture()
                     .join());
 

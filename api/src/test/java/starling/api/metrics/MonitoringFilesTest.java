@@ -45,7 +45,7 @@ class MonitoringFilesTest {
         FakeNode node = new FakeNode(null);
         node.ledger = new LedgerStatus(RaftState.LEADER, 3, 12, Optional.of("node-01@127.0.0.1"));
         return NodeMetricsText.of(node, new WebhookCounters(), LogCounts.NONE, NodeMetricsTextTest.DISKS,
-                EntranceCounts.NONE, UploadCounts.NONE);
+                EntranceCounts.NONE, UploadCounts.NONE, NodeMetricsTextTest.CERTIFICATES);
     }
 
     /** Expressions of both files. */
@@ -137,6 +137,33 @@ class MonitoringFilesTest {
                         eval_time: %dm
                         exp_samples: [{value: %d}]
                 """.formatted(RULES, alert, minute, expected));
+
+        InstalledTool.Outcome outcome = InstalledTool.run("", "promtool", "test", "rules", test.toString());
+
+        assertEquals(0, outcome.code(), outcome.printed());
+    }
+
+    /** The time is one hour after 1970. The series are: 13 days left, 15 days left, expired, not yet valid. */
+    @Test
+    void shouldAlertAboutCertificates(@TempDir Path dir) throws Exception {
+        assumeTrue(InstalledTool.exists("promtool"), "promtool is not installed");
+        Path test = Files.writeString(dir.resolve("test.yml"), """
+                rule_files: ["RULES"]
+                tests:
+                  - interval: 1m
+                    input_series:
+                      - {series: 'starling_certificate_expiry_timestamp_seconds{setting="a"}', values: 1123200+0x60}
+                      - {series: 'starling_certificate_expiry_timestamp_seconds{setting="b"}', values: 1296000+0x60}
+                      - {series: 'starling_certificate_expiry_timestamp_seconds{setting="c"}', values: 60+0x60}
+                      - {series: 'starling_certificate_valid_from_timestamp_seconds{setting="d"}', values: 7200+0x60}
+                    promql_expr_test:
+                      - expr: count by (setting, severity) (ALERTS{alertstate="firing"})
+                        eval_time: 60m
+                        exp_samples:
+                          - {labels: '{setting="a", severity="warning"}', value: 1}
+                          - {labels: '{setting="c", severity="critical"}', value: 1}
+                          - {labels: '{setting="d", severity="critical"}', value: 1}
+                """.replace("RULES", RULES.toString()));
 
         InstalledTool.Outcome outcome = InstalledTool.run("", "promtool", "test", "rules", test.toString());
 

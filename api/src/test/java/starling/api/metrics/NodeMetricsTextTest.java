@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,8 @@ import starling.api.disk.DiskRoom;
 import starling.api.disk.WrittenDirectory;
 import starling.api.log.LogCounts;
 import starling.api.operation.TargetDispatcher;
+import starling.api.tls.CertificatePeriod;
+import starling.api.tls.PemFile;
 import starling.api.upload.UploadCounts;
 import starling.api.webhook.WebhookCounters;
 import starling.cluster.ledger.LedgerStatus;
@@ -29,13 +32,17 @@ import starling.media.engine.LoopCounter;
 class NodeMetricsTextTest {
     static final List<DiskRoom> DISKS = List.of(new DiskRoom(WrittenDirectory.LOG_DIR, 5, 100, true),
             new DiskRoom(WrittenDirectory.ARCHIVE_DIR, 70, 100, false));
+    private static final PemFile CHAIN = new PemFile("tls_fullchain_file", "chain.pem");
+    static final List<CertificatePeriod> CERTIFICATES = List.of(
+            new CertificatePeriod(CHAIN, "CN=Leaf", Instant.ofEpochSecond(20), Instant.ofEpochSecond(90)),
+            new CertificatePeriod(CHAIN, "CN=CA", Instant.ofEpochSecond(10), Instant.ofEpochSecond(80)));
 
     private final FakeNode node = new FakeNode(null);
 
     private ParsedMetrics metrics() {
         return ParsedMetrics
                 .of(NodeMetricsText.of(node, new WebhookCounters(), LogCounts.NONE, DISKS, EntranceCounts.NONE,
-                        UploadCounts.NONE));
+                        UploadCounts.NONE, CERTIFICATES));
     }
 
     @Test
@@ -141,6 +148,12 @@ class NodeMetricsTextTest {
         assertTrue(metrics.value("process_cpu_seconds_total") > 0);
         assertTrue(metrics.value("process_max_fds") >= metrics.value("process_open_fds"));
         assertTrue(metrics.value("starling_jvm_heap_used_bytes") > 0);
+    }
+
+    @Test
+    void shouldReportWhenAllCertificatesOfAChainAreValid() {
+        assertEquals(20, metrics().value("starling_certificate_valid_from_timestamp_seconds{tls_fullchain_file}"));
+        assertEquals(80, metrics().value("starling_certificate_expiry_timestamp_seconds{tls_fullchain_file}"));
     }
 
     @Test

@@ -65,7 +65,7 @@ class NginxTest {
         node = new FakeNode(kit.system());
         servers = HttpServers
                 .bind(node, settings, "2026.1.0", new WebhookCounters(), () -> LogCounts.NONE, List::of,
-                        () -> UploadCounts.NONE, () -> null)
+                        () -> UploadCounts.NONE, () -> null, List::of)
                 .toCompletableFuture().get(60, TimeUnit.SECONDS);
         certificate = TestCertificate.create(dir);
         client = HttpClient.newBuilder().sslContext(certificate.trusting()).build();
