@@ -81,7 +81,7 @@ final class SettingKeys {
             "PEM file with the certificate that clients are shown on signaling_tls_port and turn_tls_listen_port, and the"
                     + " intermediate certificates. A renewed file is taken without a restart.");
     static final SettingKey<String> TLS_PRIVKEY_FILE = key("tls_privkey_file", SettingTypes.path("file"), "",
-            "PEM file with the private key of tls_fullchain_file, PKCS #8.");
+            "PEM file with the private key of tls_fullchain_file, not encrypted.");
     static final SettingKey<Integer> MEDIA_LOOPS = key("media_loops", SettingTypes.integer(0, 256), "0",
             "Threads that forward media; 0 = one per core.");
     static final SettingKey<Integer> MEDIA_UDP_PORT = key("media_udp_port", SettingTypes.port(0), "0",
@@ -351,7 +351,7 @@ final class SettingKeys {
             "PEM file with this node's certificate for a gateway that asks for one, and the intermediate certificates.");
     static final SettingKey<String> AUDIO_STREAMING_TLS_PRIVKEY_FILE = key("audio_streaming_tls_privkey_file",
             SettingTypes.path("file"), "",
-            "PEM file with the private key of audio_streaming_tls_fullchain_file, PKCS #8.");
+            "PEM file with the private key of audio_streaming_tls_fullchain_file, not encrypted.");
     static final SettingKey<String> JOURNAL_URL = key("journal_url", SettingTypes.postgresUrl(), "",
             "PostgreSQL database of the sessions journal. Without it the journal is a file below data_dir.");
     static final SettingKey<String> JOURNAL_USER = key("journal_user", SettingTypes.text("text"), "starling",
@@ -403,7 +403,7 @@ final class SettingKeys {
                     + " intermediate certificates.");
     static final SettingKey<String> WEBHOOK_TLS_PRIVKEY_FILE = key("webhook_tls_privkey_file",
             SettingTypes.path("file"), "",
-            "PEM file with the private key of webhook_tls_fullchain_file, PKCS #8.");
+            "PEM file with the private key of webhook_tls_fullchain_file, not encrypted.");
     static final SettingKey<Integer> EVENT_WEBHOOK_WORKER_NUMBER = key("event_webhook_worker_number",
             SettingTypes.integer(1, 256), "5",
             "Workers that send events, and as many that send session webhooks, each one request at a time. All events"
