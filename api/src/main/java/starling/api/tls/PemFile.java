@@ -96,14 +96,14 @@ public record PemFile(String key, String path) {
     private List<X509Certificate> certificates(boolean toVerifyServers) throws IOException {
         byte[] bytes = read();
         List<PemBlock> blocks = blocks(bytes);
-        List<X509Certificate> all = new ArrayList<>();
         if (blocks.isEmpty()) {
             try {
-                all.addAll(decode(bytes));
+                return decode(bytes);
             } catch (CertificateException e) {
                 throw unusable(CERTIFICATES);
             }
         }
+        List<X509Certificate> all = new ArrayList<>();
         int number = 0;
         for (PemBlock block : blocks.stream().filter(PemBlock::hasCertificates).toList()) {
             requireComplete(block);
@@ -126,7 +126,11 @@ public record PemFile(String key, String path) {
     private static List<X509Certificate> decode(byte[] der) throws CertificateException {
         CertificateFactory factory = CertificateFactory.getInstance("X.509");
         try {
-            return factory.generateCertificates(new ByteArrayInputStream(der)).stream().map(X509Certificate.class::cast).toList();
+            var all = factory.generateCertificates(new ByteArrayInputStream(der));
+            if (all.isEmpty()) {
+                throw new CertificateException("no certificate");
+            }
+            return all.stream().map(X509Certificate.class::cast).toList();
         } catch (CertificateException e) {
             // This call ignores what follows the certificate: OpenSSL's trust settings.
             return List.of((X509Certificate) factory.generateCertificate(new ByteArrayInputStream(der)));
@@ -147,9 +151,7 @@ public record PemFile(String key, String path) {
     }
 
     private static String found(List<PemBlock> blocks) {
-        return blocks.isEmpty()
-                ? ""
-                : blocks.stream().map(PemBlock::label).distinct().limit(4).collect(Collectors.joining(", ", "; the file has only ", ""));
+        return blocks.stream().map(PemBlock::label).distinct().limit(4).collect(Collectors.joining(", ", "; the file has only ", ""));
     }
 
     FileTime changed() throws IOException {

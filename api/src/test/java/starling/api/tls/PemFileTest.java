@@ -152,6 +152,7 @@ class PemFileTest {
                 arguments(chain, key.substring(0, 60), "key", "-----END PRIVATE KEY-----"),
                 arguments(chain.substring(0, chain.length() - 60), key, "chain", "-----END CERTIFICATE-----"),
                 arguments(pem(leaf) + pem("CERTIFICATE", new byte[]{0x30, 0}), key, "chain", "number 2 cannot be read"),
+                arguments(pem("CERTIFICATE", new byte[0]), key, "chain", "number 1 cannot be read"),
                 arguments(chain, pem("RSA PRIVATE KEY", new byte[]{0x30, 0}), "key", "P-256"),
                 arguments(chain, sec1(SECObjectIdentifiers.secp256k1), "key", "P-256"),
                 arguments(chain, pem(keys("Ed25519", 255)), "key", "the key of the first certificate in chain"),
