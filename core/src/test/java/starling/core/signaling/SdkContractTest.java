@@ -11,11 +11,13 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import starling.core.id.BundleId;
 import starling.core.id.RecordingId;
+import starling.core.json.Json;
 import starling.core.json.JsonText;
 import starling.core.media.Codec;
 import starling.core.media.LocalTransport;
@@ -38,6 +40,7 @@ import starling.core.terms.AuthAnswer;
 import starling.core.terms.AuthVerdict;
 import starling.core.terms.ClientDefaults;
 import starling.core.terms.KeepAliveSettings;
+import starling.core.terms.Overrides;
 import starling.core.terms.SignalingLimits;
 import starling.core.terms.SignalingSettings;
 
@@ -125,6 +128,24 @@ class SdkContractTest {
 
         assertEquals(policy, client.last().at("/config/iceTransportPolicy").textValue());
         assertEquals(mobility, client.session.mobility());
+    }
+
+    /** The iOS and Android SDKs drop members that they do not know. Of those they keep, {@code current_state} is a free string. */
+    @Test
+    void shouldGiveMobileAppsTheStateOfEveryModerationEvent() {
+        Member member = connect(SdkDecoder.ANDROID, "sendrecv", "").enters(Overrides.NONE).only(Effect.Open.class).member();
+        Standing muted = new Standing(Rights.USUAL, Map.of(MediaKind.AUDIO, true, MediaKind.VIDEO, false));
+        List<String> events = new ArrayList<>(ModerationNotify.mutes(member, Standing.USUAL, muted, Instant.EPOCH));
+        events.addAll(ModerationNotify.mutes(member, muted, Standing.USUAL, Instant.EPOCH));
+        List.of(true, false).forEach(locked -> events.add(ModerationNotify.lock(locked, Instant.EPOCH)));
+        List.of(Rights.USUAL, new Rights(false, false, false, true, true), new Rights(false, false, false, false, false))
+                .forEach(rights -> events.add(ModerationNotify.rights(member, rights, Instant.EPOCH)));
+
+        assertEquals(
+                List.of("muted", "force_muted", "unmuted", "unmuted", "locked", "unlocked",
+                        "send_audio send_video send_messages", "moderate hidden", ""),
+                events.stream().map(event -> Json.readValue(event).orElseThrow().path("current_state").textValue())
+                        .toList());
     }
 
     /** Everything that a client is sent during a call in which {@code metadata} is forwarded wherever it can be. */
