@@ -2,10 +2,12 @@ package starling.api.streaming;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.EntityDetails;
 import org.apache.hc.core5.http.Header;
@@ -28,6 +30,8 @@ import starling.core.terms.CloseText;
 /** One request to the gateway: sound up, results down, both at once. The library's thread calls, the pump sends; any may ask how it goes. */
 final class GatewayExchange implements AsyncClientExchangeHandler {
     private static final int MAX_REASON_BYTES = 200;
+    /** A gateway that gives up ends its answer right after the error. A later end has another cause, such as a restart. */
+    private static final long ERROR_TO_END_NANOS = Duration.ofSeconds(5).toNanos();
 
     /**
      * How it has ended.
@@ -36,23 +40,27 @@ final class GatewayExchange implements AsyncClientExchangeHandler {
      */
     record End(String reason, boolean refused) {}
 
+    private record ErrorLine(String reason, long receivedNanos) {}
+
     private final HttpRequest request;
     private final RequestSound sound;
     private final ResultLines lines;
     private final AtomicReference<End> end = new AtomicReference<>();
+    private final LongSupplier nanoClock;
     private volatile boolean answered;
+    /** The latest result, if it is an error. Suzu also reports errors that it then retries within the same request. */
+    private volatile Optional<ErrorLine> lastError = Optional.empty();
 
-    GatewayExchange(HttpRequest request, RequestSound sound, Consumer<JsonText> results) {
+    GatewayExchange(HttpRequest request, RequestSound sound, Consumer<JsonText> results, LongSupplier nanoClock) {
         this.request = request;
         this.sound = sound;
+        this.nanoClock = nanoClock;
         this.lines = new ResultLines(result -> {
             results.accept(result);
             Fields fields = new Fields(result.members());
-            if (fields.text("type").filter("error"::equals).isPresent()) {
-                end.compareAndSet(null, new End("the gateway has given up: "
-                        + CloseText.cut(fields.text("reason").orElse("no reason"), MAX_REASON_BYTES), true));
-            }
-        }, System.nanoTime());
+            lastError = fields.text("type").filter("error"::equals).map(type -> new ErrorLine(
+                    CloseText.cut(fields.text("reason").orElse("no reason"), MAX_REASON_BYTES), nanoClock.getAsLong()));
+        }, nanoClock.getAsLong());
     }
 
     /** See {@link RequestSound#send}; nothing after the end. */
@@ -117,15 +125,21 @@ final class GatewayExchange implements AsyncClientExchangeHandler {
     @Override
     public synchronized void consume(ByteBuffer bytes) {
         if (end.get() == null) {
-            lines.read(bytes, System.nanoTime());
+            lines.read(bytes, nanoClock.getAsLong());
             lines.problem().ifPresent(problem -> end("the gateway answers with " + problem));
         }
         bytes.position(bytes.limit());
     }
 
     @Override
-    public void streamEnd(@Nullable List<? extends Header> trailers) {
-        over("the gateway has ended the stream");
+    public synchronized void streamEnd(@Nullable List<? extends Header> trailers) {
+        if (end.get() == null) {
+            lines.end();
+            end.compareAndSet(null,
+                    lastError.filter(error -> nanoClock.getAsLong() - error.receivedNanos() < ERROR_TO_END_NANOS)
+                            .map(error -> new End("the gateway has given up: " + error.reason(), true))
+                            .orElse(new End("the gateway has ended the stream", false)));
+        }
     }
 
     @Override

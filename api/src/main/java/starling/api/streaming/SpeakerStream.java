@@ -90,7 +90,7 @@ final class SpeakerStream {
                 new RequestSound(queue, header, tools.counters(), nowNanos), result -> {
                     tools.counters().results().increment();
                     speaker.listener().onResult(result);
-                }), nowNanos);
+                }, System::nanoTime), nowNanos);
         tools.client().open(link);
     }
 
