@@ -1,5 +1,7 @@
 package starling.cluster;
 
+import akka.stream.BindFailedException;
+import java.net.InetSocketAddress;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -23,8 +25,10 @@ import starling.cluster.membership.LocalNode;
 import starling.cluster.membership.MemberNode;
 import starling.cluster.membership.MembershipActor;
 import starling.cluster.membership.NodeAddresses;
+import starling.cluster.node.ClusterPortAdvice;
 import starling.cluster.node.NodeName;
 import starling.cluster.trust.ClusterTrust;
+import starling.core.settings.ClusterSettings;
 import starling.core.settings.NodeSettings;
 import starling.media.port.Clocks;
 
@@ -50,6 +54,7 @@ final class ClusterLives implements ClusteredHalf {
 
     private volatile Life life = Life.NONE;
     private volatile boolean stopping;
+    private volatile Optional<String> launchFailure = Optional.empty();
     private long epoch = 1;
 
     /** @param system null while it is starting, and in {@link #NONE} */
@@ -116,11 +121,32 @@ final class ClusterLives implements ClusteredHalf {
         launcher.execute(() -> {
             try {
                 start(formation);
+                launchFailure = Optional.empty();
             } catch (Exception e) { // Akka's start throws checked exceptions that it does not declare
-                LOG.warn("CLUSTERED-HALF-NOT-STARTED | trying again: {}", e.toString());
+                String reason = explain(e);
+                LOG.warn("CLUSTERED-HALF-NOT-STARTED | trying again: {}", reason);
+                launchFailure = Optional.of(reason);
                 life = Life.NONE;
             }
         });
+    }
+
+    /** The port is free at the node's start, but it is bound only while the node is in a cluster. */
+    private String explain(Exception failure) {
+        ClusterSettings cluster = settings.cluster();
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof BindFailedException) {
+                int port = cluster.listenMinPort();
+                return "cannot listen on cluster_listen_min_port = " + port + ". " + ClusterPortAdvice
+                        .of(new InetSocketAddress(settings.nodeHost(), port), port, cluster.listenMaxPort());
+            }
+        }
+        return failure.toString();
+    }
+
+    @Override
+    public Optional<String> launchFailure() {
+        return launchFailure;
     }
 
     @Override

@@ -13,6 +13,8 @@ import org.slf4j.LoggerFactory;
 import starling.cluster.membership.NodeFacts;
 import starling.cluster.membership.RelayFacts;
 import starling.cluster.membership.RelayPeers;
+import starling.cluster.node.NodeAddressCheck;
+import starling.cluster.node.NodeName;
 import starling.media.engine.MediaNode;
 import starling.media.engine.RelayEndpoint;
 
@@ -56,8 +58,12 @@ final class RelayExchange implements AutoCloseable {
         try {
             List<RelayEndpoint> now = peers.update(members.get(), nanoClock.getAsLong());
             if (!now.equals(told) && media.relayPeers(now)) {
+                List<RelayEndpoint> added = now.stream().filter(peer -> !told.contains(peer)).toList();
                 told = now;
                 LOG.info("RELAY-PEERS | {}", now);
+                added.forEach(peer -> NodeName.parse(peer.nodeName())
+                        .flatMap(name -> NodeAddressCheck.SYSTEM.relayWarning(name, peer.address()))
+                        .ifPresent(warning -> LOG.warn("RELAY-ADDRESS-DIFFERS | node={} {}", peer.nodeName(), warning)));
             }
         } catch (RuntimeException e) { // a scheduled task that throws is never run again
             LOG.error("RELAY-PEERS-FAILED | the media half was not told of the other nodes", e);

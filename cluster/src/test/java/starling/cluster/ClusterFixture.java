@@ -241,6 +241,15 @@ final class ClusterFixture implements AutoCloseable {
         return nodes.get(number).ledger();
     }
 
+    NodeLink link(int number) {
+        return nodes.get(number).link();
+    }
+
+    /** The {@code cluster_listen_min_port} of all nodes. */
+    int port() {
+        return port;
+    }
+
     Path dataDir(int number) {
         return dir.resolve(name(number));
     }

@@ -4,13 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import starling.cluster.formation.ReadyCall;
 import starling.cluster.node.ClusterError;
 import starling.cluster.node.NodeMode;
 import starling.cluster.node.NodeStatus;
@@ -60,6 +65,21 @@ class FirstClusterTest {
         Await.await("nothing has changed",
                 () -> nodes.node(1).state() == NodeStatus.State.NOT_INITIALIZED
                         && nodes.node(2).state() == NodeStatus.State.NOT_INITIALIZED);
+    }
+
+    @Test
+    void shouldNameThePortThatWasTakenOnAnotherNodeAfterItsStart() throws Exception {
+        try (ServerSocket taken = new ServerSocket(nodes.port(), 1, InetAddress.getByName("127.0.0.2"))) {
+            CompletionStage<Void> init = nodes.node(1).initCluster(ClusterFixture.names(1, 2));
+            Await.await("a failed launch",
+                    () -> ClusterFixture.get(ReadyCall.isRefused(nodes.link(3), ThreeNodes.name(2))), refused -> refused);
+            nodes.ahead.put(1, Duration.ofSeconds(35).toNanos());
+
+            assertEquals(ClusterError.JOIN_TIMEOUT, nodes.error(init));
+            String message = init.handle((done, failure) -> failure.getMessage()).toCompletableFuture().join();
+            assertTrue(message.contains(ThreeNodes.name(2) + ": cannot listen on cluster_listen_min_port = "
+                    + taken.getLocalPort() + ". Another socket holds 127.0.0.2:"), message);
+        }
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.util.List;
 import starling.api.start.Environment;
 import starling.api.start.JvmMemory;
 import starling.api.start.StartException;
+import starling.cluster.node.NodeAddressCheck;
 import starling.core.conf.InvalidSettingException;
 import starling.core.conf.SettingProblem;
 import starling.core.conf.SettingWarnings;
@@ -92,6 +93,8 @@ public final class CheckConfigMain {
             Environment.directoryProblem("archive_dir", settings.recording().directory())
                     .ifPresent(problem -> doubts.add("warning: no recordings: " + problem));
             SettingWarnings.of(settings).forEach(warning -> doubts.add("warning: " + warning.text()));
+            Environment.nodeNameWarning(settings, NodeAddressCheck.SYSTEM)
+                    .ifPresent(warning -> doubts.add("warning: " + warning.text()));
             if (problems.isEmpty()) {
                 out.println(file + ": memory on this machine: " + memory(settings.maxConnections()));
                 SocketBuffers.granted().shortage()

@@ -13,9 +13,14 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 import starling.api.http.PortInUseException;
+import starling.cluster.node.ClusterPortAdvice;
+import starling.cluster.node.NodeAddressCheck;
+import starling.cluster.node.NodeName;
 import starling.core.conf.InvalidSettingException;
 import starling.core.conf.LoadedSettings;
+import starling.core.conf.SettingWarning;
 import starling.core.conf.SettingsReader;
+import starling.core.settings.ClusterSettings;
 import starling.core.settings.MediaIpv6;
 import starling.core.settings.NodeSettings;
 import starling.core.settings.TurnTcpSettings;
@@ -26,6 +31,8 @@ import starling.core.text.SavedText;
  * second: the configuration, its directories, its ports.
  */
 public final class Environment {
+    private static final int CLUSTER_TCP_PORTS = 2;
+
     private Environment() {}
 
     /** Reads the configuration; without a file every key has its default. */
@@ -112,9 +119,7 @@ public final class Environment {
                 settings.media().turnTcp().flatMap(TurnTcpSettings::tlsListenPort));
         checkTcp("api_port", settings.network().apiAddress(), settings.network().apiPort());
         if (settings.cluster().enabled()) {
-            checkClusterPort("cluster_listen_min_port", nodeAddress(settings), settings.cluster().listenMinPort());
-            checkClusterPort("cluster_listen_min_port + 1", nodeAddress(settings),
-                    settings.cluster().listenMinPort() + 1);
+            checkClusterPorts(settings.cluster(), nodeAddress(settings), loops);
         }
         for (int i = 0; i < loops && settings.media().udpPort() > 0; i++) {
             checkUdp(settings.network().mediaIpv4Address(), settings.media().udpPort() + i);
@@ -125,11 +130,16 @@ public final class Environment {
     }
 
     private static void checkUdp(InetAddress address, int port) throws StartException {
-        InetSocketAddress socket = new InetSocketAddress(address, port);
-        try (DatagramSocket udp = new DatagramSocket(socket)) {
-            udp.disconnect();
+        if (!bindsUdp(address, port)) {
+            throw new StartException(PortInUseException.message("media_udp_port", new InetSocketAddress(address, port)));
+        }
+    }
+
+    private static boolean bindsUdp(InetAddress address, int port) {
+        try (DatagramSocket udp = new DatagramSocket(port, address)) {
+            return udp.isBound();
         } catch (IOException e) {
-            throw new StartException(PortInUseException.message("media_udp_port", socket));
+            return false;
         }
     }
 
@@ -148,10 +158,24 @@ public final class Environment {
     }
 
     /** The same; and the kernel lends ports of this height to outgoing connections, too: what holds one may be gone at the next start. */
-    private static void checkClusterPort(String key, InetAddress address, int port) throws StartException {
-        if (!binds(address, port)) {
-            throw new StartException(PortInUseException.message(key, new InetSocketAddress(address, port)), true);
+    private static void checkClusterPorts(ClusterSettings cluster, InetAddress address, int loops) throws StartException {
+        int relayPorts = cluster.relay().enabled() ? loops : 0;
+        for (int i = 0; cluster.listenMinPort() + i <= cluster.listenMaxPort(); i++) {
+            int port = cluster.listenMinPort() + i;
+            if ((i < CLUSTER_TCP_PORTS && !binds(address, port)) || (i < relayPorts && !bindsUdp(address, port))) {
+                InetSocketAddress socket = new InetSocketAddress(address, port);
+                throw new StartException(
+                        PortInUseException.message("cluster_listen_min_port" + (i == 0 ? "" : " + " + i), socket) + ". "
+                                + ClusterPortAdvice.of(socket, cluster.listenMinPort(), cluster.listenMaxPort()),
+                        true);
+            }
         }
+    }
+
+    /** A warning if other machines cannot reach this node of a cluster by its name. Blocks on the name server. */
+    public static Optional<SettingWarning> nodeNameWarning(NodeSettings settings, NodeAddressCheck addresses) {
+        return NodeName.parse(settings.nodeName()).filter(name -> settings.cluster().enabled())
+                .flatMap(addresses::loopbackWarning).map(text -> new SettingWarning("NODE-ADDRESS-LOOPBACK", text));
     }
 
     private static boolean binds(InetAddress address, int port) {

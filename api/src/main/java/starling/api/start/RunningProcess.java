@@ -34,6 +34,7 @@ import starling.api.upload.Uploads;
 import starling.api.webhook.WebhookCounters;
 import starling.api.webhook.Webhooks;
 import starling.cluster.StarlingNode;
+import starling.cluster.node.NodeAddressCheck;
 import starling.cluster.node.NodeStartException;
 import starling.core.conf.EffectiveSetting;
 import starling.core.conf.LoadedSettings;
@@ -140,6 +141,7 @@ public final class RunningProcess {
                 .forEach(key -> LOG.warn("UNKNOWN-SETTING | {}", key.text()));
         List<SettingWarning> warnings = new ArrayList<>(loaded.warnings());
         AdvertisedAddress.warning(settings.network()).ifPresent(warnings::add);
+        Environment.nodeNameWarning(settings, NodeAddressCheck.SYSTEM).ifPresent(warnings::add);
         for (SettingWarning warning : warnings) {
             out.println("  warning: " + warning.text());
             LOG.warn("{} | {}", warning.tag(), warning.text());

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import starling.cluster.link.LinkException;
 import starling.cluster.link.LinkService;
 import starling.cluster.link.NodeLink;
@@ -59,7 +60,7 @@ final class Asking {
                         if (follow && mayHaveBegun(answer, failure)) {
                             begun.add(node);
                         }
-                        answered(node, answer);
+                        answered(node, answer, failure);
                     }, loop);
         }
 
@@ -69,7 +70,7 @@ final class Asking {
                     || answer.filter(given -> given.outcome() == RequestAnswer.Outcome.PENDING).isPresent();
         }
 
-        private void answered(NodeName node, Optional<RequestAnswer> answer) {
+        private void answered(NodeName node, Optional<RequestAnswer> answer, @Nullable Throwable failure) {
             RequestAnswer.Outcome outcome = answer.map(RequestAnswer::outcome)
                     .orElse(RequestAnswer.Outcome.PENDING);
             if (outcome == RequestAnswer.Outcome.DONE) {
@@ -77,7 +78,12 @@ final class Asking {
             } else if (outcome == RequestAnswer.Outcome.REFUSED) {
                 result.completeExceptionally(refusal(node, answer.get()));
             } else if (nanoClock.getAsLong() - deadlineNanos >= 0) {
-                result.completeExceptionally(begun.isEmpty() ? late(node, outcome, answer.isPresent()) : unknown());
+                if (begun.isEmpty() && answer.isEmpty()) {
+                    link.diagnose(node).whenCompleteAsync(
+                            (advice, failed) -> result.completeExceptionally(unreachable(node, failure, advice)), loop);
+                } else {
+                    result.completeExceptionally(begun.isEmpty() ? late(node, outcome) : unknown());
+                }
             } else {
                 NodeName next = answer.filter(given -> follow).flatMap(given -> NodeName.parse(given.leader()))
                         .orElse(node);
@@ -112,11 +118,20 @@ final class Asking {
         return question.result;
     }
 
-    private static ClusterException late(NodeName node, RequestAnswer.Outcome outcome, boolean reached) {
-        if (!reached) {
-            return new ClusterException(ClusterError.NODE_UNREACHABLE,
-                    node + " did not answer (expected: a node that is up, with cluster = true, and reachable)");
+    private static ClusterException unreachable(NodeName node, @Nullable Throwable failure, @Nullable String advice) {
+        StringBuilder message = new StringBuilder(
+                node + " did not answer (expected: a node that is up, with cluster = true, and reachable)");
+        if (failure != null) {
+            // Akka puts its whole connect command before the socket's error.
+            message.append(": ").append(String.valueOf(failure.getMessage()).replaceFirst("^.*Exception: ", ""));
         }
+        if (advice != null && !advice.isEmpty()) {
+            message.append(". ").append(advice);
+        }
+        return new ClusterException(ClusterError.NODE_UNREACHABLE, message.toString());
+    }
+
+    private static ClusterException late(NodeName node, RequestAnswer.Outcome outcome) {
         return outcome == RequestAnswer.Outcome.NOT_LEADER
                 ? new ClusterException(ClusterError.NO_MAJORITY,
                         "the registered nodes have no leader that " + node + " knows of: half of them or more are away")

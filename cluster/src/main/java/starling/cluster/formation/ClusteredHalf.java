@@ -2,6 +2,7 @@ package starling.cluster.formation;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 
 /** What the keeper of a node's membership does with the clustered half. Called on the keeper's thread; never blocks. */
 public interface ClusteredHalf {
@@ -12,6 +13,11 @@ public interface ClusteredHalf {
 
     /** Starts it, outside of any cluster; only if there is none. */
     void launch(long formation);
+
+    /** For the operator: why the latest launch failed. Empty once one has succeeded. */
+    default Optional<String> launchFailure() {
+        return Optional.empty();
+    }
 
     /** Makes it the first member of its formation. */
     void found();

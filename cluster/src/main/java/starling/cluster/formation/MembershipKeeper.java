@@ -84,7 +84,8 @@ public final class MembershipKeeper implements AutoCloseable {
         enrolment = new Enrolment(self, temporary, ledger, requests, blocking, clocks.ofDay(), now());
         registrar = new Registrar(ledger, leader, asking, requests, loop, clocks.ofDay());
         calls = new OperatorCalls(self, temporary, asking, enrolment, node, half, loop, clocks.monotonic());
-        desk = new RequestDesk(self, temporary, node, leader, registrar, enrolment, this::serves, clocks.monotonic());
+        desk = new RequestDesk(self, temporary, node, leader, registrar, enrolment, half, this::serves,
+                clocks.monotonic());
         company = new Company(times.pings().answerNanos());
         startedNanos = now();
         notBeforeNanos = startedNanos;

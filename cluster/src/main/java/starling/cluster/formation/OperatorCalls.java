@@ -16,6 +16,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import starling.cluster.node.ClusterError;
 import starling.cluster.node.ClusterException;
 import starling.cluster.node.NodeName;
@@ -33,6 +34,8 @@ final class OperatorCalls {
     private static final Duration JOIN_LIMIT = Duration.ofSeconds(35);
     /** How long all of them may take to serve when they are members; the cluster is there in any case. */
     private static final Duration READY_LIMIT = Duration.ofSeconds(3);
+    /** How long nodes may take to say why they have not joined; the whole call has to end within 40 s. */
+    private static final long CAUSE_MILLIS = 1000;
     private static final long LOOK_MILLIS = 100;
 
     private final NodeName self;
@@ -69,7 +72,7 @@ final class OperatorCalls {
                 .thenCompose(done -> all(names, new Request.Create(operation, clusterId, names), START_LIMIT));
         CompletionStage<Void> formed = created
                 .thenCompose(done -> all(names, new Request.Begin(operation), START_LIMIT))
-                .thenCompose(begun -> until(calledNanos,
+                .thenCompose(begun -> until(calledNanos, names,
                         () -> half.complete(names) && duty.serving().held(nanoClock.getAsLong()),
                         () -> "the ledger was written, but not all of " + names
                                 + " became members in time: see their logs"))
@@ -108,7 +111,8 @@ final class OperatorCalls {
 
     private CompletionStage<Void> enter(RequestAnswer answer, long calledNanos) {
         duty.enter(answer.clusterId(), answer.names());
-        return until(calledNanos,
+        List<String> involved = Stream.concat(Stream.of(self.value()), answer.names().stream()).distinct().toList();
+        return until(calledNanos, involved,
                 () -> half.complete(List.of(self.value())) && duty.serving().held(nanoClock.getAsLong()),
                 () -> self + " is registered, but the others did not let it in yet (expected: all of them can be"
                         + " reached); it goes on trying");
@@ -173,21 +177,39 @@ final class OperatorCalls {
         return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new));
     }
 
-    private CompletionStage<Void> until(long calledNanos, BooleanSupplier condition, Supplier<String> otherwise) {
-        CompletableFuture<Void> result = new CompletableFuture<>();
-        look(condition, otherwise, calledNanos + JOIN_LIMIT.toNanos(), result);
-        return result;
+    /** @param names the nodes that are asked for a cause if the condition does not come true in time */
+    private CompletionStage<Void> until(long calledNanos, List<String> names, BooleanSupplier condition,
+            Supplier<String> otherwise) {
+        CompletableFuture<Boolean> inTime = new CompletableFuture<>();
+        look(condition, calledNanos + JOIN_LIMIT.toNanos(), inTime);
+        return inTime.thenCompose(met -> met
+                ? CompletableFuture.completedFuture(null)
+                : launchFailures(names).thenAcceptAsync(causes -> {
+                    throw new ClusterException(ClusterError.JOIN_TIMEOUT, otherwise.get() + causes);
+                }, loop));
     }
 
-    private void look(BooleanSupplier condition, Supplier<String> otherwise, long deadlineNanos,
-            CompletableFuture<Void> result) {
+    /** Why these nodes cannot launch their clustered halves, a sentence for each. Nodes of older releases give no reason. */
+    private CompletionStage<String> launchFailures(List<String> names) {
+        Request ready = new Request.Ready("why/" + UUID.randomUUID());
+        CompletionStage<String> all = CompletableFuture.completedFuture("");
+        for (String name : names) {
+            all = all.thenCombine(asking.ask(name, ready, Duration.ZERO).handle((done, failure) ->
+                    failure instanceof ClusterException refusal && refusal.error() == ClusterError.JOIN_TIMEOUT
+                            ? ". " + refusal.getMessage()
+                            : "")
+                    .toCompletableFuture().completeOnTimeout("", CAUSE_MILLIS, TimeUnit.MILLISECONDS), String::concat);
+        }
+        return all;
+    }
+
+    private void look(BooleanSupplier condition, long deadlineNanos, CompletableFuture<Boolean> inTime) {
         if (condition.getAsBoolean()) {
-            result.complete(null);
+            inTime.complete(true);
         } else if (nanoClock.getAsLong() - deadlineNanos >= 0) {
-            result.completeExceptionally(new ClusterException(ClusterError.JOIN_TIMEOUT, otherwise.get()));
+            inTime.complete(false);
         } else {
-            loop.schedule(() -> look(condition, otherwise, deadlineNanos, result), LOOK_MILLIS,
-                    TimeUnit.MILLISECONDS);
+            loop.schedule(() -> look(condition, deadlineNanos, inTime), LOOK_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 }

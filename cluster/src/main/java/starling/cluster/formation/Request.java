@@ -28,7 +28,7 @@ public sealed interface Request extends MembershipMessage {
     /** Say whether there is a cluster. */
     record Look(String operation) implements Request {}
 
-    /** Say when newcomers are served. */
+    /** Say when newcomers are served. A node that fails to launch its clustered half refuses, with the reason. */
     record Ready(String operation) implements Request {}
 
     /** Register this node; asked by itself. */

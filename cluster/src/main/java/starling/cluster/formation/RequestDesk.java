@@ -13,18 +13,20 @@ final class RequestDesk {
     private final LeaderDuty leader;
     private final Registrar registrar;
     private final Enrolment enrolment;
+    private final ClusteredHalf half;
     private final BooleanSupplier serves;
     private final LongSupplier nanoClock;
 
     /** @param serves whether this node takes newcomers at this moment */
     RequestDesk(NodeName self, boolean temporary, NodeDuty node, LeaderDuty leader, Registrar registrar,
-            Enrolment enrolment, BooleanSupplier serves, LongSupplier nanoClock) {
+            Enrolment enrolment, ClusteredHalf half, BooleanSupplier serves, LongSupplier nanoClock) {
         this.self = self;
         this.temporary = temporary;
         this.node = node;
         this.leader = leader;
         this.registrar = registrar;
         this.enrolment = enrolment;
+        this.half = half;
         this.serves = serves;
         this.nanoClock = nanoClock;
     }
@@ -56,7 +58,10 @@ final class RequestDesk {
             return RequestAnswer.done();
         }
         if (message instanceof Request.Ready) {
-            return serves.getAsBoolean() ? RequestAnswer.done() : RequestAnswer.pending();
+            return serves.getAsBoolean()
+                    ? RequestAnswer.done()
+                    : half.launchFailure().map(why -> RequestAnswer.refused(ClusterError.JOIN_TIMEOUT, self + ": " + why))
+                            .orElseGet(RequestAnswer::pending);
         }
         if (message instanceof Request.Look) {
             return look();

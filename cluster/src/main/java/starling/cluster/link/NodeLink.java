@@ -1,6 +1,7 @@
 package starling.cluster.link;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import starling.cluster.node.NodeName;
@@ -27,6 +28,11 @@ public interface NodeLink extends AutoCloseable {
      * within about a second.
      */
     CompletionStage<Boolean> reaches(NodeName node);
+
+    /** For the operator: the likely cause of a node's silence, and the remedy. Empty if unknown. Completes within about half a second. */
+    default CompletionStage<String> diagnose(NodeName node) {
+        return CompletableFuture.completedFuture("");
+    }
 
     /** For how long all requests to a node have found no answer; 0 if the last one has, or there was none. */
     long silentNanos(NodeName node);

@@ -30,6 +30,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import starling.cluster.node.NodeAddressCheck;
 import starling.cluster.node.NodeName;
 import starling.cluster.trust.ClusterTrust;
 
@@ -45,6 +46,7 @@ public final class TcpNodeLink implements NodeLink {
     private static final Duration UNBIND_LIMIT = Duration.ofSeconds(2);
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(1);
     private static final Duration PROBE_LIMIT = Duration.ofSeconds(2);
+    private static final Duration DIAGNOSIS_LIMIT = Duration.ofMillis(500);
     private static final Duration LOOK_AGAIN = Duration.ofMillis(50);
     private static final Duration IDLE_OUT = Duration.ofSeconds(60);
     private static final Duration IDLE_IN = Duration.ofSeconds(180);
@@ -148,6 +150,14 @@ public final class TcpNodeLink implements NodeLink {
                     end.shutdown();
                     return failure == null;
                 });
+    }
+
+    @Override
+    public CompletionStage<String> diagnose(NodeName node) {
+        return CompletableFuture
+                .supplyAsync(() -> NodeAddressCheck.SYSTEM.unreachable(self, binding.localAddress(), node),
+                        system.dispatchers().lookup(DispatcherSelector.blocking()))
+                .completeOnTimeout("", DIAGNOSIS_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private CompletionStage<Long> probe(NodeName node) {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -17,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import starling.cluster.link.InMemoryLinks;
+import starling.cluster.link.LinkException;
 import starling.cluster.link.LinkService;
 import starling.cluster.link.NodeLink;
 import starling.cluster.node.ClusterError;
@@ -86,6 +88,28 @@ class AskingTest {
         assertEquals(ClusterError.NODE_UNREACHABLE, error(Duration.ofMillis(100)));
         node("a@1", RequestAnswer.notLeader(""));
         assertEquals(ClusterError.NO_MAJORITY, error(Duration.ofMillis(100)));
+    }
+
+    @Test
+    void shouldAddTheLinksErrorAndDiagnosisForANodeThatDoesNotAnswer() {
+        NodeLink refused = new MembershipKeeperTest.SilentLink() {
+            @Override
+            public CompletionStage<byte[]> ask(NodeName node, LinkService service, byte[] request, Duration timeout) {
+                return CompletableFuture.failedFuture(new LinkException(LinkException.Reason.UNREACHABLE,
+                        "a@1: StreamTcpException: Tcp command failed because of java.net.ConnectException: Connection refused"));
+            }
+
+            @Override
+            public CompletionStage<String> diagnose(NodeName node) {
+                return CompletableFuture.completedFuture("Advice about " + node);
+            }
+        };
+
+        ExecutionException failure = assertThrows(ExecutionException.class, () -> new Asking(refused, loop, System::nanoTime)
+                .ask("a@1", PURGE, Duration.ZERO).toCompletableFuture().get(20, TimeUnit.SECONDS));
+
+        assertEquals("a@1 did not answer (expected: a node that is up, with cluster = true, and reachable): Connection refused."
+                + " Advice about a@1", failure.getCause().getMessage());
     }
 
     private RequestAnswer ask(Duration limit) throws Exception {

@@ -135,7 +135,7 @@ class MembershipKeeperTest {
                 new PingAnswer.Picture(7, false, List.of(), List.of(), List.of(down)), 1, PingAnswer.Life.UNKNOWN);
     }
 
-    private static class SilentLink implements NodeLink {
+    static class SilentLink implements NodeLink {
         private CompletionStage<byte[]> answer = new CompletableFuture<>();
         private Set<String> silent = Set.of();
         private LinkHandler handler;
