@@ -9,8 +9,8 @@ import java.util.function.Function;
 import starling.core.settings.IpLiteral;
 
 /**
- * Explains to the operator why the address in a node name does not work. A node listens where its name resolves on its own machine, and other
- * nodes connect to where it resolves on theirs. All methods may block on a name server.
+ * Explains to the operator why the address in a node name does not work. A node listens where its name resolves on its own machine, and
+ * other nodes connect to where it resolves on theirs. All methods may block on a name server.
  *
  * @param resolver returns the address of a host on this machine; empty if the host is unknown
  */
