@@ -21,6 +21,7 @@ public final class Frame {
     /** Its RTP time, see {@link TrackClock#media}. */
     long mediaNanos;
     long timeNanos;
+    long presentationNanos;
 
     Frame(MediaKind kind) {
         this.kind = kind;
@@ -48,6 +49,11 @@ public final class Frame {
      */
     public long timeNanos() {
         return timeNanos;
+    }
+
+    /** When it is shown. Equals {@link #timeNanos} except for a B-frame, which is shown before frames that were given out earlier. */
+    public long presentationNanos() {
+        return presentationNanos;
     }
 
     /** Whether a decoder can begin here; always with sound. */

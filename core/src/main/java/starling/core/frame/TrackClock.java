@@ -11,6 +11,8 @@ final class TrackClock {
     private static final long FIRST_WAIT_NANOS = 5_000_000_000L;
     /** A frame that comes so much later than its RTP time says, or earlier, may be of a track that replaced the former one. */
     private static final long SUDDEN_NANOS = 1_000_000_000L;
+    /** Reports that suddenly differ by this much show a timestamp jump or a pause that RTP time skipped. Drift is far slower. */
+    private static final long JUMP_NANOS = 100_000_000L;
     /** No frame was captured so long before it came, nor after it, whatever the sender says. */
     private static final long MAX_WAY_NANOS = 10_000_000_000L;
     /** So far a frame is moved against the one before: so much, or this part of the time between them if that is more. */
@@ -31,6 +33,8 @@ final class TrackClock {
     /** Whether any frame was told its time; and the RTP time of the last one. */
     private boolean placed;
     private long lastMediaNanos;
+    /** Whether the offset has agreed with the reports since it was last guessed from arrival times. */
+    private boolean inSync;
     /** The {@link #lag} of frames that were not held up, and how much of it their way was while their time was right. */
     private long leastLag = NONE;
     private long usualWay;
@@ -75,6 +79,7 @@ final class TrackClock {
             follow(frame);
         } else if (!placed || isSudden && !isOfFormerClock) {
             offset = leastLag - usualWay;
+            inSync = false;
             reported.forget();
         }
         long way = leastLag - offset;
@@ -123,7 +128,8 @@ final class TrackClock {
     private void follow(Frame frame) {
         long target = reported.nanos();
         long difference = target - offset;
-        boolean isReplaced = Math.abs(difference) > SUDDEN_NANOS
+        inSync |= !placed || Math.abs(difference) < JUMP_NANOS;
+        boolean isReplaced = Math.abs(difference) > (inSync ? JUMP_NANOS : SUDDEN_NANOS)
                 && Math.abs(lag(frame) - target) < Math.abs(lag(frame) - offset);
         if (!placed || isReplaced) {
             offset = target;

@@ -1,5 +1,6 @@
 package starling.core.frame;
 
+import org.jspecify.annotations.Nullable;
 import starling.core.media.Codec;
 import starling.core.media.MediaKind;
 
@@ -13,6 +14,8 @@ final class TrackFrames {
     final VideoAssembler video;
     private final FrameQueue queue;
     private final PacketOrder order;
+    /** Null for codecs that never reorder frames. */
+    private final @Nullable BFrameTiming bFrames;
     /** So many of the frames in the queue, the oldest ones, have been told their time. */
     private int placed;
     private long lastNanos = Long.MIN_VALUE;
@@ -23,6 +26,7 @@ final class TrackFrames {
         clock = new TrackClock(sender, codec.clockRate());
         video = kind == MediaKind.AUDIO ? null : new VideoAssembler(codec, queue, clock, keyFramesOnRequest);
         order = new PacketOrder(video == null ? new AudioAssembler(queue, clock) : video);
+        bFrames = codec == Codec.H264 || codec == Codec.H265 ? new BFrameTiming() : null;
     }
 
     void onPacket(long number, long timestamp, boolean marker, byte[] b, int off, int len, long arrivalNanos) {
@@ -104,6 +108,7 @@ final class TrackFrames {
         placed--;
         frame.timeNanos = Math.max(frame.timeNanos, Math.max(earliestNanos, lastNanos + LEAST_DISTANCE_NANOS));
         lastNanos = frame.timeNanos;
+        frame.presentationNanos = bFrames == null ? frame.timeNanos : bFrames.presentationNanos(frame);
         return frame;
     }
 

@@ -25,6 +25,8 @@ final class FileHead {
     /** The first free box has our name, and then says where the first fragment is. */
     private static final byte[] BEGIN = new Boxes().open("ftyp").text("isom").u32(0x200).text("isomiso2iso6mp41")
             .close().u32(20).text("freeStarling").toBytes();
+    /** Where iso2 stands, which iso6 implies. */
+    private static final int SPARE_BRAND_AT = 20;
     private static final int SWITCH = BEGIN.length + Integer.BYTES;
     private static final byte[] PLAIN = new Boxes().u32(LENGTH - SWITCH).text("free").toBytes();
     private static final byte[] ZEROS = new byte[64 << 10];
@@ -60,13 +62,19 @@ final class FileHead {
     static long firstFragment(UnfinishedFile file) throws IOException {
         byte[] b = new byte[SWITCH];
         boolean ours = file.read(0, b, 0, SWITCH) == SWITCH
-                && Arrays.equals(b, 0, BEGIN.length, BEGIN, 0, BEGIN.length);
+                && Arrays.equals(b, 0, SPARE_BRAND_AT, BEGIN, 0, SPARE_BRAND_AT)
+                && Arrays.equals(b, SPARE_BRAND_AT + 4, BEGIN.length, BEGIN, SPARE_BRAND_AT + 4, BEGIN.length);
         return ours ? BigEndian.u32(b, BEGIN.length) : 0;
     }
 
     static boolean isPlain(UnfinishedFile file) throws IOException {
         byte[] b = new byte[PLAIN.length];
         return file.read(SWITCH, b, 0, b.length) == b.length && Arrays.equals(b, PLAIN);
+    }
+
+    /** AV1-ISOBMFF 2.1 requires this brand. A growing file lacks it, because older versions would not recognize and repair the file. */
+    static void addAv1Brand(MediaFile file) throws IOException {
+        new Boxes().text("av01").overwrite(file, SPARE_BRAND_AT);
     }
 
     static void makePlain(MediaFile file) throws IOException {

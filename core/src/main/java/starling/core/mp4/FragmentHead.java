@@ -21,6 +21,7 @@ final class FragmentHead {
     /** In a traf. */
     static final int ID_AT = 20;
     static final int TICKS_AT = 36;
+    private static final int RUN_FLAGS_AT = 52;
     static final int COUNT_AT = 56;
     static final int OFFSET_AT = 60;
     static final int ROWS_AT = 64;
@@ -36,6 +37,8 @@ final class FragmentHead {
     private static final int MDAT = Boxes.type("mdat");
     private static final int BASE_IS_MOOF = 0x02_0000;
     private static final int OFFSET_AND_ROWS = 0x701;
+    /** Version 1 of a trun, with signed composition offsets. */
+    private static final int WITH_COMPOSITION_OFFSETS = 1 << 24 | 0x800 | OFFSET_AND_ROWS;
 
     final byte[] b = new byte[MAX_BYTES];
     private final CRC32C crc = new CRC32C();
@@ -53,7 +56,7 @@ final class FragmentHead {
         put(moof).put(MOOF).put(16).put(MFHD).put(0).put(number);
         writeTraf(video, moof + Boxes.HEAD);
         writeTraf(audio, moof + Boxes.HEAD + video.length());
-        put(own).put(FREE).put(entry, entry.length).put(checksum(moof));
+        put(own).put(FREE).put(entry, 0, entry.length).put(checksum(moof));
         put(Boxes.HEAD + video.length() + audio.length()).put(MDAT);
         return at;
     }
@@ -65,16 +68,25 @@ final class FragmentHead {
         return (int) crc.getValue();
     }
 
+    /** The length of a row of the traf at this place in the array. */
+    int rowBytes(int traf) {
+        return BigEndian.i32(b, traf + RUN_FLAGS_AT) == WITH_COMPOSITION_OFFSETS ? HeldSamples.ROW : HeldSamples.SHORT_ROW;
+    }
+
     private static int trafBytes(HeldSamples samples) {
-        return samples.count() == 0 ? 0 : ROWS_AT + samples.count() * HeldSamples.ROW;
+        return samples.count() == 0 ? 0 : ROWS_AT + samples.count() * samples.rowBytes();
     }
 
     private void writeTraf(HeldSamples samples, int offset) {
-        int rows = samples.count() * HeldSamples.ROW;
+        int rows = samples.count() * samples.rowBytes();
         if (rows > 0) {
             put(trafBytes(samples)).put(TRAF).put(16).put(TFHD).put(BASE_IS_MOOF).put(samples.track.id);
             put(20).put(TFDT).put(1 << 24).put(samples.firstTicks() >> 32).put(samples.firstTicks());
-            put(20 + rows).put(TRUN).put(OFFSET_AND_ROWS).put(samples.count()).put(offset).put(samples.rows, rows);
+            put(20 + rows).put(TRUN).put(samples.rowBytes() == HeldSamples.ROW ? WITH_COMPOSITION_OFFSETS : OFFSET_AND_ROWS);
+            put(samples.count()).put(offset);
+            for (int i = 0; i < samples.count(); i++) {
+                put(samples.rows, i * HeldSamples.ROW, samples.rowBytes());
+            }
         }
     }
 
@@ -84,8 +96,8 @@ final class FragmentHead {
         return this;
     }
 
-    private FragmentHead put(byte[] bytes, int length) {
-        System.arraycopy(bytes, 0, b, at, length);
+    private FragmentHead put(byte[] bytes, int from, int length) {
+        System.arraycopy(bytes, from, b, at, length);
         at += length;
         return this;
     }

@@ -54,7 +54,7 @@ final class FragmentWalk {
         long end = 0;
         for (int traf = FragmentHead.FIRST_TRAF_AT; isTraf(traf); traf = behind(traf)) {
             end = BigEndian.u32(b, traf + FragmentHead.OFFSET_AT);
-            for (int row = traf + FragmentHead.ROWS_AT; row < behind(traf); row += HeldSamples.ROW) {
+            for (int row = traf + FragmentHead.ROWS_AT; row < behind(traf); row += head.rowBytes(traf)) {
                 end += BigEndian.u32(b, row + 4);
             }
         }
@@ -74,9 +74,10 @@ final class FragmentWalk {
             index.chunk(position + BigEndian.u32(b, traf + FragmentHead.OFFSET_AT),
                     BigEndian.i32(b, traf + FragmentHead.COUNT_AT));
             long ticks = BigEndian.u64(b, traf + FragmentHead.TICKS_AT);
-            for (int row = traf + FragmentHead.ROWS_AT; row < behind(traf); row += HeldSamples.ROW) {
+            for (int row = traf + FragmentHead.ROWS_AT; row < behind(traf); row += head.rowBytes(traf)) {
                 long duration = BigEndian.u32(b, row);
-                index.sample(ticks, duration, BigEndian.i32(b, row + 4),
+                int offset = head.rowBytes(traf) == HeldSamples.ROW ? BigEndian.i32(b, row + HeldSamples.SHORT_ROW) : 0;
+                index.sample(ticks, offset, duration, BigEndian.i32(b, row + 4),
                         BigEndian.i32(b, row + 8) == HeldSamples.INDEPENDENT);
                 ticks += duration;
             }

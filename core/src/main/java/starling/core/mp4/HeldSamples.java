@@ -6,8 +6,10 @@ import starling.core.codec.AnnexB;
 
 /** The samples of one track that no fragment has taken yet: their bytes, and their rows of a track run (ISO/IEC 14496-12 8.8.8). */
 final class HeldSamples {
-    /** Duration, size and flags. */
-    static final int ROW = 12;
+    /** Duration, size, flags and composition offset. */
+    static final int ROW = 16;
+    /** Without the offset: a run without B-frames keeps the layout that older versions can repair. */
+    static final int SHORT_ROW = 12;
     static final int MAX_SAMPLES = 128;
     static final int INDEPENDENT = 0x0200_0000;
     private static final int DEPENDENT = 0x0101_0000;
@@ -23,6 +25,7 @@ final class HeldSamples {
     private int count;
     private long firstTicks;
     private long lastTicks;
+    private boolean hasOffsets;
 
     HeldSamples(Track track) {
         this.track = track;
@@ -30,6 +33,11 @@ final class HeldSamples {
 
     int count() {
         return count;
+    }
+
+    /** How much of each row goes into the file. */
+    int rowBytes() {
+        return hasOffsets ? ROW : SHORT_ROW;
     }
 
     byte[] array() {
@@ -73,7 +81,7 @@ final class HeldSamples {
     }
 
     /** What was appended is a sample, if it is anything. The one before lasts until this one begins. */
-    void complete(long ticks, int durationTicks, boolean keyFrame) {
+    void complete(long ticks, int offsetTicks, int durationTicks, boolean keyFrame) {
         if (length == begin) {
             return;
         }
@@ -86,6 +94,8 @@ final class HeldSamples {
         BigEndian.put32(rows, row, durationTicks);
         BigEndian.put32(rows, row + 4, length - begin);
         BigEndian.put32(rows, row + 8, keyFrame ? INDEPENDENT : DEPENDENT);
+        BigEndian.put32(rows, row + SHORT_ROW, offsetTicks);
+        hasOffsets |= offsetTicks != 0;
         lastTicks = ticks;
         begin = length;
     }
@@ -95,6 +105,7 @@ final class HeldSamples {
             b = new byte[b.length / 4]; // one large frame must not cost memory for a day
         }
         count = 0;
+        hasOffsets = false;
         length = 0;
         begin = 0;
     }

@@ -37,7 +37,7 @@ final class MovieBox {
     private static void trak(Boxes moov, TrackIndex index) {
         Track track = index.tables.track;
         boolean video = track == Track.VIDEO;
-        int size = video ? index.tables.entries.firstSize() : 0;
+        int size = video ? index.tables.entries.largestSize() : 0;
         moov.open("trak").open("tkhd", 1, ENABLED_AND_IN_MOVIE).zeros(16).u32(track.id).u32(0)
                 .u64(track.millis(index.endTicks())).zeros(12).u16(video ? 0 : FULL_VOLUME).u16(0);
         matrix(moov).u16(size >> 16).u16(0).u16(size).u16(0).close();

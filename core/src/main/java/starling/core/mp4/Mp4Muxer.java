@@ -3,9 +3,9 @@ package starling.core.mp4;
 import java.io.IOException;
 import java.util.Optional;
 import starling.core.codec.DecoderSetup;
-import starling.core.codec.OpusLength;
 import starling.core.media.Codec;
 import starling.core.media.MediaKind;
+import starling.core.recording.AudioTimeline;
 import starling.core.recording.FinishedFile;
 import starling.core.recording.Muxer;
 import starling.core.recording.UnfinishedFile;
@@ -15,19 +15,12 @@ import starling.core.recording.VideoTrack;
  * Writes MP4 (ISO/IEC 14496-12): fragments of a second while it grows, a plain file with one moov in the end. If the process dies,
  * {@link Mp4Repair} does the same with what was written.
  *
- * <p>A track has no gaps. A picture stays until the next one. Sound is played packet after packet, so it is kept at its time by packets of
- * silence where some are missing, and by leaving one out where the sender's clock has made too many. Key frames of H.264 and H.265 keep
- * their parameter sets, for players that look at the first sample entry only.
+ * <p>A track has no gaps. A picture stays until the next one. Key frames of H.264 and H.265 keep their parameter sets,
+ * for players that look at the first sample entry only.
  */
 public final class Mp4Muxer implements Muxer {
     private static final int FRAGMENT_MS = 1_000;
     private static final int TRACKS_APART_MS = 1_000;
-    /** 20 ms. */
-    private static final byte[] SILENCE = {(byte) 0xFC, (byte) 0xFF, (byte) 0xFE};
-    private static final int SILENCE_TICKS = 960;
-    /** So far sound may be from its time; together more than a packet of silence, or one correction would ask for the other. */
-    private static final long MOST_EARLY_TICKS = Track.AUDIO.ticks(12);
-    private static final long MOST_LATE_TICKS = Track.AUDIO.ticks(16);
     /** The moov takes about 600 bytes a second with 30 pictures, and 1,000 with 60. */
     private static final int MOOV_BYTES_A_SECOND = 1_000;
     private static final int LEAST_MOOV_BYTES = 8 << 10;
@@ -35,9 +28,24 @@ public final class Mp4Muxer implements Muxer {
 
     private final UnfinishedFile file;
     private final Fragments fragments;
+    private final AudioTimeline audio = new AudioTimeline() {
+        @Override
+        protected long endTicks() {
+            return fragments.audioEndTicks();
+        }
+
+        @Override
+        protected void append(int ticks, byte[] b, int off, int len) throws IOException {
+            fragments.audio.append(b, off, len);
+            fragments.audio.complete(endTicks(), 0, ticks, true);
+            fragments.flushIfFull();
+        }
+    };
     private Optional<Codec> video = Optional.empty();
     private boolean hasAudio;
+    /** The decode time of the last video frame, and the latest presentation time so far. */
     private long pictureMs = -1;
+    private long newestPictureMs;
     /** Of the frame with which the fragment began. */
     private long fragmentMs;
 
@@ -66,7 +74,7 @@ public final class Mp4Muxer implements Muxer {
         }
         fragmentMs = fragments.isEmpty() ? timeMs : fragmentMs;
         if (kind == MediaKind.AUDIO) {
-            writeSound(timeMs, b, off, len);
+            audio.write(timeMs, b, off, len);
         } else {
             fillWithSilence(timeMs - TRACKS_APART_MS); // beside the pictures of its time, where players look for it
             writePicture(video.orElseThrow(), timeMs, keyFrame, b, off, len);
@@ -76,25 +84,10 @@ public final class Mp4Muxer implements Muxer {
         }
     }
 
-    /** What is no Opus is left out, as if it were lost. */
-    private void writeSound(long timeMs, byte[] b, int off, int len) throws IOException {
-        fillWithSilence(timeMs);
-        int ticks = OpusLength.samples(b, off, len);
-        if (ticks > 0 && fragments.audioEndTicks() - Track.AUDIO.ticks(timeMs) <= MOST_LATE_TICKS) {
-            appendSound(ticks, b, off, len);
-        }
-    }
-
     private void fillWithSilence(long untilMs) throws IOException {
-        while (hasAudio && Track.AUDIO.ticks(untilMs) - fragments.audioEndTicks() > MOST_EARLY_TICKS) {
-            appendSound(SILENCE_TICKS, SILENCE, 0, SILENCE.length);
+        if (hasAudio) {
+            audio.fillUntil(untilMs);
         }
-    }
-
-    private void appendSound(int ticks, byte[] b, int off, int len) throws IOException {
-        fragments.audio.append(b, off, len);
-        fragments.audio.complete(fragments.audioEndTicks(), ticks, true);
-        fragments.flushIfFull();
     }
 
     /** Pictures before the first key frame that a decoder can be set up for are left out. */
@@ -112,13 +105,15 @@ public final class Mp4Muxer implements Muxer {
             fragments.video.append(b, off, len);
         }
         pictureMs = Math.max(timeMs, pictureMs + 1);
-        fragments.video.complete(Track.VIDEO.ticks(pictureMs), 1, keyFrame);
+        long offsetMs = !keyFrame && timeMs < newestPictureMs ? timeMs - pictureMs : 0;
+        newestPictureMs = Math.max(newestPictureMs, timeMs);
+        fragments.video.complete(Track.VIDEO.ticks(pictureMs), (int) Track.VIDEO.ticks(offsetMs), 1, keyFrame);
         fragments.flushIfFull();
     }
 
     @Override
     public long soundEndMs() {
-        return Track.AUDIO.millis(fragments.audioEndTicks());
+        return audio.endMs();
     }
 
     @Override

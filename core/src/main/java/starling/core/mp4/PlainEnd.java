@@ -48,6 +48,9 @@ final class PlainEnd {
         fill(file, first, new TrackIndex(video.tables), new TrackIndex(audio.tables), durationMs);
         moov.overwrite(file, moovAt);
         new Boxes().u32(1).text("mdat").u64(end - mdatAt).overwrite(file, mdatAt);
+        if (video.tables.entries.isAv1()) {
+            FileHead.addAv1Brand(file);
+        }
         file.sync(); // a file that says it is plain is believed
         FileHead.makePlain(file);
         return Optional.of(new FinishedFile(file.size(), durationMs));

@@ -1,6 +1,8 @@
 package starling.core.mp4;
 
 import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import starling.core.buffer.BigEndian;
@@ -14,6 +16,7 @@ final class SampleEntries {
     static final int MAX_ENTRIES = 1_000;
     private static final int SIZE_AT = 32;
     private static final int DPI_72 = 72 << 16;
+    private static final byte[] SQUARE_PIXELS = new Boxes().open("pasp").u32(1).u32(1).close().toBytes();
 
     /** With their numbers, from 1. */
     private final Map<ByteBuffer, Integer> entries = new LinkedHashMap<>();
@@ -62,16 +65,29 @@ final class SampleEntries {
         return present;
     }
 
-    /** {@code width << 16 | height} of the first, which is of video. */
+    /** {@code width << 16 | height} of the video entry with the most pixels. Players may scale all frames to the track's size. */
     @SuppressWarnings("ByteBufferBackingArray") // each wraps a whole array
-    int firstSize() {
-        return BigEndian.i32(entries.keySet().iterator().next().array(), SIZE_AT);
+    int largestSize() {
+        return entries.keySet().stream().map(entry -> BigEndian.i32(entry.array(), SIZE_AT))
+                .max(Comparator.comparingLong(size -> (long) (size >>> 16) * (size & 0xFFFF))).orElse(0);
     }
 
+    boolean isAv1() {
+        return entries.keySet().stream().anyMatch(entry -> entry.getInt(Integer.BYTES) == Boxes.type("av01"));
+    }
+
+    /**
+     * Video entries get their pasp here, so that a file left by an older version gets it too. Without it FFmpeg and Chromium derive a
+     * pixel aspect ratio from the sizes of the track and its last entry.
+     */
     @SuppressWarnings("ByteBufferBackingArray") // each wraps a whole array
-    void describe(Boxes out) {
+    void describe(Boxes out, Track track) {
+        byte[] pasp = track == Track.VIDEO ? SQUARE_PIXELS : new byte[0];
         out.open("stsd", 0, 0).u32(entries.size());
-        entries.keySet().forEach(entry -> out.bytes(entry.array()));
+        for (ByteBuffer key : entries.keySet()) {
+            byte[] entry = key.array();
+            out.u32(entry.length + pasp.length).bytes(Arrays.copyOfRange(entry, Integer.BYTES, entry.length)).bytes(pasp);
+        }
         out.close();
     }
 }

@@ -10,6 +10,7 @@ final class SampleTables {
     final Track track;
     final SampleEntries entries = new SampleEntries();
     final Table durations = new Table(2);
+    final Table compositionOffsets = new Table(2);
     final Table keyFrames = new Table(1);
     final Table chunkRuns = new Table(3);
     final Table sizes = new Table(1);
@@ -23,12 +24,15 @@ final class SampleTables {
     }
 
     List<Table> all() {
-        return List.of(durations, keyFrames, chunkRuns, sizes, chunkPositions);
+        return List.of(durations, compositionOffsets, keyFrames, chunkRuns, sizes, chunkPositions);
     }
 
     void describe(Boxes moov) {
-        entries.describe(moov.open("stbl"));
+        entries.describe(moov.open("stbl"), track);
         durations.describe(moov.open("stts", 0, 0));
+        if (compositionOffsets.rows() > 0) {
+            compositionOffsets.describe(moov.open("ctts", 1, 0));
+        }
         if (keyFrames.rows() > 0) {
             keyFrames.describe(moov.open("stss", 0, 0));
         }

@@ -8,17 +8,16 @@ import java.io.IOException;
  */
 final class TrackIndex {
     final SampleTables tables;
+    private final SampleTimes times;
     private long samples;
-    private long lastTicks;
-    private long lastDuration;
-    private long runDuration;
-    private long runSamples;
+    private long endTicks;
     private long chunks;
     private int chunkSamples;
     private int chunkEntry;
 
     TrackIndex(SampleTables tables) {
         this.tables = tables;
+        this.times = new SampleTimes(tables);
     }
 
     /** So many samples follow each other from there on. */
@@ -35,12 +34,9 @@ final class TrackIndex {
         }
     }
 
-    void sample(long ticks, long duration, int size, boolean keyFrame) throws IOException {
-        if (samples++ > 0) {
-            lasts(ticks - lastTicks);
-            lastTicks = ticks;
-        }
-        lastDuration = ticks + duration - lastTicks;
+    void sample(long ticks, int offsetTicks, long duration, int size, boolean keyFrame) throws IOException {
+        times.add(samples++ == 0 ? 0 : ticks + offsetTicks);
+        endTicks = ticks + duration;
         tables.sizes.add(size);
         if (keyFrame && tables.track == Track.VIDEO) {
             tables.keyFrames.add(samples);
@@ -53,7 +49,7 @@ final class TrackIndex {
 
     /** When the last sample is over. */
     long endTicks() {
-        return lastTicks + lastDuration;
+        return endTicks;
     }
 
     /** No more samples come. The last picture stays until the file's end. */
@@ -62,28 +58,11 @@ final class TrackIndex {
             return;
         }
         if (tables.track == Track.VIDEO) {
-            lastDuration = Track.VIDEO.ticks(fileMs) - lastTicks;
+            endTicks = Track.VIDEO.ticks(fileMs);
         }
-        lasts(lastDuration);
-        endRun();
+        times.end(endTicks);
         for (Table table : tables.all()) {
             table.flush();
         }
-    }
-
-    private void lasts(long duration) throws IOException {
-        if (duration != runDuration) {
-            endRun();
-        }
-        runDuration = duration;
-        runSamples++;
-    }
-
-    private void endRun() throws IOException {
-        if (runSamples > 0) {
-            tables.durations.add(runSamples);
-            tables.durations.add(Math.min(runDuration, Integer.MAX_VALUE));
-        }
-        runSamples = 0;
     }
 }

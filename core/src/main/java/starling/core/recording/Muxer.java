@@ -19,18 +19,17 @@ public interface Muxer {
     void addVideo(VideoTrack track) throws IOException;
 
     /**
-     * Takes a frame. Those of a track come in the order of their time; the two tracks may be up to a second apart.
+     * Takes a frame. Those of a track come in decode order; the two tracks may be up to a second apart. Audio goes through an
+     * {@link AudioTimeline}.
      *
-     * @param timeMs since the file's begin
+     * @param timeMs the presentation time since the file's begin; it steps back for a B-frame
      * @param keyFrame of no meaning for audio
      * @param b the whole frame; copied
      */
     void write(MediaKind kind, long timeMs, boolean keyFrame, byte[] b, int off, int len) throws IOException;
 
-    /** Up to here the file is filled with sound, and a file that continues it begins no earlier; 0 where frames have no durations. */
-    default long soundEndMs() {
-        return 0;
-    }
+    /** Up to here the file is filled with sound, and a file that continues it begins no earlier. */
+    long soundEndMs();
 
     /**
      * Writes what is held in memory. The muxer does so by itself after two seconds of frames at most; the caller has to when none have come for

@@ -87,9 +87,10 @@ final class ClusterWalk {
             }
             int length = BigEndian.i32(b, i + 1) >>> 8 * (Integer.BYTES - sizeBytes) & (1 << 7 * sizeBytes) - 1;
             at += 1 + sizeBytes + length;
-            long timeMs = clusterMs + BigEndian.u16(b, head + 1);
+            long timeMs = clusterMs + (short) BigEndian.u16(b, head + 1);
             boolean whole = length >= HeldBlocks.BLOCK_HEAD && at <= clusterEnd && isOurs(head);
-            last = whole && timeMs >= last ? timeMs : -1;
+            boolean mayBeBFrame = b[head] == (byte) (0x80 | TrackEntries.VIDEO) && b[head + 3] == 0;
+            last = whole && (timeMs >= last || mayBeBFrame) ? Math.max(last, timeMs) : -1;
         }
         return last;
     }

@@ -47,8 +47,12 @@ final class HeldBlocks {
         return b;
     }
 
-    /** Behind those of the same time. */
-    void insert(int track, long timeMs, boolean keyFrame, byte[] frame, int off, int len) {
+    /**
+     * Behind those of the same time.
+     *
+     * @param offsetMs added to the block's timestamp: negative for a B-frame, otherwise 0
+     */
+    void insert(int track, long timeMs, int offsetMs, boolean keyFrame, byte[] frame, int off, int len) {
         int sizeBytes = VarInt.length(BLOCK_HEAD + len);
         int length = 1 + sizeBytes + BLOCK_HEAD + len;
         int at = makeRoom(timeMs, length);
@@ -60,6 +64,7 @@ final class HeldBlocks {
         }
         int head = at + 1 + sizeBytes;
         b[head] = (byte) (0x80 | track);
+        BigEndian.put16(b, head + 1, offsetMs);
         b[head + 3] = (byte) (keyFrame ? KEY_FRAME : 0);
         System.arraycopy(frame, off, b, head + BLOCK_HEAD, len);
     }
@@ -82,7 +87,8 @@ final class HeldBlocks {
         b[9] = (byte) 0x88;
         BigEndian.put64(b, 10, times[0]);
         for (int i = 0; i < blocks; i++) {
-            BigEndian.put16(b, head(i) + 1, (int) (times[i] - times[0]));
+            int at = head(i) + 1;
+            BigEndian.put16(b, at, (short) BigEndian.u16(b, at) + (int) (times[i] - times[0]));
         }
         return length;
     }

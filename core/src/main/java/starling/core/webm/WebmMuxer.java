@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.UUID;
 import starling.core.media.MediaKind;
+import starling.core.recording.AudioTimeline;
 import starling.core.recording.FileTail;
 import starling.core.recording.FinishedFile;
 import starling.core.recording.MediaFile;
@@ -32,6 +33,22 @@ public final class WebmMuxer implements Muxer {
     private final Cues cues = new Cues();
     /** By track number. */
     private final long[] lastMs = {0, -1, -1};
+    private final AudioTimeline audio = new AudioTimeline() {
+        @Override
+        protected long endTicks() {
+            return audioEndTicks;
+        }
+
+        @Override
+        protected void append(int ticks, byte[] b, int off, int len) throws IOException {
+            held.insert(TrackEntries.AUDIO, nextTurnMs(TrackEntries.AUDIO, audioEndTicks / TICKS_PER_MS), 0, true, b, off, len);
+            audioEndTicks += ticks;
+            writeDueClusters();
+        }
+    };
+    private long audioEndTicks;
+    /** The latest presentation time of a video frame. */
+    private long newestVideoMs;
     private long newestMs;
     private long writtenMs;
 
@@ -45,6 +62,7 @@ public final class WebmMuxer implements Muxer {
     @Override
     public void addAudio() throws IOException {
         tracks.addAudio();
+        audioEndTicks = Math.max(audioEndTicks, writtenMs * AudioTimeline.TICKS_PER_MS);
         writeHeader();
     }
 
@@ -59,18 +77,47 @@ public final class WebmMuxer implements Muxer {
         if (!tracks.has(kind)) {
             throw new IllegalStateException(kind + " was not added");
         }
-        int track = TrackEntries.number(kind);
-        long time = Math.max(timeMs, Math.max(writtenMs, lastMs[track] + 1));
-        lastMs[track] = time;
-        newestMs = Math.max(newestMs, time);
-        held.insert(track, time, keyFrame || kind == MediaKind.AUDIO, b, off, len);
+        if (kind == MediaKind.AUDIO) {
+            audio.write(timeMs, b, off, len);
+            return;
+        }
+        fillWithSilence(timeMs - TRACKS_APART_MS);
+        long turnMs = nextTurnMs(TrackEntries.VIDEO, timeMs);
+        boolean bFrame = !keyFrame && timeMs < newestVideoMs;
+        newestVideoMs = Math.max(newestVideoMs, timeMs);
+        held.insert(TrackEntries.VIDEO, turnMs, bFrame ? (int) Math.max(timeMs - turnMs, Short.MIN_VALUE) : 0, keyFrame, b, off, len);
+        writeDueClusters();
+    }
+
+    /** Blocks are stored in the order of this time. It is their timestamp too, except for B-frames. */
+    private long nextTurnMs(int track, long timeMs) {
+        lastMs[track] = Math.max(timeMs, Math.max(writtenMs, lastMs[track] + 1));
+        newestMs = Math.max(newestMs, lastMs[track]);
+        return lastMs[track];
+    }
+
+    private void writeDueClusters() throws IOException {
         while (isClusterDue()) {
             writeCluster(settled());
         }
     }
 
+    private void fillWithSilence(long untilMs) throws IOException {
+        if (tracks.has(MediaKind.AUDIO)) {
+            audio.fillUntil(untilMs);
+        }
+    }
+
+    @Override
+    public long soundEndMs() {
+        return audio.endMs();
+    }
+
     @Override
     public void flush() throws IOException {
+        if (held.count() > 0) {
+            fillWithSilence(newestVideoMs); // it cannot be inserted before written video later
+        }
         while (held.count() > 0) {
             writeCluster(held.count());
         }
@@ -89,7 +136,15 @@ public final class WebmMuxer implements Muxer {
     @Override
     public Optional<FinishedFile> finish(long durationMs) throws IOException {
         flush();
-        return FileEnd.write(file, header, cues, tail.size(), Math.max(durationMs, writtenMs));
+        try {
+            if (tail.size() > FileHeader.LENGTH) {
+                fillWithSilence(durationMs);
+                flush();
+            }
+        } catch (IOException full) {
+            // The file is as good without the last silence, and may need no more room to be finished.
+        }
+        return FileEnd.write(file, header, cues, tail.size(), Math.max(durationMs, Math.max(writtenMs, audio.endMs())));
     }
 
     private boolean isClusterDue() {
@@ -120,6 +175,8 @@ public final class WebmMuxer implements Muxer {
             append(held.array(), held.toCluster(blocks));
         } catch (IOException e) {
             held.remove(held.count());
+            audioEndTicks = Math.min(audioEndTicks, writtenMs * AudioTimeline.TICKS_PER_MS); // silence replaces what is lost
+            lastMs[TrackEntries.AUDIO] = Math.min(lastMs[TrackEntries.AUDIO], writtenMs);
             throw e;
         }
         cues.cluster(begin, held.timeMs(0), held.track(0), held.isKeyFrame(0));

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import starling.core.media.MediaKind;
 import starling.core.rtcp.NtpTime;
 
@@ -106,6 +108,19 @@ class TrackClockTest {
         assertTrue(clock.knows(frame, (3_500 + DELAY) * MILLIS));
         clock.place(frame);
         assertEquals(3_100 + DELAY, frame.timeNanos / 1e6, 0.01);
+    }
+
+    /** Too small to count as a replaced track. A negative jump is also a mute during which RTP time stood still. */
+    @ParameterizedTest
+    @ValueSource(longs = {-800, -200, 200, 800})
+    void shouldFollowATimestampJumpAtTheNextReport(long jumpMs) {
+        report(0, DELAY);
+        place(0, DELAY);
+        rtpAhead = jumpMs;
+        place(2_000, 2_000 + DELAY);
+        report(2_010, 2_010 + DELAY);
+
+        assertEquals(2_020 + DELAY, place(2_020, 2_020 + DELAY), 2);
     }
 
     @Test

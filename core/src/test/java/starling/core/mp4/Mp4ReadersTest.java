@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,14 +47,16 @@ class Mp4ReadersTest {
 
         assertEquals(List.of(type + " 160x90", type + " 96x64"), read.video().stream().map(Mp4File.Sample::entry)
                 .distinct().map(entry -> entry.type() + " " + entry.width() + "x" + entry.height()).toList());
+        assertEquals(codec == Codec.AV1, new String(file.toBytes(), 0, 32, StandardCharsets.ISO_8859_1).contains("av01"), "brand");
+        assertEquals(file.size(), Mp4Repair.repair(file).orElseThrow().sizeBytes());
         String written = read.video().get(0).entry().configuration();
         assertTrue(written.startsWith(configuration), written);
         List<String> pictures = IntStream.range(0, 180)
-                .mapToObj(i -> "%d,%d,%d".formatted(i % 30 == 0 ? 1 : 0, timeMs(i), i < 90 ? 160 : 96)).toList();
+                .mapToObj(i -> (i % 30 == 0 ? "1," : "0,") + timeMs(i) + (i < 90 ? ",160" : ",96") + ",1:1").toList();
         for (Path each : List.of(growing, finished)) {
             assertEquals("", ffmpeg.run("-v", "warning", "-i", each.toString(), "-f", "null", "-").text());
             assertEquals(pictures, ffprobe.run("-v", "warning", "-select_streams", "v", "-show_entries",
-                    "frame=key_frame,pts,width", "-of", "csv=p=0", each.toString()).text().lines()
+                    "frame=key_frame,pts,width,sample_aspect_ratio", "-of", "csv=p=0", each.toString()).text().lines()
                     .filter(line -> !line.isEmpty()).map(line -> line.replaceAll(",$", "")).toList());
         }
     }

@@ -43,6 +43,16 @@ public final class EncodedFrames {
         };
     }
 
+    /** H.264 or H.265 in decode order, with a pyramid of three B-frames. H.265 has open GOPs. */
+    public static List<byte[]> withBFrames(Codec codec) throws Exception {
+        String size = WIDTH + "x" + HEIGHT;
+        String options = "aud=1:scenecut=0:bframes=3:b-adapt=0";
+        return codec == Codec.H264
+                ? annexB(picture(size, "h264", "-c:v", "libx264", "-preset", "superfast", "-x264-params", options), H264_DELIMITER)
+                : annexB(picture(size, "hevc", "-c:v", "libx265", "-preset", "ultrafast", "-x265-params",
+                        options + ":repeat-headers=1:pools=none:log-level=error"), H265_DELIMITER);
+    }
+
     private static byte[] picture(String size, String format, String... options) throws Exception {
         Stream<String> more = Stream.of("-pix_fmt", "yuv420p", "-g", "30", "-b:v", "200k");
         return encode("testsrc2=size=" + size + ":rate=" + RATE + ":d=3", format,

@@ -51,10 +51,12 @@ record Footage(List<Take> takes) {
         int audioDelay = random.nextInt(1_000);
         int videoDelay = random.nextInt(1_000);
         List<Long> arrivals = new ArrayList<>();
-        for (long t = random.nextInt(50); t < durationMs; t += random.nextInt(100) == 0
-                ? 1 + random.nextInt(40_000)
+        for (long t = 20 * random.nextInt(3); t < durationMs; t += random.nextInt(100) == 0
+                ? 20 + 20 * random.nextInt(2_000)
                 : 20) {
-            takes.add(new Take(MediaKind.AUDIO, t, false, bytes(random, 1 + random.nextInt(150))));
+            byte[] packet = bytes(random, 1 + random.nextInt(150));
+            packet[0] = (byte) 0xFC; // 20 ms
+            takes.add(new Take(MediaKind.AUDIO, t, false, packet));
             arrivals.add(t + audioDelay);
         }
         boolean keyFrame = true;

@@ -1,5 +1,6 @@
 package starling.core.webm;
 
+import java.util.Arrays;
 import java.util.List;
 
 /** What {@link StrictWebmReader} found in a file. */
@@ -13,12 +14,17 @@ public record WebmFile(long durationMs, List<Track> tracks, List<Cluster> cluste
     /** @param at where it begins in the file */
     public record Cluster(int at, long timeMs, List<Frame> frames) {}
 
-    public record Frame(int track, long timeMs, boolean keyFrame, byte[] data) {}
+    public record Frame(int track, long timeMs, boolean keyFrame, byte[] data) {
+        boolean isSilence() {
+            return track == AUDIO && Arrays.equals(data, new byte[]{(byte) 0xFC, (byte) 0xFF, (byte) 0xFE});
+        }
+    }
 
     public record Cue(long timeMs, int track, int clusterAt) {}
 
+    /** Those that were sent, without the silence in the gaps. */
     public List<Frame> frames(int track) {
-        return clusters.stream().flatMap(cluster -> cluster.frames().stream()).filter(frame -> frame.track() == track)
+        return clusters.stream().flatMap(cluster -> cluster.frames().stream()).filter(frame -> frame.track() == track && !frame.isSilence())
                 .toList();
     }
 }

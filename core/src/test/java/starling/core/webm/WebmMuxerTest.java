@@ -30,7 +30,7 @@ class WebmMuxerTest {
         write(MediaKind.AUDIO, 3, false, 0xFC);
         write(MediaKind.VIDEO, 33, false, 0x51);
         write(MediaKind.VIDEO, 66, true, 0x52);
-        muxer.finish(100);
+        muxer.finish(70);
 
         assertEquals("""
                 EBML
@@ -51,14 +51,14 @@ class WebmMuxerTest {
                       SEEK_POSITION 000000000000035a
                     SEEK
                       SEEK_ID 1c53bb6b
-                      SEEK_POSITION 0000000000000410
+                      SEEK_POSITION 0000000000000422
                   VOID 709 bytes
                   INFO
                     TIMESTAMP_SCALE 0f4240
                     MUXING_APP 5765625254432053465520536f7261
                     WRITING_APP 5765625254432053465520536f7261
                     SEGMENT_UUID 00112233445566778899aabbccddeeff
-                    DURATION 4059000000000000
+                    DURATION 4051800000000000
                   TRACKS
                     TRACK_ENTRY
                       TRACK_NUMBER 01
@@ -85,8 +85,10 @@ class WebmMuxerTest {
                   CLUSTER
                     TIMESTAMP 0000000000000000
                     SIMPLE_BLOCK 8100008050
-                    SIMPLE_BLOCK 82000380fc
+                    SIMPLE_BLOCK 82000080fc
+                    SIMPLE_BLOCK 82001480fcfffe
                     SIMPLE_BLOCK 8100210051
+                    SIMPLE_BLOCK 82002880fcfffe
                   CLUSTER
                     TIMESTAMP 0000000000000042
                     SIMPLE_BLOCK 8100008052
@@ -100,7 +102,7 @@ class WebmMuxerTest {
                       CUE_TIME 0000000000000042
                       CUE_TRACK_POSITIONS
                         CUE_TRACK 01
-                        CUE_CLUSTER_POSITION 00000000000003f7
+                        CUE_CLUSTER_POSITION 0000000000000409
                 """, Outline.of(file.toBytes()));
         StrictWebmReader.read(file.toBytes());
     }
@@ -253,7 +255,7 @@ class WebmMuxerTest {
         muxer.addAudio();
         byte[] large = new byte[1 << 20];
         for (int i = 0; i < 3; i++) {
-            muxer.write(MediaKind.AUDIO, i, false, large, 0, large.length / 4);
+            muxer.write(MediaKind.AUDIO, 10 * i, false, large, 0, large.length / 4);
         }
         assertTrue(muxer.heldBytes() > large.length * 3 / 4);
 

@@ -101,7 +101,7 @@ final class Archive {
     }
 
     private MediaWriter writer(String name, ObjectNode json, long beginNanos, int mostSeconds) throws IOException {
-        return new MediaWriter(name, json, beginNanos, frames.video, terms.format(), mostSeconds,
+        return new MediaWriter(name, json, beginNanos, frames, terms.format(), mostSeconds,
                 place.disk().open(place.workMedia(name, terms.format()), StandardOpenOption.CREATE_NEW));
     }
 

@@ -24,29 +24,32 @@ final class MediaWriter implements EndedFile {
     private final ObjectNode begun;
     private final long beginNanos;
     private final Codec video;
+    private final boolean sendsAudio;
     private final RecordingFormat format;
     private final WorkFile file;
     private final Muxer muxer;
     private boolean hasAudio;
     private boolean hasVideo;
     private boolean lacksPictures;
+    private long firstVideoNanos;
     private long lastNanos;
     private long flushedNanos;
 
     /**
      * @param begun its metadata so far
      * @param beginNanos its time 0
-     * @param video null: no pictures
+     * @param source tells which tracks the connection has
      * @param mostSeconds so long it gets; 0: nobody knows
      */
-    MediaWriter(String name, ObjectNode begun, long beginNanos, Codec video, RecordingFormat format, int mostSeconds,
+    MediaWriter(String name, ObjectNode begun, long beginNanos, TappedFrames source, RecordingFormat format, int mostSeconds,
             WorkFile file) {
         this.name = name;
         this.begun = begun;
         this.beginNanos = beginNanos;
         this.lastNanos = beginNanos;
         this.flushedNanos = beginNanos;
-        this.video = video;
+        this.video = source.video;
+        this.sendsAudio = source.hasAudio();
         this.file = file;
         this.format = format;
         this.muxer = switch (format) {
@@ -55,12 +58,9 @@ final class MediaWriter implements EndedFile {
         };
     }
 
-    /** Pictures before the first key frame are left out. */
+    /** Leaves out video before the first key frame, and the frames of an open GOP that are shown before it. */
     void write(Frame frame) throws IOException {
-        if (frame.kind() == MediaKind.AUDIO && !hasAudio) {
-            muxer.addAudio();
-            hasAudio = true;
-        } else if (frame.kind() == MediaKind.VIDEO && !hasVideo) {
+        if (frame.kind() == MediaKind.VIDEO && !hasVideo) {
             lacksPictures = !frame.isKeyFrame();
             if (lacksPictures) {
                 return;
@@ -68,9 +68,16 @@ final class MediaWriter implements EndedFile {
             muxer.addVideo(VideoTrack.of(video, frame.width(), frame.height(), frame.bytes(), frame.offset(),
                     frame.length()));
             hasVideo = true;
+            firstVideoNanos = frame.presentationNanos();
+        } else if (frame.kind() == MediaKind.VIDEO && frame.presentationNanos() < firstVideoNanos) {
+            return;
+        }
+        if (sendsAudio && !hasAudio) {
+            muxer.addAudio(); // also if the sender begins muted: silence cannot be inserted before written video
+            hasAudio = true;
         }
         lastNanos = Math.max(lastNanos, frame.timeNanos());
-        long millis = Math.max(0, (frame.timeNanos() - beginNanos) / MILLI);
+        long millis = Math.max(0, (frame.presentationNanos() - beginNanos) / MILLI);
         muxer.write(frame.kind(), millis, frame.isKeyFrame(), frame.bytes(), frame.offset(), frame.length());
     }
 
@@ -102,7 +109,7 @@ final class MediaWriter implements EndedFile {
         muxer.trim();
     }
 
-    /** When its last frame was captured or, where sound has a duration, is over. */
+    /** When its last frame was captured or, if that is later, its audio is over. */
     long endNanos() {
         return Math.max(lastNanos, beginNanos + muxer.soundEndMs() * MILLI);
     }

@@ -45,6 +45,10 @@ final class TappedFrames {
         frames = new ConnectionFrames(codecs, true);
     }
 
+    boolean hasAudio() {
+        return tracks[MediaKind.AUDIO.ordinal()] != null;
+    }
+
     void onPacket(MediaKind kind, PacketBuffer packet) {
         Track track = tracks[kind.ordinal()];
         if (track == null) {

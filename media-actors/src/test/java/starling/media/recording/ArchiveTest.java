@@ -8,6 +8,7 @@ import static starling.media.recording.RecordedMedia.VIDEO;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -128,7 +129,7 @@ class ArchiveTest {
                          "stats": {"total_received_bytes": 14700, "total_unrecorded_packets": 0, "total_unrecorded_pictures": 0}}
                         """
                         .formatted(recording.order().id(), recording.order().session(), sender.id(), json.path("size"),
-                                file, format.text(), byFormat(950, 970))),
+                                file, format.text(), 970)),
                 json);
         assertEquals(((ObjectNode) json).without("name"), node.event("archive.available"), "programs know the form");
         assertEquals(700, whole(sender).firstMs(AUDIO), 20);
@@ -230,7 +231,7 @@ class ArchiveTest {
             for (long time : media.times(VIDEO)) {
                 pictures.add(endMs + time);
             }
-            endMs += Math.max(media.lastMs(AUDIO) + byFormat(0, 20), media.lastMs(VIDEO));
+            endMs += Math.max(media.lastMs(AUDIO) + 20, media.lastMs(VIDEO));
             assertEquals(endMs / 1_000, json(name).path("stop_time_offset").asInt());
         }
         assertEquals(300, pictures.size());
@@ -350,7 +351,7 @@ class ArchiveTest {
         close();
 
         String second = "split-archive-" + sender.id() + "_0002";
-        assertEquals(byFormat(20_020, 20_000), media(second).firstMs(AUDIO), 1);
+        assertEquals(20_000, media(second).firstMs(AUDIO), 1);
         assertEquals(4_000, media(second).lastMs(AUDIO) - media(second).firstMs(AUDIO), 20);
         assertEquals("0003", json("split-archive-end-" + sender.id()).path("split_last_index").asText());
     }
@@ -367,6 +368,22 @@ class ArchiveTest {
 
         assertEquals(500, whole(sender).times(AUDIO).length);
         assertEquals(byFormat(7_100, 0), whole(sender).firstMs(VIDEO), 20);
+    }
+
+    @Test
+    void shouldFillTheTimeBeforeALateMicrophone() throws IOException {
+        TestSender sender = record(0, false, Codec.OPUS, Codec.VP8);
+        sender.hasAudio = false;
+        node.pass(9_000);
+        sender.hasAudio = true;
+        node.pass(1_000);
+
+        close();
+
+        Path file = Path.of(json("archive-" + sender.id()).path("file_path").asText());
+        String bytes = HexFormat.of().formatHex(Files.readAllBytes(file));
+        assertEquals(9_020, whole(sender).firstMs(AUDIO));
+        assertEquals(9_020 / 20, bytes.split("fcfffe").length - 1, "packets of silence");
     }
 
     @Test

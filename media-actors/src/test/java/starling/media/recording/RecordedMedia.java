@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/** What is in a media file. That the file is as readers want it {@code core}'s tests show. */
+/** What was sent into a media file, without the silence in gaps. That the file is as readers want it {@code core}'s tests show. */
 record RecordedMedia(List<Block> blocks) {
     static final int VIDEO = 1;
     static final int AUDIO = 2;
@@ -36,7 +36,10 @@ record RecordedMedia(List<Block> blocks) {
                 int length = length(in);
                 int next = in.position() + length;
                 int track = in.get() & 0x7F;
-                blocks.add(new Block(track, clusterMs + in.getShort(), in.get() < 0, length - 4));
+                Block block = new Block(track, clusterMs + in.getShort(), in.get() < 0, length - 4);
+                if (!in.slice(in.position(), block.bytes).equals(ByteBuffer.wrap(RecordedMp4.SILENCE))) {
+                    blocks.add(block);
+                }
                 in.position(next);
             }
             id = in.getInt();

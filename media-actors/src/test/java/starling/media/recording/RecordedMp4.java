@@ -10,7 +10,7 @@ import java.util.List;
 
 /** The frames of a finished MP4 that somebody has sent: not the silence that fills gaps. */
 final class RecordedMp4 {
-    private static final byte[] SILENCE = {(byte) 0xFC, (byte) 0xFF, (byte) 0xFE};
+    static final byte[] SILENCE = {(byte) 0xFC, (byte) 0xFF, (byte) 0xFE};
 
     private RecordedMp4() {}
 
