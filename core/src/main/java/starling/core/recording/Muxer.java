@@ -33,7 +33,7 @@ public interface Muxer {
 
     /**
      * Writes what is held in memory. The muxer does so by itself after two seconds of frames at most; the caller has to when none have come for
-     * that long.
+     * that long. Audio that comes afterwards and is older than the written video may be dropped.
      */
     void flush() throws IOException;
 

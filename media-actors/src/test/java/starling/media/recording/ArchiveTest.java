@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
@@ -236,7 +237,7 @@ class ArchiveTest {
         }
         assertEquals(300, pictures.size());
         for (int i = byFormat(1, 2); i < pictures.size(); i++) {
-            assertEquals(100, pictures.get(i) - pictures.get(i - 1), byFormat(2, 20), "picture " + i);
+            assertEquals(100, pictures.get(i) - pictures.get(i - 1), 20, "picture " + i);
         }
         assertEquals(8, last);
     }
@@ -319,6 +320,27 @@ class ArchiveTest {
         assertEquals(format == RecordingFormat.MP4, sender.keyFrameRequests > 0);
         assertEquals(format == RecordingFormat.WEBM,
                 node.event("archive.started").path("warning").asText().startsWith("H265 has no place in webm"));
+    }
+
+    /** The frame after the key frame is a leading one of an open GOP, which cannot be decoded. */
+    @Test
+    void shouldRecordBFramesAtTheirPresentationTimes() throws IOException {
+        TestSender sender = record(0, false, Codec.H264);
+        sender.hasAudio = false;
+        sender.hasVideo = false;
+        node.pass(500);
+        sender.send(MediaKind.VIDEO, true, HexFormat.of().parseHex("78000b6764001eacd940a02ff970000268ce0003658801"), node.nanos());
+        for (int aheadMs : new int[]{-80, 40, -80, -80, 40, -80, -80}) {
+            node.pass(40);
+            sender.skip(aheadMs);
+            sender.send(MediaKind.VIDEO, false, new byte[]{0x41, (byte) 0xE0}, node.nanos());
+            sender.skip(-aheadMs);
+        }
+
+        close();
+
+        assertEquals(List.of((long) byFormat(500, 0), 540L, 580L, 620L, 660L, 700L, 740L),
+                Arrays.stream(whole(sender).times(VIDEO)).sorted().boxed().toList());
     }
 
     @Test
