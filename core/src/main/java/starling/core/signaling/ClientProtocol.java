@@ -162,6 +162,11 @@ public abstract class ClientProtocol {
         return List.of();
     }
 
+    /** @param active true: a sender of {@link Effect.Probe} sends; false: the sender that a WHEP player is shown has stalled */
+    public List<Effect> onSenderActivity(ConnectionId sender, boolean active) {
+        return List.of();
+    }
+
     /** A message of {@link Notify} for this client. */
     public List<Effect> onNotify(String json, long nowNanos) {
         return List.of();

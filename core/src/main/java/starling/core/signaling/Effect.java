@@ -14,6 +14,7 @@ import starling.core.media.Codec;
 import starling.core.media.NegotiatedMedia;
 import starling.core.media.RemoteTransport;
 import starling.core.media.RtpLoss;
+import starling.core.media.TrackKey;
 import starling.core.media.TransportKind;
 import starling.core.member.CloseReason;
 import starling.core.member.Member;
@@ -73,6 +74,9 @@ public sealed interface Effect {
 
     /** Replace the media session's tracks as a whole. */
     record Negotiate(NegotiatedMedia media) implements Effect {}
+
+    /** Watch these tracks in place of those before; call {@link ClientProtocol#onSenderActivity} when media of one arrives. */
+    record Probe(List<TrackKey> tracks) implements Effect {}
 
     /**
      * Tell the client by {@link ClientProtocol#onNotify} that it has refused a track: whoever looks at it wonders why somebody is missing.

@@ -1,6 +1,7 @@
 package starling.core.signaling;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -13,6 +14,7 @@ import starling.core.media.Codec;
 import starling.core.media.LocalTransport;
 import starling.core.media.MediaKind;
 import starling.core.media.NegotiatedMedia;
+import starling.core.media.TrackKey;
 import starling.core.member.CloseReason;
 import starling.core.member.Member;
 import starling.core.member.RemoteTrack;
@@ -35,6 +37,7 @@ public final class WhipSession extends ClientProtocol {
     private final PlayedTracks played = new PlayedTracks();
     private ClientOffer offer;
     private OfferedIce ice;
+    private List<TrackKey> probed = List.of();
 
     public WhipSession(SignalingSettings settings, ConnectionId id, RandomGenerator random, long nowNanos) {
         super(settings, id, random, nowNanos);
@@ -134,8 +137,20 @@ public final class WhipSession extends ClientProtocol {
         return shown(played.focusChanged(speakers));
     }
 
+    @Override
+    public List<Effect> onSenderActivity(ConnectionId sender, boolean active) {
+        return shown(active ? played.senderActive(sender) : played.senderStalled(sender));
+    }
+
     private List<Effect> shown(Optional<NegotiatedMedia> changed) {
-        return isClosed() ? List.of() : changed.<Effect>map(Effect.Negotiate::new).stream().toList();
+        List<Effect> effects = new ArrayList<>();
+        changed.map(Effect.Negotiate::new).ifPresent(effects::add);
+        List<TrackKey> next = played.probed();
+        if (!next.equals(probed)) {
+            probed = next;
+            effects.add(new Effect.Probe(next));
+        }
+        return pass(effects);
     }
 
     /** The client still waits for its answer: that tells it why it does not come in. */

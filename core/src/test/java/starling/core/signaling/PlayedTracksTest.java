@@ -116,4 +116,44 @@ class PlayedTracksTest {
 
         assertEquals(List.of("bob:OPUS bob:VP8", "as before", "carol:OPUS carol:VP8", "as before", "as before"), told);
     }
+
+    /** A step is the channel's members, or {@code -name} for a sender that stalls, or {@code +name} for one whose media arrives. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+            "publishes again | alice:OPUS+VP8, -alice, alice:OPUS+VP8 bob:OPUS+VP8, +bob | alice alice alice bob",
+            "no flapping | alice:VP8 bob:VP8, -alice, +bob, +alice, -alice | alice alice bob bob bob",
+            "recovers first | alice:VP8 bob:VP8, -alice, +alice, +bob | alice alice alice alice",
+            "two dead ones | alice:VP8 bob:VP8 carol:H264, -alice, +carol, bob:VP8 carol:H264 | alice alice carol carol",
+            "back to both kinds | alice:OPUS+VP8 bob:OPUS, -alice, +bob, +alice | alice alice bob alice",
+            "both stall in turn | alice:VP8 bob:VP8, -alice, +bob, -bob, +alice | alice alice bob bob alice",
+            "substitute leaves | alice:VP8 bob:VP8, -alice, +bob, alice:VP8 | alice alice bob alice"})
+    void shouldLeaveAStalledSenderOnlyForOneThatSends(String name, String steps, String expected) {
+        NegotiatedMedia media = played.begin(answer);
+        List<String> shown = new ArrayList<>();
+
+        for (String step : steps.split(", ")) {
+            media = (switch (step.charAt(0)) {
+                case '-' -> played.senderStalled(NAMES.get(step.substring(1)));
+                case '+' -> played.senderActive(NAMES.get(step.substring(1)));
+                default -> played.peersChanged(channel(step));
+            }).orElse(media);
+            shown.add(told(media).replaceAll("-:\\w+|:\\w+", "").strip().split(" ")[0]);
+        }
+
+        assertEquals(expected, String.join(" ", shown), name);
+    }
+
+    @Test
+    void shouldProbeOnlyPlayableTracksOfSilentSenders() {
+        played.begin(answer);
+        played.peersChanged(channel("alice:VP8 bob:OPUS+VP9 carol:H264"));
+        assertEquals(List.of(), played.probed());
+
+        played.senderStalled(ALICE);
+        assertEquals(List.of(ALICE, CAROL, BOB), played.probed().stream().map(TrackKey::connection).toList());
+
+        played.senderActive(CAROL);
+        played.peersChanged(channel("bob:OPUS+VP9 carol:H264"));
+        assertEquals(List.of(BOB), played.probed().stream().map(TrackKey::connection).toList());
+    }
 }

@@ -162,6 +162,8 @@ class WhipSessionTest {
         assertEquals(List.of(waiting.get(0), waiting.get(1).from(source)),
                 last(Effect.Negotiate.class).media().sends());
         assertEquals(1, effects.stream().filter(Effect.Send.class::isInstance).count());
+        assertEquals(List.of(new Effect.Probe(List.of(source))), session.onSenderActivity(Sdps.BOB, false));
+        assertEquals(List.of(new Effect.Probe(List.of())), session.onSenderActivity(Sdps.BOB, true));
     }
 
     /** Webhooks that name a number to everybody do not mean that the client has asked for spotlight. */

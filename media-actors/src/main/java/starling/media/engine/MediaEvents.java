@@ -3,6 +3,7 @@ package starling.media.engine;
 import java.util.List;
 import java.util.function.Supplier;
 import starling.core.health.FlowHistory;
+import starling.core.id.ConnectionId;
 import starling.core.media.ReceiveTrack;
 import starling.core.media.TrackKey;
 import starling.core.media.TransportKind;
@@ -57,6 +58,12 @@ public interface MediaEvents {
 
     /** The client is to pause these tracks of its own, and no others: see {@link MediaNode#spareUntaken}. */
     default void untaken(List<ReceiveTrack> tracks) {}
+
+    /** Nothing comes from the sender that a WHEP player is shown. Repeated until that sender is {@linkplain MediaNode#probe probed}. */
+    default void senderStalled(ConnectionId sender) {}
+
+    /** Media of a {@linkplain MediaNode#probe probed} sender arrives. Repeated as long as it is probed. */
+    default void senderActive(ConnectionId sender) {}
 
     /** @param unstableLevel how unstable the client's network is from now on, from 0, stable, to 3; 0 at the beginning */
     default void networkChanged(int unstableLevel) {}

@@ -132,6 +132,11 @@ public interface MediaNode extends AutoCloseable {
         return true;
     }
 
+    /** Replaces the tracks whose media is reported by {@link MediaEvents#senderActive}. The client does not get them. */
+    default boolean probe(ConnectionId connection, List<TrackKey> sources) {
+        return true;
+    }
+
     /** Drops so many of the client's RTP packets from now on, and of those for it. */
     default boolean lose(ConnectionId connection, RtpLoss loss) {
         return true;

@@ -35,6 +35,9 @@ public sealed interface StreamChange extends ConnectionCommand {
     /** Whether members of the channel leave tracks out: then the client need not send one that nobody takes. */
     record Spared(boolean spared) implements StreamChange {}
 
+    /** A sender that matters to a WHEP player has stalled, or sends. */
+    record SenderActivity(ConnectionId sender, boolean active) implements StreamChange {}
+
     /** The client's network has become better or worse. */
     record NetworkChanged(int unstableLevel) implements StreamChange {}
 

@@ -226,6 +226,9 @@ final class ConnectionEffects {
         if (change instanceof StreamChange.Focused focused) {
             return protocol.onFocusChanged(focused.speakers(), now());
         }
+        if (change instanceof StreamChange.SenderActivity activity) {
+            return protocol.onSenderActivity(activity.sender(), activity.active());
+        }
         return event.map(json -> protocol.onNotify(json, now())).orElse(List.of());
     }
 
@@ -256,6 +259,8 @@ final class ConnectionEffects {
         } else if (effect instanceof Effect.Negotiate negotiate) {
             streams.negotiated(negotiate.media());
             media.negotiate(negotiate.media());
+        } else if (effect instanceof Effect.Probe probe) {
+            media.probe(probe.tracks());
         } else if (effect instanceof Effect.TellRefused track) {
             String event = Notify.trackRefused(track.sender(), track.codec(), node.clocks().instant());
             waiting.addAll(protocol.onNotify(event, now()));

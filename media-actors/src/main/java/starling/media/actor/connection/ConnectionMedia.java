@@ -98,6 +98,7 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
     private @Nullable Sending restrict;
     private @Nullable Sparing spare;
     private NegotiatedMedia negotiate;
+    private @Nullable List<TrackKey> probe;
     private boolean close;
     private long blockedSinceNanos = Long.MAX_VALUE;
 
@@ -195,6 +196,11 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
         negotiate = tracks;
     }
 
+    /** See {@link MediaNode#probe}. */
+    void probe(List<TrackKey> sources) {
+        probe = sources;
+    }
+
     /** The client gets nothing of these sources from now on, also if its media is not open yet. */
     void block(Set<TrackKey> sources) {
         block = sources;
@@ -247,6 +253,7 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
         restrict = null;
         spare = null;
         negotiate = null;
+        probe = null;
     }
 
     /** Hands over what waits; false if some of it still does. */
@@ -262,6 +269,7 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
             spare = spare != null && media.spareUntaken(id, spare) ? null : spare;
             boolean prepared = connect == null && block == null && want == null;
             negotiate = prepared && negotiate != null && media.negotiate(id, negotiate) ? null : negotiate;
+            probe = probe != null && media.probe(id, probe) ? null : probe;
             while (!messages.isEmpty() && send(messages.peek())) {
                 messages.remove();
             }
@@ -279,7 +287,7 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
 
     private boolean isHandedOver() {
         return connect == null && restart == null && lose == null && block == null && want == null && limitVideo == null
-                && restrict == null && spare == null && negotiate == null && messages.isEmpty() && !close;
+                && restrict == null && spare == null && negotiate == null && probe == null && messages.isEmpty() && !close;
     }
 
     private boolean begin(Effect.Connect answered) {
@@ -343,6 +351,16 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
     @Override
     public void untaken(List<ReceiveTrack> tracks) {
         owner.tell(new Untaken(tracks));
+    }
+
+    @Override
+    public void senderStalled(ConnectionId sender) {
+        owner.tell(new StreamChange.SenderActivity(sender, false));
+    }
+
+    @Override
+    public void senderActive(ConnectionId sender) {
+        owner.tell(new StreamChange.SenderActivity(sender, true));
     }
 
     @Override

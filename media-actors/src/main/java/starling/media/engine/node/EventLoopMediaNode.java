@@ -348,6 +348,11 @@ public final class EventLoopMediaNode implements MediaNode {
     }
 
     @Override
+    public boolean probe(ConnectionId connection, List<TrackKey> sources) {
+        return homes.command(connection, (loop, session) -> session.orders().probe(sources, loop.tools().nowNanos()));
+    }
+
+    @Override
     public boolean lose(ConnectionId connection, RtpLoss loss) {
         return homes.command(connection, (loop, session) -> session.lose(loss));
     }

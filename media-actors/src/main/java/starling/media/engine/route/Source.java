@@ -49,6 +49,8 @@ public final class Source {
     /** Null unless pictures of this numbering have come from another upstream before. */
     private @Nullable Seam seam;
     private int generation;
+    /** When the latest batch began. */
+    private long batchNanos = Long.MIN_VALUE;
     private @Nullable Upstream upstream;
     private SenderClock clock;
     /** What {@link #onLimit} told the upstream last. */
@@ -297,6 +299,11 @@ public final class Source {
         return generation;
     }
 
+    /** When the latest packet or sender report came; {@link Long#MIN_VALUE} before the first. */
+    public long heardNanos() {
+        return clock == null ? batchNanos : Math.max(batchNanos, clock.arrivalNanos());
+    }
+
     /** Null if it is not known yet. */
     public SenderClock clock() {
         return clock;
@@ -322,6 +329,7 @@ public final class Source {
         }
         if (batched == 0) {
             cycle.add(this);
+            batchNanos = nowNanos;
         }
         batch[batched++] = packet;
     }

@@ -116,6 +116,13 @@ public final class MediaOrders {
         }
     }
 
+    /** Ignored while media is not up: only running media reports the stall that leads to probes. */
+    public void probe(List<TrackKey> sources, long nowNanos) {
+        if (media != null) {
+            media.probe(sources, nowNanos);
+        }
+    }
+
     Sparing sparing() {
         return sparing;
     }

@@ -213,6 +213,20 @@ final class OutgoingTrack extends Receiver {
         return asked != NONE;
     }
 
+    /** False while it is blocked, or paused for lack of bandwidth. */
+    boolean isSubscribed() {
+        return wanted != NONE;
+    }
+
+    /** The latest {@link Source#heardNanos} of the encodings that it subscribes to. */
+    long heardNanos() {
+        long latest = Long.MIN_VALUE;
+        for (Source source : sources) {
+            latest = source == null ? latest : Math.max(latest, source.heardNanos());
+        }
+        return latest;
+    }
+
     boolean isVideo() {
         return sources.length > 1;
     }

@@ -53,6 +53,8 @@ public final class SessionMedia implements IncomingTrack.Feedback {
     private final IncomingTracks incoming;
     private final OutgoingTracks outgoing;
     private final SessionRtcp rtcp;
+    /** Null unless the client has come by WHIP or WHEP. */
+    private final @Nullable SenderWatch senders;
     private final ReceiveLimit limit;
     private boolean limitTold;
     private long capNanos = Long.MAX_VALUE;
@@ -76,6 +78,7 @@ public final class SessionMedia implements IncomingTrack.Feedback {
         this.incoming = new IncomingTracks(session, sources, speech, offered, this);
         this.outgoing = new OutgoingTracks(session, sources, orders::wanted, orders::priority);
         this.rtcp = new SessionRtcp(session, incoming, outgoing, memory);
+        this.senders = offered ? new SenderWatch(session, sources, outgoing, orders::wanted) : null;
         SenderLimits most = session.limits();
         this.limit = new ReceiveLimit(most.kilobitsPerSecond(), most.packetsPerSecond(), tools.nowNanos());
         onTap();
@@ -137,6 +140,19 @@ public final class SessionMedia implements IncomingTrack.Feedback {
         outgoing.negotiate(media.sends(), before, nowNanos);
         rtcp.onNegotiated(nowNanos);
         capVideo(nowNanos);
+        watchSenders(nowNanos);
+    }
+
+    private void watchSenders(long nowNanos) {
+        if (senders != null && outgoing.all().length > 0) {
+            senders.onChanged(nowNanos);
+        }
+    }
+
+    void probe(List<TrackKey> tracks, long nowNanos) {
+        if (senders != null) {
+            senders.probe(tracks, nowNanos);
+        }
     }
 
     /** See {@link MediaOrders#sending}. */
@@ -149,6 +165,7 @@ public final class SessionMedia implements IncomingTrack.Feedback {
     /** What the receiver gets has changed: see {@link MediaOrders#wanted}. */
     void onWanted(long nowNanos) {
         outgoing.onWanted(nowNanos);
+        watchSenders(nowNanos);
         session.reschedule();
     }
 
@@ -348,6 +365,9 @@ public final class SessionMedia implements IncomingTrack.Feedback {
 
     public void close() {
         rtcp.flows().close();
+        if (senders != null) {
+            senders.close();
+        }
         outgoing.close();
         incoming.negotiate(List.of(), List.of());
     }

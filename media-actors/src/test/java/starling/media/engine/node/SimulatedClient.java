@@ -79,6 +79,8 @@ final class SimulatedClient implements IcePath {
     private String closed;
     /** What the node said of its data channels. */
     final List<String> channelEvents = new ArrayList<>();
+    /** What the node said of senders, each as its id after "stalled" or "active". */
+    final List<String> senderEvents = new ArrayList<>();
     /** The last hop towards it; null: everything arrives at once. */
     ThinLine line;
     private final Map<byte[], Long> arrivals = new IdentityHashMap<>();
@@ -446,6 +448,16 @@ final class SimulatedClient implements IcePath {
         @Override
         public void untaken(List<ReceiveTrack> tracks) {
             pauses.add(tracks.stream().map(ReceiveTrack::kind).toList());
+        }
+
+        @Override
+        public void senderStalled(ConnectionId connection) {
+            senderEvents.add("stalled " + connection);
+        }
+
+        @Override
+        public void senderActive(ConnectionId connection) {
+            senderEvents.add("active " + connection);
         }
 
         @Override
