@@ -174,7 +174,9 @@ final class MessageExamples {
                 new MembersActor.Health(ExaminedChannel.of(List.of(new Examined(LISTED, List.of(new Finding(
                         Trouble.UPLINK_LOSS, MEMBER.connectionId(), Optional.of(MEMBER.connectionId()),
                         Optional.of(MediaKind.VIDEO), FACTS.membership().memberSince(),
-                        Optional.of(FACTS.membership().memberSince()), Map.of("lost_percent", 48))))),
+                        Optional.of(FACTS.membership().memberSince()), Map.of("lost_percent", 48)),
+                        new Finding(Trouble.B_FRAMES, MEMBER.connectionId(), Optional.empty(), Optional.of(MediaKind.VIDEO),
+                                FACTS.membership().memberSince(), Optional.empty(), Map.of())))),
                         List.of(new RelayLoss("node-02@127.0.0.2", FACTS.membership().memberSince(), 50)))),
                 new MembersActor.AskHistory(MEMBER.connectionId(), asker()),
                 new MembersActor.History(new ConnectionHistory(List.of(new Stretch(60, 50, 1, 2, 3_000, 20)),

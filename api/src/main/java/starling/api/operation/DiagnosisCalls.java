@@ -101,10 +101,10 @@ record DiagnosisCalls(AllMembers members, InstantSource clock) {
             for (Examined one : node.getValue().get().listed()) {
                 ListedConnection who = one.connection();
                 Participant participant = new Participant(who.connection(), who.name(), node.getKey(),
-                        who.role().receives(), one.findings());
+                        who.role().receives(), node.getValue().get().findingsOf(one));
                 // One that moves, or has moved since, is known on two nodes: that one counts which has more to tell.
                 Participant known = participants.get(who.connection());
-                if (known != null && known.findings().size() >= one.findings().size()) {
+                if (known != null && known.findings().size() >= participant.findings().size()) {
                     continue;
                 }
                 participants.put(who.connection(), participant);

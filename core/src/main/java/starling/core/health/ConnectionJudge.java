@@ -198,6 +198,10 @@ public final class ConnectionJudge {
             }
             return;
         }
+        int reordered = flow.strictlySince(stretch -> stretch.has(SentState.B_FRAMES));
+        if (reordered > 0) {
+            find(Trouble.B_FRAMES, Optional.empty(), Optional.of(kind), reordered, Map.of());
+        }
         int lacks = flow.since(stretch -> stretch.has(SentState.NO_KEY_FRAME));
         if (lacks >= STOPPED_SECONDS && lost < LOSSY_PERCENT) {
             find(Trouble.NO_KEY_FRAME, lacks, Map.of());

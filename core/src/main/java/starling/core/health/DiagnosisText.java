@@ -48,6 +48,9 @@ final class DiagnosisText {
                 who + "'s machine is overloaded" + since + ": it makes fewer and smaller pictures.";
             case NO_KEY_FRAME -> who + "'s browser has made no key frame" + since
                     + ", although it is asked for one: who needs one sees nothing, or a picture that stands still.";
+            case B_FRAMES -> who + " has sent video with B-frames" + since
+                    + ", which WebRTC receivers play jerkily or not at all: turn B-frames off in the encoder"
+                    + " (OBS: B-frames 0; FFmpeg: -bf 0).";
             case CAMERA_ENDED -> first.figures().containsKey(ConnectionJudge.NEVER_SENT)
                     ? who + " has sent no picture" + since
                             + ", from the beginning: there is no camera, or the browser may not use it."

@@ -10,6 +10,8 @@ public final class SentState {
     public static final int NO_KEY_FRAME = 4;
     /** The node has told the client to send nothing of it, as nobody takes it. */
     public static final int PAUSED = 8;
+    /** The video has B-frames. */
+    public static final int B_FRAMES = 16;
 
     private SentState() {}
 }

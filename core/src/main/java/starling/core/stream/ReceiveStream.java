@@ -2,8 +2,10 @@ package starling.core.stream;
 
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import starling.core.buffer.PacketBuffer;
 import starling.core.codec.KeyFrames;
+import starling.core.media.Codec;
 import starling.core.media.MediaKind;
 import starling.core.media.ReceiveTrack;
 import starling.core.rtcp.NtpTime;
@@ -45,6 +47,8 @@ public final class ReceiveStream {
     private final NackTracker nacks;
     private final ReceiveCounters counters = new ReceiveCounters();
 
+    /** Null unless the codec can have B-frames. */
+    private final @Nullable FrameOrder frameOrder;
     private long firstSeq = -1;
 
     private long highestReceived;
@@ -61,6 +65,7 @@ public final class ReceiveStream {
         this.ssrc = ssrc;
         this.nacks = new NackTracker(track.rtx().exists());
         this.jitter = new Jitter(track.codec().clockRate());
+        this.frameOrder = track.codec() == Codec.H264 || track.codec() == Codec.H265 ? new FrameOrder() : null;
     }
 
     /** Goes on with the numbers that another node has given, and asks for what neither has got. */
@@ -175,7 +180,15 @@ public final class ReceiveStream {
             counters.keyFrames++;
             nacks.onKeyFrame(seq);
         }
+        if (frameOrder != null && RtpHeader.marker(p.bytes, p.offset)) {
+            frameOrder.onFrame(seq, RtpHeader.timestamp(p.bytes, p.offset));
+        }
         return seq;
+    }
+
+    /** Whether the sender has lately sent frames out of display order. */
+    public boolean hasBFrames() {
+        return frameOrder != null && frameOrder.hasBFrames();
     }
 
     /**

@@ -226,6 +226,13 @@ class DiagnosisTest {
     }
 
     @Test
+    void shouldAdviseToTurnBFramesOff() {
+        call.track(ANNA, picture(ANNA), also(SentState.B_FRAMES));
+        assertEquals("b_frames Anna", call.first());
+        assertTrue(call.judge().get(0).text().contains("turn B-frames off"));
+    }
+
+    @Test
     void shouldFindTcp() {
         call.line(CEM, also(LineState.TCP));
         assertEquals("udp_blocked Cem", call.first());

@@ -2,6 +2,8 @@ package starling.media.engine.track;
 
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import starling.core.health.FlowHistory;
 import starling.core.health.FlowMemory;
 import starling.core.health.LineState;
@@ -16,6 +18,7 @@ import starling.media.engine.way.SessionTools;
  * loop's thread alone.
  */
 final class FlowWatch {
+    private static final Logger LOG = LoggerFactory.getLogger(FlowWatch.class);
     private static final long SECOND_NANOS = 1_000_000_000L;
     private static final long MILLI_NANOS = 1_000_000L;
     /** The sender keeps to it if it sends so much of what it may. */
@@ -28,6 +31,7 @@ final class FlowWatch {
     private final long beganNanos;
     private long lookedNanos;
     private long heard;
+    private boolean bFramesLogged;
     /** The tracks at the last look, and their meters. */
     private IncomingTrack[] sent = {};
     private FlowMeter[] sentMeters = {};
@@ -132,6 +136,7 @@ final class FlowWatch {
         long packets = 0;
         long lost = 0;
         long bytes = 0;
+        boolean bFrames = false;
         int state = SentState.UNWATCHED;
         for (IncomingEncoding encoding : in.encodings()) {
             if (encoding.source().hasReceivers()) {
@@ -141,6 +146,7 @@ final class FlowWatch {
                 packets += encoding.stream().counters().packets();
                 lost += encoding.stream().packetsLost();
                 bytes += encoding.stream().counters().bytes();
+                bFrames |= encoding.stream().hasBFrames();
             }
         }
         int lostPercent = meter.lostPercent(packets, lost);
@@ -151,6 +157,13 @@ final class FlowWatch {
         state |= limited ? SentState.LIMITED : 0;
         state |= in.isPaused() ? SentState.PAUSED : 0;
         state |= in.pulse().lacksKeyFrame(nowNanos) ? SentState.NO_KEY_FRAME : 0;
+        state |= bFrames ? SentState.B_FRAMES : 0;
+        if (bFrames && !bFramesLogged) {
+            bFramesLogged = true;
+            LOG.warn("B-FRAMES | channel_id={} connection_id={} sends {} with B-frames, which WebRTC receivers play jerkily or not at all:"
+                    + " turn B-frames off in the encoder (OBS: B-frames 0; FFmpeg: -bf 0)", session.channel(), session.id(),
+                    in.track().codec());
+        }
         memory.add(meter.slot, second, state, lostPercent, kbps, in.pulse().take());
     }
 

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import starling.core.allocation.PictureReason;
 import starling.core.health.FlowHistory;
 import starling.core.health.LineState;
@@ -16,6 +18,7 @@ import starling.core.health.Stretch;
 import starling.core.media.Codec;
 import starling.core.media.MediaKind;
 import starling.core.media.TrackKey;
+import starling.core.rtp.RtpHeader;
 
 /** What is written down of lines and tracks, second by second. */
 class FlowWatchTest extends SimulcastRoom {
@@ -61,6 +64,21 @@ class FlowWatchTest extends SimulcastRoom {
 
         assertEquals(50, latest(camera).lostPercent(), 10);
         assertEquals(0, latest(viewer).lostPercent(), "not the viewer's");
+    }
+
+    /** @param swapped whether the network swaps every two frames, in place of the encoder */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldTellBFramesFromReorderedPackets(boolean swapped) {
+        camera = node.join(false).sends(Codec.H264);
+        for (int i = 0; i < 45; i++) {
+            byte[] frame = Tracks.packet(Codec.H264, swapped ? i ^ 1 : i, false, Tracks.SSRC, 500);
+            RtpHeader.setTimestamp(frame, 0, (i ^ 1) * 3_000L);
+            camera.sendMedia(frame);
+            network.run(33);
+        }
+
+        assertEquals(!swapped, latest(camera).has(SentState.B_FRAMES));
     }
 
     @Test
