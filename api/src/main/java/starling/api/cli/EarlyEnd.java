@@ -19,13 +19,18 @@ final class EarlyEnd {
 
     /** From now on the process does not end before {@link #done}. */
     void await() {
-        hooks.accept(new Thread(this::end, "early-end"));
+        await(LIMIT_SECONDS);
     }
 
-    private void end() {
+    /** The same for a command that needs longer. */
+    void await(int limitSeconds) {
+        hooks.accept(new Thread(() -> end(limitSeconds), "early-end"));
+    }
+
+    private void end(int limitSeconds) {
         asked = true;
         try {
-            done.await(LIMIT_SECONDS, TimeUnit.SECONDS);
+            done.await(limitSeconds, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -2,24 +2,33 @@ package starling.api.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import starling.api.operation.OperationError;
+import starling.core.forwarding.ForwardingTarget;
 
 /** {@code hls}: has a connection forwarded to FFmpeg on this machine, and serves what that makes of it. */
 final class HlsCommand {
+    private static final String START = "Sora_20170814.StartForwardingRtp";
+    private static final String STOP = "Sora_20170814.StopForwardingRtp";
     private static final long POLL_MILLIS = 200;
     private static final long PATIENCE_MILLIS = 100 * POLL_MILLIS;
     private static final int NAMED_SENDERS = 10;
+    private static final Duration LEAST_IDLE = Duration.ofSeconds(6);
+    private static final Duration LINGER = Duration.ofSeconds(60);
+    private static final Duration LINGER_AFTER_STOP = Duration.ofSeconds(20);
+    /** For the API call, FFmpeg and the players together. */
+    private static final int STOP_SECONDS = 45;
     /** What the node says of a forwarding that has ended with its connection. */
     private static final List<String> ENDED = List.of(OperationError.RTP_FORWARDING_NOT_FOUND.text(),
             OperationError.CONNECTION_NOT_FOUND.text());
@@ -45,20 +54,37 @@ final class HlsCommand {
         ObjectNode ids = ApiClient.body().put("channel_id", options.channel()).put("connection_id", sender);
         Path playlist = directory.resolve(HlsEncoder.PLAYLIST);
         try (HlsServer server = new HlsServer(options.listen(), directory)) {
-            early.await();
-            HlsEncoder encoder = null;
-            try (Forwarding forwarding = new Forwarding(ids, here, port)) {
-                create(directory);
-                encoder = new HlsEncoder(forwarding.sdp, here, options, directory);
-                out.println("Waiting for the first seconds of " + sender);
-                watch(encoder, playlist, server.url(here));
-            } finally {
-                if (encoder != null) {
-                    encoder.close(); // after the forwarding, whose end lets FFmpeg finish its files
+            early.await(STOP_SECONDS);
+            try (Forwarding forwarding = new Forwarding(ids, here, port); HlsDirectory files = HlsDirectory.open(directory)) {
+                boolean resumes = files.resume();
+                HlsEncoder encoder = new HlsEncoder(forwarding.sdp, here, options, directory, resumes);
+                try (encoder; forwarding) { // the forwarding ends first, which lets FFmpeg finish its files
+                    out.println((resumes ? "Continuing the unfinished stream of " : "Waiting for the first seconds of ") + sender);
+                    watch(encoder, playlist, server.url(here));
+                } finally {
+                    files.finish();
+                    if (Files.exists(playlist)) {
+                        serveTheEnd(server, files.targetDuration());
+                    }
                 }
+                conclude(encoder, playlist, here.getHostAddress() + ", UDP " + port + " to " + (port + 3));
             }
-            conclude(Objects.requireNonNull(encoder), playlist,
-                    here.getHostAddress() + ", UDP " + port + " to " + (port + 3));
+        }
+    }
+
+    /** Players learn of the last segments and the end tag only when they reload the playlist, about once per target duration. */
+    private void serveTheEnd(HlsServer server, Duration targetDuration) {
+        out.println("The stream has ended; players are served until they have its end");
+        Duration idle = Collections.max(List.of(targetDuration.multipliedBy(2), LEAST_IDLE));
+        long endNanos = System.nanoTime();
+        while (true) {
+            Duration waited = Duration.ofNanos(System.nanoTime() - endNanos);
+            boolean stopped = early.isAsked();
+            if (waited.compareTo(stopped ? LINGER_AFTER_STOP : LINGER) >= 0
+                    || server.isIdleFor(idle) && (stopped || waited.compareTo(idle) >= 0)) {
+                return;
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
         }
     }
 
@@ -89,19 +115,36 @@ final class HlsCommand {
     private final class Forwarding implements AutoCloseable {
         private final ObjectNode ids;
         private final String sdp;
+        private boolean closed;
 
         Forwarding(ObjectNode ids, InetAddress here, int port) throws CommandException {
             this.ids = ids;
-            this.sdp = api.call("Sora_20170814.StartForwardingRtp", ids.deepCopy()
-                    .put("ip_address", here.getHostAddress()).put("audio_port", port).put("video_port", port + 2))
-                    .path("sdp").asText();
+            ObjectNode request = ids.deepCopy().put("ip_address", here.getHostAddress()).put("audio_port", port)
+                    .put("video_port", port + 2);
+            JsonNode answer;
+            try {
+                answer = api.call(START, request);
+            } catch (CommandException e) {
+                // The ports follow from the connection and were free a moment ago: a forwarding to them is what a killed run has left.
+                if (!OperationError.RTP_FORWARDING_ALREADY_STARTED.text().equals(e.error())
+                        || !String.valueOf(e.getMessage()).contains(new ForwardingTarget(here, port, port + 2).text())) {
+                    throw e;
+                }
+                api.call(STOP, ids);
+                answer = api.call(START, request);
+            }
+            this.sdp = answer.path("sdp").asText();
         }
 
         /** Fails if the node is gone, which FFmpeg takes for a good end. */
         @Override
         public void close() throws CommandException {
+            if (closed) {
+                return;
+            }
+            closed = true;
             try {
-                api.call("Sora_20170814.StopForwardingRtp", ids);
+                api.call(STOP, ids);
             } catch (CommandException e) {
                 if (!ENDED.contains(e.error())) {
                     throw new CommandException(CommandException.FAILED,
@@ -123,16 +166,5 @@ final class HlsCommand {
                 + " (expected: one, or a connection_id behind the channel)"
                 + senders.stream().limit(NAMED_SENDERS).map(one -> "\n  " + one.path("connection_id").asText() + "  "
                         + one.path("name").asText(one.path("client_id").asText())).collect(Collectors.joining()));
-    }
-
-    private static void create(Path directory) throws CommandException {
-        String expected = " (expected: a new or empty directory, by --output)";
-        try (Stream<Path> files = Files.list(Files.createDirectories(directory))) {
-            if (files.findAny().isPresent()) {
-                throw new CommandException(CommandException.FAILED, directory + " has files" + expected);
-            }
-        } catch (IOException e) {
-            throw new CommandException(CommandException.FAILED, directory + " cannot be made: " + e + expected);
-        }
     }
 }

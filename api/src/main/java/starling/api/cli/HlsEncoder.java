@@ -20,15 +20,26 @@ final class HlsEncoder implements AutoCloseable {
     /** RTP and RTCP, of sound and picture. */
     private static final int PORTS = 4;
     private static final int FINISH_SECONDS = 5;
+    /**
+     * Waits for the end of its input, which comes when this process is killed. FFmpeg would then run on, hold the ports and write into
+     * the directory of the next run.
+     */
+    private static final String GUARD = "read -r _; kill -9 \"$0\" && [ -f " + PLAYLIST + " ] && echo '" + HlsDirectory.END_TAG + "' >>"
+            + PLAYLIST;
 
     private final Process process;
 
-    /** @param here where the packets arrive */
-    HlsEncoder(String sdp, InetAddress here, HlsOptions options, Path directory) throws CommandException {
+    /**
+     * @param here where the packets arrive
+     * @param resumes whether the directory has a playlist to continue
+     */
+    HlsEncoder(String sdp, InetAddress here, HlsOptions options, Path directory, boolean resumes) throws CommandException {
         try {
-            process = new ProcessBuilder(command(sdp, here, options)).directory(directory.toFile())
+            process = new ProcessBuilder(command(sdp, here, options, resumes)).directory(directory.toFile())
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD).redirectError(ProcessBuilder.Redirect.INHERIT)
                     .start();
+            Process guard = new ProcessBuilder("sh", "-c", GUARD, Long.toString(process.pid())).directory(directory.toFile()).start();
+            process.onExit().whenComplete((ended, failure) -> guard.destroyForcibly());
             try (OutputStream input = process.getOutputStream()) {
                 input.write(sdp.getBytes(StandardCharsets.UTF_8));
             }
@@ -38,7 +49,7 @@ final class HlsEncoder implements AutoCloseable {
         }
     }
 
-    private static List<String> command(String sdp, InetAddress here, HlsOptions options) {
+    private static List<String> command(String sdp, InetAddress here, HlsOptions options, boolean resumes) {
         // FFmpeg would keep the first size, which is small while a sender finds out what its line takes.
         String scaled = "scale=%1$s:force_original_aspect_ratio=decrease:force_divisible_by=2,pad=%1$s:-1:-1,setsar=1"
                 .formatted(options.size().replace('x', ':'));
@@ -51,8 +62,10 @@ final class HlsEncoder implements AutoCloseable {
                 "-protocol_whitelist pipe,udp,rtp -buffer_size 4M -localaddr", here.getHostAddress(),
                 "-f sdp -i pipe:0", picture,
                 // Players stall where sound is missing, as while somebody is silent.
-                "-c:a aac -af aresample=async=1000 -f hls -hls_time 2",
-                options.liveOnly() ? "-hls_list_size 10 -hls_flags delete_segments" : "-hls_playlist_type event",
+                // A single lost packet is filled with silence, too: by default audio runs up to 100 ms ahead first.
+                "-c:a aac -af aresample=async=1000:min_hard_comp=0.015 -f hls -hls_time 2",
+                options.liveOnly() ? "-hls_list_size 10" : "-hls_playlist_type event",
+                "-hls_flags " + (options.liveOnly() ? "+" : "-") + "delete_segments" + (resumes ? "+append_list" : ""),
                 PLAYLIST)
                 .split(" "));
     }
@@ -103,6 +116,7 @@ final class HlsEncoder implements AutoCloseable {
         }
         if (!hasEnded(TimeUnit.SECONDS.toMillis(FINISH_SECONDS))) {
             process.destroyForcibly();
+            hasEnded(TimeUnit.SECONDS.toMillis(FINISH_SECONDS));
         }
     }
 }

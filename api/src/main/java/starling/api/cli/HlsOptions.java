@@ -29,9 +29,11 @@ record HlsOptions(String channel, Optional<String> connection, Optional<Path> ou
                                 [--address ADDRESS] [--config FILE] [--api URL]
 
             Makes HLS of what somebody sends, and tells the URL for players. They can go back to the beginning. It ends when the
-            sender leaves, or by Ctrl-C; the files stay. CONNECTION is needed if several send. Needs FFmpeg 5 or newer.
+            sender leaves, or by Ctrl-C; players still get the end, and the files stay. CONNECTION is needed if several send.
+            Needs FFmpeg 5 or newer.
 
-              --output DIR           a new or empty directory (without it: hls-CONNECTION-TIME in this directory)
+              --output DIR           a new or empty directory, or that of a killed run, which is continued
+                                     (without it: hls-CONNECTION-TIME in this directory)
               --listen ADDRESS:PORT  where players get it, without a password (without it: a free port of 127.0.0.1)
               --live-only            keep only the last pieces, for what goes on for days
               --size WIDTHxHEIGHT    of pictures that are encoded anew, all but H.264 (without it: 1280x720)

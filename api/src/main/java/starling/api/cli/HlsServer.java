@@ -10,8 +10,11 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import starling.core.settings.IpLiteral;
 
@@ -31,6 +34,8 @@ final class HlsServer implements AutoCloseable {
     private final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
     private final HttpServer server;
     private final InetAddress address;
+    private final AtomicInteger answering = new AtomicInteger();
+    private volatile OptionalLong servedNanos = OptionalLong.empty();
 
     HlsServer(InetSocketAddress address, Path directory) throws CommandException {
         String host = IpLiteral.host(address.getAddress());
@@ -52,7 +57,12 @@ final class HlsServer implements AutoCloseable {
                 + server.getAddress().getPort() + "/" + HlsEncoder.PLAYLIST);
     }
 
-    private static void answer(HttpExchange exchange, Path directory) throws IOException {
+    /** Whether no file has been sent for so long, and none is being sent. */
+    boolean isIdleFor(Duration time) {
+        return answering.get() == 0 && servedNanos.stream().allMatch(nanos -> System.nanoTime() - nanos >= time.toNanos());
+    }
+
+    private void answer(HttpExchange exchange, Path directory) throws IOException {
         try (exchange) {
             String path = exchange.getRequestURI().getPath();
             exchange.getResponseHeaders().set("access-control-allow-origin", "*");
@@ -65,16 +75,20 @@ final class HlsServer implements AutoCloseable {
     }
 
     /** False: there is none. Its length is that of the open file, as the playlist is replaced all the time. */
-    private static boolean send(Path file, HttpExchange exchange) throws IOException {
+    private boolean send(Path file, HttpExchange exchange) throws IOException {
+        answering.incrementAndGet();
         try (FileChannel open = FileChannel.open(file)) {
             exchange.getResponseHeaders().set("content-type",
                     file.endsWith(HlsEncoder.PLAYLIST) ? "application/vnd.apple.mpegurl" : "video/mp2t");
             exchange.getResponseHeaders().set("cache-control", "no-cache");
             exchange.sendResponseHeaders(200, open.size());
             Channels.newInputStream(open).transferTo(exchange.getResponseBody());
+            servedNanos = OptionalLong.of(System.nanoTime());
             return true;
         } catch (NoSuchFileException e) {
             return false;
+        } finally {
+            answering.decrementAndGet();
         }
     }
 

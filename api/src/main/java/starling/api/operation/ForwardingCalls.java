@@ -58,7 +58,8 @@ record ForwardingCalls(Owner owner, RtpForwardingPort forwarding) {
             case NOTHING_SENT -> new OperationException(OperationError.INVALID_RTP_FORWARDING,
                     connection + " (expected: one that sends audio or video)");
             case FORWARDED -> new OperationException(OperationError.RTP_FORWARDING_ALREADY_STARTED,
-                    connection + " is forwarded (expected: one that is not, or StopForwardingRtp first)");
+                    connection + " is forwarded (expected: one that is not, or StopForwardingRtp first); it goes to "
+                            + refused.cause());
             case NO_WAY -> new OperationException(OperationError.INVALID_RTP_FORWARDING,
                     ADDRESS + ": " + parameters.get(ADDRESS).textValue() + ": " + refused.cause()
                             + " (expected: an address that this node can send to)");

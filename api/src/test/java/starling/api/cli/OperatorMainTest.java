@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import starling.core.forwarding.ForwardingTarget;
 
 /** The commands against an API that is a list of answers, written down here with what they ask it. */
 class OperatorMainTest {
@@ -131,6 +132,21 @@ class OperatorMainTest {
         assertTrue(refusal.getMessage().startsWith(directory + " has files"), refusal.getMessage());
         assertTrue(asked.get(1).startsWith("Sora_20170814.StopForwardingRtp"), asked::toString);
         assertEquals("of yesterday", Files.readString(directory.resolve("live.m3u8")));
+    }
+
+    /** @param shift of the ports that the connection is forwarded to, from those that the command chooses */
+    @ParameterizedTest
+    @CsvSource({"0, Start Stop Start, ConnectionNotFound", "4, Start, RtpForwardingAlreadyStarted"})
+    void shouldReplaceOnlyTheForwardingOfAKilledHls(int shift, String calls, String error) throws CommandException {
+        InetAddress here = InetAddress.getLoopbackAddress();
+        int port = HlsEncoder.freePorts(here, CONNECTION.hashCode()) + shift;
+        answers.addAll(List.of("400 {'error_type':'RtpForwardingAlreadyStarted','error_reason':{'message':'it goes to "
+                + new ForwardingTarget(here, port, port + 2).text() + "'}}", "200 {}", "400 {'error_type':'ConnectionNotFound'}"));
+
+        CommandException refusal = assertThrows(CommandException.class, () -> run("hls room " + CONNECTION + " --address 127.0.0.1"));
+
+        assertEquals(error, refusal.error());
+        assertEquals(List.of(calls.split(" ")), asked.stream().map(call -> call.replaceAll(".*\\.(\\w+)ForwardingRtp.*", "$1")).toList());
     }
 
     @Test

@@ -71,4 +71,9 @@ public record ForwardingTarget(InetAddress address, int audioPort, int videoPort
     public int port(MediaKind kind) {
         return kind == MediaKind.AUDIO ? audioPort : videoPort;
     }
+
+    /** For messages. {@code starling hls} finds its own forwarding in a refusal by this text. */
+    public String text() {
+        return "address " + address.getHostAddress() + " with ports " + audioPort + " and " + videoPort;
+    }
 }

@@ -72,6 +72,10 @@ final class RtpForwarder implements MediaTap, ForwardedConnection.Output {
         }
     }
 
+    ForwardingTarget target() {
+        return target;
+    }
+
     /** What the receiver must know. */
     CompletionStage<String> sdp() {
         return sdp;

@@ -78,9 +78,10 @@ public final class RtpForwardings implements RtpForwardingPort, NodeEvents, Auto
     }
 
     private Outcome start(ConnectionId connection, RtpForwarder forwarder) {
-        if (running.putIfAbsent(connection, forwarder) != null) {
+        RtpForwarder other = running.putIfAbsent(connection, forwarder);
+        if (other != null) {
             forwarder.closePorts();
-            return new Refused(Refusal.FORWARDED, "");
+            return new Refused(Refusal.FORWARDED, other.target().text());
         }
         Optional<Tapping> tapping = media.tap(connection, loop -> forwarder);
         if (tapping.isEmpty()) {

@@ -20,7 +20,7 @@ public interface RtpForwardingPort {
      */
     record Begun(CompletionStage<String> sdp) implements Outcome {}
 
-    /** @param cause of {@link Refusal#NO_WAY}, as the system tells it; else empty */
+    /** @param cause of {@link Refusal#NO_WAY}, as the system tells it; of {@link Refusal#FORWARDED} the present target; else empty */
     record Refused(Refusal refusal, String cause) implements Outcome {}
 
     /** Why nothing is forwarded. */
