@@ -39,7 +39,7 @@ final class HlsEncoder implements AutoCloseable {
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD).redirectError(ProcessBuilder.Redirect.INHERIT)
                     .start();
             Process guard = new ProcessBuilder("sh", "-c", GUARD, Long.toString(process.pid())).directory(directory.toFile()).start();
-            process.onExit().whenComplete((ended, failure) -> guard.destroyForcibly());
+            var unused = process.onExit().thenRun(guard::destroyForcibly); // its process id may be given to another process
             try (OutputStream input = process.getOutputStream()) {
                 input.write(sdp.getBytes(StandardCharsets.UTF_8));
             }

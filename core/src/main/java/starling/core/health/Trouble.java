@@ -19,10 +19,10 @@ public enum Trouble {
     UPLINK_LOSS,
     /** Packets get lost between the node and the client. */
     DOWNLINK_LOSS,
-    /** Somebody needs a key frame, and the sender makes none. */
-    NO_KEY_FRAME,
     /** The sender's video has B-frames. Older nodes do not know this name: it must not be in a list that they read. */
-    B_FRAMES, //
+    B_FRAMES,
+    /** Somebody needs a key frame, and the sender makes none. */
+    NO_KEY_FRAME, //
     CAMERA_ENDED, //
     MICROPHONE_ENDED,
     /** One kind of media gets lost as a whole, in one direction, and everything else arrives. */

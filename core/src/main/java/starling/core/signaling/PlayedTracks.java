@@ -23,8 +23,8 @@ import starling.core.sdp.PlayerAnswer;
  * is gone, loses the focus to somebody, or somebody comes who sends more kinds; then the oldest of the best follows. The client's tracks are always
  * there, also while nobody sends: under their SSRCs everything goes on.
  *
- * <p>When the shown sender stalls, every sender counts as silent until its media arrives, and silent senders are passed over. So a player leaves a
- * stalled sender only for one that sends, and returns only to one that ranks higher.
+ * <p>When the shown sender stalls, every sender counts as silent until its media arrives, and silent senders are passed over.
+ * So a player leaves a stalled sender only for one that sends, and returns only to one that ranks higher.
  */
 final class PlayedTracks {
     /** A probe may fetch a track from another node. Senders that send leave the list and make room for the next ones. */

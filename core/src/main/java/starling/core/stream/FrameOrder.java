@@ -1,8 +1,8 @@
 package starling.core.stream;
 
 /**
- * Detects B-frames in one RTP stream: frames that are sent after a frame with a later timestamp. "After" is by sequence number, so reordered
- * and retransmitted packets do not count. Neither does a single step back, as when a sender changes its source.
+ * Detects B-frames in one RTP stream: frames that are sent after a frame with a later timestamp. "After" is by sequence number, so
+ * reordered and retransmitted packets do not count. Neither does a single step back, as when a sender changes its source.
  */
 final class FrameOrder {
     private static final int STEPS_BACK = 3;

@@ -14,8 +14,8 @@ import starling.core.health.Trouble;
  * @param members all of them
  * @param listed those with whom most is wrong first; of a large channel not all are here
  * @param relay what gets lost on the way from other nodes to this one
- * @param bFrames the findings of {@link Trouble#B_FRAMES}. They are not in {@code listed}, where the unknown name would make an older node drop
- *        the whole message
+ * @param bFrames the findings of {@link Trouble#B_FRAMES}. They are not in {@code listed}, where the unknown name would make an
+ *        older node drop the whole message
  */
 public record ExaminedChannel(int members, List<Examined> listed, List<RelayLoss> relay, List<Finding> bFrames) {
     /** As many as fit into a message between nodes. */
