@@ -13,6 +13,7 @@ import starling.core.member.SpeechTerms;
 import starling.core.settings.AddressRange;
 import starling.core.settings.MinorityConnections;
 import starling.core.settings.NodeSettings;
+import starling.core.settings.UploadSettings;
 
 /** Every key of {@code sora.conf} that exists, in the order of the sample file. */
 final class SettingKeys {
@@ -288,7 +289,7 @@ final class SettingKeys {
                     "name of a bucket, 3 to 255 of A-Z a-z 0-9 . _ - without s3:// and path"),
             "", "Bucket of an S3-compatible storage that finished recordings go to. Without it nothing is uploaded.");
     static final SettingKey<URI> ARCHIVE_UPLOAD_ENDPOINT = key("archive_upload_endpoint", SettingTypes.webhookUrl(), "",
-            "Where that storage is, for example https://s3.eu-central-1.amazonaws.com.");
+            "Where that storage is, for example https://s3.eu-central-1.amazonaws.com. It may have a path.");
     static final SettingKey<String> ARCHIVE_UPLOAD_REGION = key("archive_upload_region",
             SettingTypes.matching("[A-Za-z0-9][A-Za-z0-9-]{0,62}", "name of a region, for example eu-central-1"),
             "us-east-1", "Region of the bucket. Storages without regions take the default.");
@@ -296,6 +297,9 @@ final class SettingKeys {
             SettingTypes.matching("(?=.{1,512}$)(?!(.*/)?\\.+(/|$))[\\w.=-]+(/[\\w.=-]+)*/?",
                     "names of A-Z a-z 0-9 . _ = - with / between them, for example calls/tokyo"),
             "", "Folder in the bucket. Without it objects are called RECORDING_ID/FILE.");
+    static final SettingKey<UploadSettings.Source> ARCHIVE_UPLOAD_CREDENTIALS = key("archive_upload_credentials",
+            SettingTypes.choice(UploadSettings.Source.class), "keys",
+            "Source of the credentials: the keys below, AWS_* variables, or the role of the instance, container or web identity.");
     static final SettingKey<String> ARCHIVE_UPLOAD_ACCESS_KEY_ID = key("archive_upload_access_key_id",
             SettingTypes.storageKey(), "", "Who uploads. Never shown or logged.");
     static final SettingKey<String> ARCHIVE_UPLOAD_ACCESS_KEY_ID_FILE = key("archive_upload_access_key_id_file",
@@ -305,6 +309,14 @@ final class SettingKeys {
     static final SettingKey<String> ARCHIVE_UPLOAD_SECRET_ACCESS_KEY_FILE = key("archive_upload_secret_access_key_file",
             SettingTypes.path("file"), "",
             "File with the value of archive_upload_secret_access_key, and nothing else.");
+    static final SettingKey<String> ARCHIVE_UPLOAD_SESSION_TOKEN_FILE = key("archive_upload_session_token_file",
+            SettingTypes.path("file"), "", "File with the session token of a temporary access key, and nothing else.");
+    static final SettingKey<String> ARCHIVE_UPLOAD_ENCRYPTION = key("archive_upload_encryption",
+            SettingTypes.word("AES256", "aws:kms", "aws:kms:dsse"), "",
+            "Server-side encryption to request for each object. Without it the bucket's default applies.");
+    static final SettingKey<String> ARCHIVE_UPLOAD_KMS_KEY_ID = key("archive_upload_kms_key_id",
+            SettingTypes.matching("[!-~]{1,2048}", "id, alias or ARN of a KMS key"), "",
+            "KMS key for archive_upload_encryption = aws:kms. Without it the storage's own key is used.");
     static final SettingKey<Boolean> ARCHIVE_UPLOAD_PATH_STYLE = key("archive_upload_path_style", SettingTypes.bool(),
             "true", "Whether the bucket is reached as HOST/BUCKET; false = as BUCKET.HOST.");
     static final SettingKey<String> ARCHIVE_UPLOAD_CACERT_FILE = key("archive_upload_cacert_file",
