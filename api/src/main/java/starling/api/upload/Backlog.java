@@ -28,6 +28,7 @@ final class Backlog {
     private long waitingFiles;
     private long waitingBytes;
     private boolean open;
+    private boolean failing;
 
     Backlog(Path archives, boolean delete, Retries retries, Progress progress) {
         this.archives = archives;
@@ -38,6 +39,7 @@ final class Backlog {
 
     /** Returns the recordings that there is something to do for now, the oldest first. */
     List<RecordingFiles> look() throws IOException {
+        long changes = progress.changes();
         RecordingFiles.eachName(archives, name -> {
             if (ArchiveNames.isRecording(name)
                     && Files.isDirectory(archives.resolve(name), LinkOption.NOFOLLOW_LINKS)) {
@@ -50,7 +52,7 @@ final class Backlog {
                 look(new RecordingFiles(archives, id), false);
             }
         });
-        progress.waiting(waitingFiles, waitingBytes);
+        progress.scanned(changes, waitingFiles, waitingBytes, failing);
         return due.stream().sorted(ORDER).map(Due::files).toList();
     }
 
@@ -75,7 +77,12 @@ final class Backlog {
                 Files.setLastModifiedTime(files.ledger(), changed);
             }
         } catch (IOException e) {
-            if (Files.exists(files.directory()) && retries.isDue(files.directory())) {
+            if (!Files.exists(files.directory())) {
+                return;
+            }
+            waitingFiles++; // unknown, but a drain must not take it for none
+            failing = true;
+            if (retries.isDue(files.directory())) {
                 retries.failed(files.directory(), false);
                 progress.failed(files.directory(), e);
             }
@@ -84,6 +91,8 @@ final class Backlog {
 
     private void add(RecordingFiles files, Plan plan, FileTime changed) {
         open = true;
+        failing |= retries.hasFailed(files.directory())
+                || plan.tasks().stream().anyMatch(task -> retries.hasFailed(task.item().json()));
         plan.tasks().stream().filter(task -> task.step() == Plan.Step.UPLOAD).forEach(task -> {
             waitingFiles += task.item().files().size();
             waitingBytes += task.item().sizeBytes();

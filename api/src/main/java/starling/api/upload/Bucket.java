@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -23,11 +24,16 @@ final class Bucket {
     private final S3Client s3;
     private final String bucket;
     private final String prefix;
+    /** Null leaves the header out. */
+    private final @Nullable String encryption;
+    private final @Nullable String kmsKeyId;
 
     Bucket(S3Client s3, UploadSettings settings) {
         this.s3 = s3;
         this.bucket = settings.bucket();
         this.prefix = settings.prefix();
+        this.encryption = settings.encryption().map(UploadSettings.Encryption::algorithm).orElse(null);
+        this.kmsKeyId = settings.encryption().flatMap(UploadSettings.Encryption::kmsKeyId).orElse(null);
     }
 
     String url(String name) {
@@ -62,15 +68,16 @@ final class Bucket {
     }
 
     void put(String name, Checksums file) throws StorageException {
-        call(() -> s3.putObject(put -> put.bucket(bucket).key(prefix + name).contentType(type(name))
+        send(file.sizeOfPart(1), () -> s3.putObject(put -> put.bucket(bucket).key(prefix + name).contentType(type(name))
+                .serverSideEncryption(encryption).ssekmsKeyId(kmsKeyId)
                 .contentMD5(file.ofPart(1)).metadata(Map.of(CHECKSUM, file.whole())), body(file, 1)));
     }
 
     /** Returns the id of an upload in parts. */
     String begin(String name, Checksums file) throws StorageException {
         return call(() -> Objects.requireNonNull(s3.createMultipartUpload(begin -> begin.bucket(bucket)
-                .key(prefix + name).contentType(type(name)).metadata(Map.of(CHECKSUM, file.whole()))).uploadId(),
-                "an answer without UploadId"));
+                .key(prefix + name).contentType(type(name)).serverSideEncryption(encryption).ssekmsKeyId(kmsKeyId)
+                .metadata(Map.of(CHECKSUM, file.whole()))).uploadId(), "an answer without UploadId"));
     }
 
     /** The ETags of the parts that have arrived, by number. */
@@ -88,7 +95,7 @@ final class Bucket {
 
     /** Returns its ETag. */
     String putPart(String name, String upload, Checksums file, int number) throws StorageException {
-        return call(() -> Objects.requireNonNull(s3.uploadPart(put -> put.bucket(bucket).key(prefix + name)
+        return send(file.sizeOfPart(number), () -> Objects.requireNonNull(s3.uploadPart(put -> put.bucket(bucket).key(prefix + name)
                 .uploadId(upload).partNumber(number).contentMD5(file.ofPart(number)), body(file, number)).eTag(),
                 "an answer without ETag"));
     }
@@ -126,6 +133,15 @@ final class Bucket {
         return (extension.equals("json") ? "application/" : "video/") + extension;
     }
 
+    /** A proxy with a body limit may close the connection before its 413 can be read. */
+    private static <T> T send(long bodyBytes, Supplier<T> request) throws StorageException {
+        try {
+            return call(request);
+        } catch (StorageException e) {
+            throw e.status == 0 || e.status == 502 || e.status == 504 ? e.whileSending(bodyBytes) : e;
+        }
+    }
+
     private static <T> T call(Supplier<T> request) throws StorageException {
         try {
             return request.get();
@@ -133,6 +149,8 @@ final class Bucket {
             Optional<AwsErrorDetails> details = Optional.ofNullable(e.awsErrorDetails());
             throw new StorageException(e.statusCode(), details.map(AwsErrorDetails::errorCode).orElse(""),
                     details.map(AwsErrorDetails::errorMessage).orElse("without a reason"));
+        } catch (UploadCredentials.UnavailableException e) {
+            throw new StorageException(0, "", String.valueOf(e.getMessage()), e.remedy);
         } catch (RuntimeException e) { // the SDK has no exception of its own for each answer that makes no sense
             throw new StorageException(0, "", Objects.toString(e.getMessage(), e.toString()));
         }

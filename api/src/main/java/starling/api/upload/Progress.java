@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,10 +20,18 @@ final class Progress {
 
     private final InstantSource clock;
     private volatile UploadCounts counts = UploadCounts.NONE;
+    /** Counts the reasons to scan {@code archive_dir}; the start is the first. */
+    private final AtomicLong changes = new AtomicLong(1);
+    private volatile long scannedChanges;
+    /** The last failure, until everything that has failed is done or gone. */
+    private volatile String lastFailure = "";
+    /** Whether something that has failed still waits. */
+    private boolean failing;
     private int storageFailures;
     private boolean complained;
     private Instant pauseEnd = Instant.MIN;
     private Instant nextStorageLine = Instant.MIN;
+    private Instant nextResumedLine = Instant.MIN;
     private Instant nextFileLine = Instant.MIN;
 
     Progress(InstantSource clock) {
@@ -37,9 +46,35 @@ final class Progress {
         return clock.instant().isBefore(pauseEnd);
     }
 
-    void waiting(long files, long bytes) {
+    void endPause() {
+        pauseEnd = Instant.MIN;
+    }
+
+    /** There may be new files. Any thread. */
+    void changed() {
+        changes.incrementAndGet();
+    }
+
+    long changes() {
+        return changes.get();
+    }
+
+    /** Any thread. */
+    UploadQueue.Pending pending() {
+        boolean scanned = scannedChanges == changes.get(); // first: the counts are then at least as new
+        return new UploadQueue.Pending(counts.waitingFiles(), scanned, lastFailure);
+    }
+
+    /**
+     * @param changesBefore {@link #changes} at the start of the scan
+     * @param anyFailing whether something that has failed still waits
+     */
+    void scanned(long changesBefore, long files, long bytes, boolean anyFailing) {
         UploadCounts now = counts;
         counts = new UploadCounts(files, bytes, now.files(), now.bytes(), now.failures());
+        scannedChanges = changesBefore;
+        failing = anyFailing;
+        checkResumed();
     }
 
     void arrived(Item item) {
@@ -52,11 +87,26 @@ final class Progress {
     }
 
     void storageWorks() {
-        if (complained) {
-            LOG.info("UPLOAD-RESUMED | the storage works again; {} files wait", counts.waitingFiles());
-        }
-        complained = false;
         storageFailures = 0;
+        checkResumed();
+    }
+
+    /**
+     * One success proves little: a proxy may pass small files and refuse large ones. A failure after this line is logged at once, so the last
+     * line is never a false all-clear; the limit on this line bounds the log of a storage that comes and goes.
+     */
+    private void checkResumed() {
+        if (failing || storageFailures > 0) {
+            return;
+        }
+        lastFailure = "";
+        Instant now = clock.instant();
+        if (complained && !now.isBefore(nextResumedLine)) {
+            LOG.info("UPLOAD-RESUMED | the storage works again; {} files wait", counts.waitingFiles());
+            complained = false;
+            nextResumedLine = now.plus(QUIET);
+            nextStorageLine = now;
+        }
     }
 
     void failed(Path what, IOException failure) {
@@ -66,6 +116,8 @@ final class Progress {
         UploadCounts before = counts;
         counts = new UploadCounts(before.waitingFiles(), before.waitingBytes(), before.files(), before.bytes(),
                 before.failures() + 1);
+        failing = true;
+        lastFailure = what + ": " + (failure instanceof StorageException ? failure.getMessage() : failure.toString());
         Instant now = clock.instant();
         if (failure instanceof StorageException) {
             pauseEnd = now.plus(Retries.pause(++storageFailures, LONGEST_PAUSE));

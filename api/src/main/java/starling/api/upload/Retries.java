@@ -61,6 +61,15 @@ final class Retries {
         return tried.getOrDefault(what, NEVER).last;
     }
 
+    boolean hasFailed(Path what) {
+        return tried.getOrDefault(what, NEVER).failures > 0;
+    }
+
+    /** Makes everything that has failed due now. */
+    void retryNow() {
+        tried.replaceAll((what, was) -> was.failures == 0 ? was : new Tried(was.last, Instant.MIN, was.failures, was.own));
+    }
+
     /** Whether the parts behind it wait for it no longer. */
     boolean isStuck(Path what) {
         return tried.getOrDefault(what, NEVER).own >= STUCK;

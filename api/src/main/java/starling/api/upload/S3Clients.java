@@ -1,26 +1,40 @@
 package starling.api.upload;
 
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.UnknownHostException;
 import java.time.Duration;
-import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
-import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
+import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.S3ClientBuilder;
+import software.amazon.awssdk.services.s3.endpoints.S3EndpointProvider;
+import starling.core.settings.IpLiteral;
 import starling.core.settings.UploadSettings;
 
-/** Sets the SDK up so that {@code sora.conf} alone decides: it asks no profile, no environment and no metadata service. */
+/** Sets the SDK up so that {@code sora.conf} alone decides: it reads no profile, and asks only the named source of credentials. */
 final class S3Clients {
+    /** Resolves a host name. */
+    interface Resolver {
+        InetAddress resolve(String host) throws UnknownHostException;
+    }
+
     private S3Clients() {}
 
     /** @param patience for a request without a body */
     static S3Client of(UploadSettings settings, UploadAccess access, Duration patience) {
-        return S3Client.builder().endpointOverride(settings.endpoint()).region(Region.of(settings.region()))
-                .credentialsProvider(
-                        StaticCredentialsProvider.create(AwsBasicCredentials.create(access.keyId, access.secret)))
+        return of(settings, access, patience, InetAddress::getByName);
+    }
+
+    static S3Client of(UploadSettings settings, UploadAccess access, Duration patience, Resolver resolver) {
+        UploadCredentials credentials = new UploadCredentials(settings, access, patience);
+        return builder(settings.endpoint(), resolver).region(Region.of(settings.region()))
+                .credentialsProvider(credentials)
                 .defaultsMode(DefaultsMode.STANDARD).dualstackEnabled(false).fipsEnabled(false)
                 .disableS3ExpressSessionAuth(true).forcePathStyle(settings.pathStyle())
                 // Checksums in trailers and signed chunks are AWS's own; Content-MD5 is what all storages check.
@@ -28,7 +42,34 @@ final class S3Clients {
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
                 .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false))
                 .overrideConfiguration(own -> own.defaultProfileFile(ProfileFile.aggregator().build())
-                        .retryStrategy(AwsRetryStrategy.doNotRetry()))
+                        .retryStrategy(AwsRetryStrategy.doNotRetry()).addExecutionInterceptor(credentials))
                 .httpClient(new JdkHttp(access.tls, settings.maxMbps(), patience)).build();
+    }
+
+    /**
+     * The SDK, the JDK's client and MinIO all refuse a host such as {@code minio_1}, so its requests are addressed to, and signed for, its IP
+     * address. Each request resolves the name again, because containers change their address.
+     */
+    private static S3ClientBuilder builder(URI endpoint, Resolver resolver) {
+        if (endpoint.getHost() != null) {
+            return S3Client.builder().endpointOverride(endpoint);
+        }
+        String host = endpoint.getRawAuthority().replaceFirst(":[0-9]*$", "");
+        S3EndpointProvider rules = S3EndpointProvider.defaultProvider();
+        return S3Client.builder().endpointOverride(withHost(endpoint, host, "unresolved.invalid"))
+                .endpointProvider(request -> {
+                    try {
+                        URI resolved = withHost(endpoint, host, IpLiteral.host(resolver.resolve(host)));
+                        return rules.resolveEndpoint(
+                                request.toBuilder().endpoint(resolved.toString()).forcePathStyle(true).build());
+                    } catch (UnknownHostException e) {
+                        throw SdkClientException.create("unknown host " + host, e);
+                    }
+                });
+    }
+
+    private static URI withHost(URI url, String host, String replacement) {
+        return URI.create(url.getScheme() + "://" + replacement + url.getRawAuthority().substring(host.length())
+                + url.getRawPath());
     }
 }

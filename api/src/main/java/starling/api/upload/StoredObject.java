@@ -13,9 +13,17 @@ record StoredObject(long sizeBytes, String tag, String claimed, boolean encrypte
      * counts is that the storage has held each request against its Content-MD5.
      */
     boolean is(Checksums file) {
-        boolean comparable = !encrypted
-                && tag.matches("\\p{XDigit}{32}" + (file.parts() == 1 ? "" : "-" + file.parts()));
         return sizeBytes == file.sizeBytes()
-                && (tag.equalsIgnoreCase(file.whole()) || (!comparable && claimed.equals(file.whole())));
+                && (tag.equalsIgnoreCase(file.whole()) || (!hasMd5Tag(file) && claimed.equals(file.whole())));
+    }
+
+    /** Like {@link #is}, just after the file was sent: then a storage that drops user metadata is trusted, too. */
+    boolean isJustSent(Checksums file) {
+        return is(file) || (sizeBytes == file.sizeBytes() && !hasMd5Tag(file) && claimed.isEmpty());
+    }
+
+    /** Multipart ETags look alike everywhere, but Tencent COS and others compute them differently from AWS. */
+    private boolean hasMd5Tag(Checksums file) {
+        return !encrypted && file.parts() == 1 && tag.matches("\\p{XDigit}{32}");
     }
 }

@@ -43,7 +43,7 @@ final class Transfer {
 
     private void verify(String file, Checksums sums) throws StorageException {
         Optional<StoredObject> after = bucket.find(name(file));
-        if (after.filter(object -> object.is(sums)).isEmpty()) {
+        if (after.filter(object -> object.isJustSent(sums)).isEmpty()) {
             throw StorageException.wrong("after " + sums.sizeBytes() + " bytes with ETag " + sums.whole()
                     + " the storage has "
                     + after.map(object -> object.sizeBytes() + " with " + object.tag()).orElse("no such object"));

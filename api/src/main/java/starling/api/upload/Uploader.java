@@ -74,6 +74,12 @@ final class Uploader {
         return advanced ? Next.NOW : new Next(rest, rest.plus(backlog.isOpen() || !greeted ? SOON : IDLE));
     }
 
+    /** Ends all pauses after failures. */
+    void retryNow() {
+        retries.retryNow();
+        progress.endPause();
+    }
+
     /** So that a wrong key or bucket is in the log at the start, not after the first meeting. */
     private void greet() {
         if (greeted || progress.isPaused()) {

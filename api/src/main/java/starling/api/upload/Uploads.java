@@ -8,6 +8,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,7 +23,7 @@ import starling.media.port.NodeEvents;
  * Brings a node's finished recordings into a bucket ({@code docs/upload.md}), on a thread of its own. The recorder knows nothing of it: what it
  * reports only wakes that thread. Without a bucket there is no thread, and the library is not loaded. Any thread may call.
  */
-public final class Uploads implements NodeEvents, AutoCloseable {
+public final class Uploads implements NodeEvents, UploadQueue, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Uploads.class);
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Duration AFTER_DEFECT = Duration.ofMinutes(1);
@@ -31,6 +32,7 @@ public final class Uploads implements NodeEvents, AutoCloseable {
     private final InstantSource clock = Clocks.SYSTEM.steady();
     private final Progress progress = new Progress(clock);
     private final Semaphore news = new Semaphore(0);
+    private final AtomicBoolean retry = new AtomicBoolean();
     private Optional<Thread> thread = Optional.empty();
 
     private Uploads() {}
@@ -60,13 +62,32 @@ public final class Uploads implements NodeEvents, AutoCloseable {
         });
     }
 
+    @Override
     public UploadCounts counts() {
         return progress.counts();
     }
 
     @Override
+    public Optional<Pending> pending() {
+        return thread.map(own -> progress.pending());
+    }
+
+    @Override
+    public void retryNow() {
+        retry.set(true);
+        wake();
+    }
+
+    @Override
     public void reported(ChannelReport report) {
-        if (report instanceof ChannelReport.Recorded && news.availablePermits() == 0) {
+        if (report instanceof ChannelReport.Recorded) {
+            wake();
+        }
+    }
+
+    private void wake() {
+        progress.changed();
+        if (news.availablePermits() == 0) {
             news.release();
         }
     }
@@ -75,6 +96,9 @@ public final class Uploads implements NodeEvents, AutoCloseable {
         try {
             while (!Thread.currentThread().isInterrupted()) {
                 news.drainPermits();
+                if (retry.getAndSet(false)) {
+                    uploader.retryNow();
+                }
                 Uploader.Next next = round(uploader);
                 TimeUnit.MILLISECONDS.sleep(next.earliest().toMillis());
                 news.tryAcquire(next.latest().minus(next.earliest()).toMillis(), TimeUnit.MILLISECONDS);

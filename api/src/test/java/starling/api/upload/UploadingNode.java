@@ -26,8 +26,8 @@ final class UploadingNode {
 
     final List<JsonNode> told = new CopyOnWriteArrayList<>();
     final Path directory;
-    private final Progress progress;
-    private final Uploader uploader;
+    final Progress progress;
+    final Uploader uploader;
     private volatile Instant now = Instant.EPOCH;
     /** Runs while an event is told. */
     Runnable onEvent = () -> {};

@@ -32,7 +32,7 @@ class UploadReaderTest {
 
         assertFalse(upload.delete());
         assertEquals("a/b/", upload.prefix());
-        assertEquals("hidden/secret+", upload.secretAccessKey().text());
+        assertEquals("hidden/secret+", upload.keys().orElseThrow().secret().text());
         assertFalse(loaded.toString().contains("hidden"));
     }
 
@@ -48,7 +48,9 @@ class UploadReaderTest {
     @CsvSource({"bucket, s3://calls, without s3://", "endpoint, 127.0.0.1:9000, http or https URL",
             "endpoint, http://127.0.0.1:9000/calls, belongs into archive_upload_bucket", "prefix, /a, calls/tokyo",
             "prefix, a/../b, calls/tokyo", "region, eu central, eu-central-1",
-            "secret_access_key_file, /run/secret, not both"})
+            "endpoint, http://127.0.0.1:9000/s3/calls/, belongs into archive_upload_bucket",
+            "credentials, instance, no archive_upload_access_key_id", "credentials, role, web_identity",
+            "kms_key_id, alias/calls, archive_upload_encryption = aws:kms", "secret_access_key_file, /run/secret, not both"})
     void shouldTellValueAndExpectation(String key, String value, String expected) {
         String name = "archive_upload_" + key + " = ";
 
