@@ -59,6 +59,12 @@ final class ApiClient {
         return call(target, Optional.of(body));
     }
 
+    /** The text of {@code /metrics}; empty if the answer is not 200. */
+    Optional<String> metrics() throws CommandException {
+        HttpResponse<String> answer = send(request(api.resolve("metrics")).GET().build());
+        return answer.statusCode() == 200 ? Optional.of(answer.body()) : Optional.empty();
+    }
+
     static ObjectNode body() {
         return JsonNodeFactory.instance.objectNode();
     }

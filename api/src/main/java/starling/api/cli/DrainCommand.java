@@ -11,7 +11,7 @@ import starling.core.text.Written;
 /** {@code drain}: blocks newcomers, moves or closes calls if asked to, and shows what is left, until nothing is or the time is over. */
 final class DrainCommand {
     static final String USAGE = """
-            usage: starling drain [--move] [--deadline SECONDS] [--close] [--config FILE] [--api URL]
+            usage: starling drain [--move] [--deadline SECONDS] [--close] [--calls-only] [--config FILE] [--api URL]
                    starling drain --cancel
 
               --move              hand the calls to the other nodes while people talk; who cannot move is told to come back at once.
@@ -19,13 +19,17 @@ final class DrainCommand {
               --deadline SECONDS  give up after so long; the node goes on blocking newcomers
               --close             close what is there, evenly over the deadline (without one: over 60 s). With --move: what
                                   no node takes, and what is left at the end of that time
+              --calls-only        do not wait for uploads and webhooks: for a node that starts again with its disk
               --cancel            end the draining: the mode of before is in force again
 
-            Exit code 0 nothing is left, 3 something is left at the deadline, 1 failed or cancelled, 2 wrong arguments.
+            After the calls it waits for uploads and webhooks. Without a deadline it gives up when these fail for 60 s.
+            Exit code 0 nothing is left, 3 something is left, 1 failed or cancelled, 2 wrong arguments.
             """;
     static final int AT_DEADLINE = 3;
 
     private static final long POLL_MILLIS = 500;
+    private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(60);
+    private static final long SCAN_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final int STANDARD_CLOSE_SECONDS = 60;
     private static final long MAX_SECONDS = 86_400;
 
@@ -42,6 +46,7 @@ final class DrainCommand {
     private boolean close;
     private boolean move;
     private boolean cancel;
+    private boolean callsOnly;
     private String printed = "";
     private String obstacle = "";
 
@@ -66,6 +71,7 @@ final class DrainCommand {
             move = false;
             sayHindered("this node is of a version that cannot");
         }
+        boolean hadCalls = status.path("connections").intValue() > 0;
         // The last one has left a moment before it is counted.
         while (status.path("connections").intValue() > 0 || status.path("moving").booleanValue()) {
             show(status);
@@ -73,15 +79,67 @@ final class DrainCommand {
                 return atDeadline(status);
             }
             sleep(deadlineSeconds < 0 ? Long.MAX_VALUE : end - nanoClock.getAsLong());
-            status = api.call("Starling_20261123.GetDrain");
-            if (!status.path("draining").booleanValue()) {
-                throw new CommandException(CommandException.FAILED,
-                        "the draining was ended by somebody else: mode " + status.path("mode").asText());
-            }
+            status = poll();
         }
         showMoves(status);
+        if (!callsOnly && !awaitBacklog(status, hadCalls, end)) {
+            return AT_DEADLINE;
+        }
         out.println("Drained: no connections left; the node takes no new ones");
         return 0;
+    }
+
+    private JsonNode poll() throws CommandException {
+        JsonNode status = api.call("Starling_20261123.GetDrain");
+        if (!status.path("draining").booleanValue()) {
+            throw new CommandException(CommandException.FAILED,
+                    "the draining was ended by somebody else: mode " + status.path("mode").asText());
+        }
+        return status;
+    }
+
+    /** Returns false, after printing what is left, at the deadline or when nothing advances. */
+    private boolean awaitBacklog(JsonNode status, boolean hadCalls, long end) throws CommandException {
+        if (!status.has("waiting")) {
+            out.println("This node is of an older version: only the files and stored webhooks in its /metrics are waited for,"
+                    + " not recordings that it has yet to finish");
+        }
+        if (hadCalls) {
+            sleep(Long.MAX_VALUE); // the events of the last connection follow its end
+        }
+        DrainBacklog left = backlog(hadCalls ? poll() : status);
+        long advanced = nanoClock.getAsLong();
+        while (!left.isEmpty()) {
+            long now = nanoClock.getAsLong();
+            // The scan that StartDrain asks for is no reason to miss a short deadline.
+            boolean late = deadlineSeconds >= 0 && now - end >= (left.scanning() ? SCAN_NANOS : 0);
+            if (late || (deadlineSeconds < 0 && now - advanced >= STALL_NANOS)) {
+                out.println((late ? "Not drained at the deadline: " : "Not drained, nothing finished for 60 s: ") + left.text()
+                        + "; the node goes on trying, and takes no new connections");
+                left.advice().forEach(line -> out.println("  " + line));
+                return false;
+            }
+            if (left.count() > 0 && !left.text().equals(printed)) {
+                printed = left.text();
+                out.println("Waiting: " + printed);
+            }
+            sleep(Long.MAX_VALUE);
+            DrainBacklog before = left;
+            left = backlog(poll());
+            if (left.isWorking() || left.hasLessThan(before)) {
+                advanced = nanoClock.getAsLong();
+            }
+        }
+        return true;
+    }
+
+    private DrainBacklog backlog(JsonNode status) throws CommandException {
+        if (status.has("waiting")) {
+            return DrainBacklog.of(status.get("waiting"));
+        }
+        return DrainBacklog.ofMetrics(api.metrics().orElseThrow(() -> new CommandException(CommandException.FAILED,
+                "no connections are left, but /metrics is refused, so uploads and webhooks may wait (expected: access to"
+                        + " /metrics, or --calls-only)")));
     }
 
     private void cancel() throws CommandException {
@@ -171,13 +229,14 @@ final class DrainCommand {
             switch (word) {
                 case "--move" -> move = true;
                 case "--close" -> close = true;
+                case "--calls-only" -> callsOnly = true;
                 case "--cancel" -> cancel = true;
                 case "--deadline" -> {
                     i++;
                     deadlineSeconds = seconds(i < words.size() ? words.get(i) : "");
                 }
                 default -> throw new CommandException(CommandException.USAGE,
-                        word + ": unknown argument (expected: --move, --deadline SECONDS, --close, --cancel)");
+                        word + ": unknown argument (expected: --move, --deadline SECONDS, --close, --calls-only, --cancel)");
             }
         }
         if (cancel && (move || close || deadlineSeconds >= 0)) {

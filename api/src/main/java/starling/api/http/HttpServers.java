@@ -24,7 +24,7 @@ import starling.api.log.LogCounts;
 import starling.api.metrics.NodeMetricsText;
 import starling.api.operation.RpcDispatcher;
 import starling.api.operation.TargetDispatcher;
-import starling.api.upload.UploadCounts;
+import starling.api.upload.UploadQueue;
 import starling.api.webhook.WebhookCounters;
 import starling.api.whip.WhipRoute;
 import starling.cluster.StarlingNode;
@@ -56,7 +56,7 @@ public final class HttpServers {
      */
     public static CompletionStage<HttpServers> bind(StarlingNode node, NodeSettings settings, String version,
             WebhookCounters counters, Supplier<LogCounts> logs, Supplier<List<DiskRoom>> disks,
-            Supplier<UploadCounts> uploads, Supplier<SSLContext> tls) {
+            UploadQueue uploads, Supplier<SSLContext> tls) {
         ActorSystem<?> system = node.system();
         Materializer materializer = SystemMaterializer.get(system).materializer();
         Duration ping = settings.signaling().keepAlive().pingInterval();
@@ -67,7 +67,7 @@ public final class HttpServers {
                 new ClientPages(settings.devtools(), settings.callPage(), node.cluster()::listNodes));
         WebPages pages = new WebPages(settings.network().apiCorsOrigins(), OwnNames.of(settings), forwarded);
         TargetDispatcher dispatcher = TargetDispatcher.create(node.cluster(), node.channels(), node.control(),
-                counters);
+                counters, uploads);
         ApiToken token = new ApiToken(settings.network().apiToken(), settings.apiReading().networks(),
                 dispatcher::reads);
         node.answerCalls(new RpcDispatcher(dispatcher));
@@ -75,7 +75,7 @@ public final class HttpServers {
                 new PassedCalls(dispatcher, settings.nodeName(), node.cluster()::listNodes, system),
                 new ReadRoute(dispatcher, node::status, disks,
                         () -> NodeMetricsText.of(node, counters, logs.get(), disks.get(), entrance.counts(),
-                                uploads.get()),
+                                uploads.counts()),
                         new OperatorPages(settings), new ClusterPage(node, InstantSource.system()),
                         new RecordingsPage(node, InstantSource.system()), token, pages),
                 pages, new CrossOrigin(settings.network().apiCorsOrigins(), token.asked()), token, BODY_TIMEOUT,

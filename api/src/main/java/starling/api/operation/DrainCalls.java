@@ -12,13 +12,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import starling.api.upload.UploadQueue;
+import starling.api.webhook.WebhookCounters;
+import starling.cluster.NodeControl;
 import starling.cluster.drain.NodeDrain;
 
 /**
  * Takes this node out of service, for {@code scripts/starling drain}. Our own operations, so they are of our own service;
  * each answers with where the draining stands.
  */
-record DrainCalls(NodeDrain drain) {
+record DrainCalls(NodeControl node, WebhookCounters webhooks, UploadQueue uploads) {
     /** Whether calls are handed to the other nodes. */
     static final Parameters.Parameter MOVE = Parameters.Parameter.optional("move", Parameters.Type.BOOLEAN);
 
@@ -32,7 +35,7 @@ record DrainCalls(NodeDrain drain) {
                         this::start),
                 reading("Starling_20261123.GetDrain", Parameters.NONE, body -> now(status())),
                 changing("Starling_20261123.CancelDrain", Parameters.NONE, body -> {
-                    drain.cancel();
+                    node.drain().cancel();
                     return now(status());
                 }));
     }
@@ -41,6 +44,8 @@ record DrainCalls(NodeDrain drain) {
     private CompletionStage<JsonNode> start(ObjectNode body) {
         Optional<Duration> close = Optional.ofNullable(body.get(CLOSE_SECONDS))
                 .map(seconds -> Duration.ofSeconds(Math.min(MAX_CLOSE_SECONDS, Math.max(0, seconds.longValue()))));
+        NodeDrain drain = node.drain();
+        uploads.retryNow();
         if (body.path(MOVE.name()).booleanValue()) {
             drain.move(close);
         } else {
@@ -50,7 +55,7 @@ record DrainCalls(NodeDrain drain) {
     }
 
     private ObjectNode status() {
-        NodeDrain.Status status = drain.status();
+        NodeDrain.Status status = node.drain().status();
         ObjectNode answer = JsonNodeFactory.instance.objectNode()
                 .put("draining", status.draining())
                 .put("closing", status.closing())
@@ -64,6 +69,18 @@ record DrainCalls(NodeDrain drain) {
         answer.put("moving", moves.moving()).put("moved", moves.tally().moved()).put("told_to_come_back",
                 moves.tally().countUnmoved());
         MoveCalls.putReasons(moves.tally(), answer);
+        putWaiting(answer.putObject("waiting"));
         return moves.obstacle().isEmpty() ? answer : answer.put("obstacle", moves.obstacle());
+    }
+
+    /** Each stage feeds the next, so reading them in this order misses nothing. Without a bucket, recordings stay here anyway. */
+    private void putWaiting(ObjectNode waiting) {
+        int unfinished = uploads.pending().isPresent() ? node.statistics().recording().unfinished() : 0;
+        UploadQueue.Pending pending = uploads.pending().orElse(new UploadQueue.Pending(0, true, ""));
+        waiting.put("recordings", unfinished).put("uploads", pending.files()).put("scanning", !pending.scanned())
+                .put("webhooks", webhooks.undelivered());
+        if (!pending.failure().isEmpty()) {
+            waiting.put("upload_failure", pending.failure());
+        }
     }
 }

@@ -20,6 +20,7 @@ import starling.api.log.LogFiles;
 import starling.api.request.ApiTarget;
 import starling.api.request.DispatchError;
 import starling.api.request.RequestBody;
+import starling.api.upload.UploadQueue;
 import starling.api.webhook.WebhookCounters;
 import starling.cluster.ChannelOperations;
 import starling.cluster.ClusterOperations;
@@ -49,17 +50,17 @@ public final class TargetDispatcher {
 
     /** Every operation there is. */
     public static TargetDispatcher create(ClusterOperations cluster, ChannelOperations channels, NodeControl node,
-            WebhookCounters webhooks) {
-        return new TargetDispatcher(catalogue(cluster, channels, node, webhooks));
+            WebhookCounters webhooks, UploadQueue uploads) {
+        return new TargetDispatcher(catalogue(cluster, channels, node, webhooks, uploads));
     }
 
     static List<Operation> catalogue(ClusterOperations cluster, ChannelOperations channels, NodeControl node,
-            WebhookCounters webhooks) {
+            WebhookCounters webhooks, UploadQueue uploads) {
         Owner owner = new Owner(channels, node);
         AllMembers members = channels.members();
         InstantSource clock = InstantSource.system();
         ModerationCalls moderation = new ModerationCalls(channels.moderation());
-        return Stream.of(new ClusterCalls(cluster, node).all(), new DrainCalls(node.drain()).all(),
+        return Stream.of(new ClusterCalls(cluster, node).all(), new DrainCalls(node, webhooks, uploads).all(),
                 new ConnectionCalls(owner, members).all(), new SessionCalls(owner, members).all(),
                 new PictureCalls(owner, members, channels.filters(), node).all(),
                 new SpotlightCalls(owner, channels).all(), new ChoiceCalls(owner, members).all(),

@@ -208,7 +208,7 @@ public final class RunningProcess {
             WebhookCounters counters, LogFiles logs, DiskWatch disks, Uploads uploads, Supplier<SSLContext> tls)
             throws StartException {
         try {
-            return HttpServers.bind(node, settings, version, counters, logs::counts, disks::rooms, uploads::counts, tls)
+            return HttpServers.bind(node, settings, version, counters, logs::counts, disks::rooms, uploads, tls)
                     .toCompletableFuture().get(START_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
             node.terminate();

@@ -130,6 +130,11 @@ public final class ChannelWebhooks implements AutoCloseable {
         sessionDelivery.resume();
     }
 
+    /** Read in the order in which events pass through, so that none is missed. */
+    long undelivered() {
+        return reports.unfinished() + eventDelivery.undelivered() + sessionDelivery.undelivered();
+    }
+
     /** Is to be told what happens on the node. */
     public NodeListeners listeners() {
         return new NodeListeners(new NodeEvents() {

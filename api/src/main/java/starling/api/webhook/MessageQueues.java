@@ -14,6 +14,9 @@ interface MessageQueues extends AutoCloseable {
     /** Messages that wait only here. */
     int waiting();
 
+    /** Messages that wait anywhere, or are sent and not answered. */
+    long undelivered();
+
     /** Whether nothing is on its way that a little patience would bring to its end. */
     boolean isIdle();
 

@@ -119,6 +119,11 @@ final class Outbox implements MessageQueues {
     }
 
     @Override
+    public long undelivered() {
+        return inbox.size() + storedMessages;
+    }
+
+    @Override
     public boolean isIdle() {
         return inbox.size() == 0 && onlyPauses;
     }
@@ -171,6 +176,7 @@ final class Outbox implements MessageQueues {
             for (OutboxInbox.Letter letter : inbox.take(BATCH, BATCH_BYTES)) {
                 unwritten.add(new OutboxStore.Entry(book.nextId(clock.millis()), letter.lane(), letter.body()));
             }
+            storedMessages = book.messages() + unwritten.size(); // they count during a slow write, too
         }
         if (unwritten.isEmpty() && removed.size() < REMOVALS && !removalDue) {
             removeLater();

@@ -116,6 +116,17 @@ final class PostQueues implements MessageQueues {
     }
 
     @Override
+    public long undelivered() {
+        long sum = 0;
+        for (Worker worker : workers) {
+            synchronized (worker) {
+                sum += worker.waiting.size() + (worker.underWay == null ? 0 : 1);
+            }
+        }
+        return sum;
+    }
+
+    @Override
     public boolean isIdle() {
         for (Worker worker : workers) {
             synchronized (worker) {

@@ -157,6 +157,10 @@ final class WebhookDelivery implements PostQueues.Outcome, AutoCloseable {
         return queues.isIdle();
     }
 
+    long undelivered() {
+        return queues.undelivered();
+    }
+
     /** Messages that wait and are stored nowhere. */
     int waiting() {
         return queues.waiting();

@@ -23,6 +23,7 @@ public final class Webhooks implements AutoCloseable {
         // Before what would have to be closed: the keys may be wrong.
         AuthPort auth = Invitations.before(AuthWebhook.start(settings, version, client, files), settings.invitations());
         channels = ChannelWebhooks.start(settings, version, client, files, counters);
+        counters.undeliveredFrom(channels::undelivered);
         stats = StatsWebhook.start(settings, version, client, files, counters);
         listeners = channels.listeners().asking(auth,
                 SessionWebhook.start(settings, version, client, files, counters)).and(stats.events(), vanished -> {});

@@ -9,6 +9,7 @@ final class WorkQueue<T> {
     private final int limit;
     private final Queue<T> waiting = new ArrayDeque<>();
     private boolean closed;
+    private boolean working;
 
     WorkQueue(int limit) {
         this.limit = limit;
@@ -27,6 +28,11 @@ final class WorkQueue<T> {
         return waiting.size();
     }
 
+    /** What waits, and what the thread has taken and still works on. */
+    synchronized int unfinished() {
+        return waiting.size() + (working ? 1 : 0);
+    }
+
     /** False: too much waits, or the queue is closed; this one is not taken. */
     synchronized boolean offer(T work) {
         if (!hasRoom()) {
@@ -39,9 +45,11 @@ final class WorkQueue<T> {
 
     /** The next one, waited for; empty: the queue is closed, and what waited is done. */
     synchronized Optional<T> take() throws InterruptedException {
+        working = false;
         while (waiting.isEmpty() && !closed) {
             wait();
         }
+        working = !waiting.isEmpty();
         return Optional.ofNullable(waiting.poll());
     }
 

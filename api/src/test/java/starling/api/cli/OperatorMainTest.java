@@ -319,7 +319,7 @@ class OperatorMainTest {
             "drain --deadline | --deadline : not a time (expected: 0..86400 seconds)",
             "drain --deadline 1.5 | --deadline 1.5: not a time (expected: 0..86400 seconds)",
             "drain --cancel --close | --cancel: alone (not with --move, --close or --deadline)",
-            "drain now | now: unknown argument (expected: --move, --deadline SECONDS, --close, --cancel)",
+            "drain now | now: unknown argument (expected: --move, --deadline SECONDS, --close, --calls-only, --cancel)",
             "drain --cancel --move | --cancel: alone (not with --move, --close or --deadline)",
             "move room | move: room (expected: CHANNEL NODE; cluster list shows the nodes)",
             "move a@b room | room: not a node (expected: name@address, behind the channel; cluster list shows the nodes)",
@@ -364,7 +364,7 @@ class OperatorMainTest {
 
     @Test
     void shouldDrainUntilNothingIsLeft() throws CommandException {
-        answers.addAll(List.of(left(2, 1), left(2, 1), left(1, 1), left(0, 0)));
+        answers.addAll(List.of(left(2, 1), left(2, 1), left(1, 1), left(0, 0), left(0, 0)));
 
         assertEquals(0, drain("--close", "--deadline", "100"));
 
@@ -379,7 +379,8 @@ class OperatorMainTest {
     void shouldShowHowCallsMoveAndWhyOthersDidNot() throws CommandException {
         answers.addAll(List.of(moving(3, "true,'obstacle':'b is older'"), moving(3, "true,'obstacle':'b is older'"),
                 moving(1, "true,'moved':1,'told_to_come_back':1"), moving(0, "true,'moved':1,'told_to_come_back':1"),
-                moving(0, "false,'moved':2,'told_to_come_back':1,'reasons':[{'reason':'WebSocket','connections':1}]")));
+                moving(0, "false,'moved':2,'told_to_come_back':1,'reasons':[{'reason':'WebSocket','connections':1}]"),
+                left(0, 0)));
 
         assertEquals(0, drain("--move"));
 
@@ -403,6 +404,48 @@ class OperatorMainTest {
         assertEquals("""
                 Calls cannot move: this node is of a version that cannot. They are closed instead, one after the other
                 Drained: no connections left; the node takes no new ones""", printed());
+    }
+
+    @Test
+    void shouldWaitForRecordingsUploadsAndWebhooksAfterTheLastCall() throws CommandException {
+        answers.addAll(List.of(left(1, 1), left(0, 0), waiting("'recordings':1"), waiting("'scanning':true"),
+                waiting("'uploads':6,'webhooks':1"), waiting("'webhooks':2"), left(0, 0)));
+
+        assertEquals(0, drain());
+
+        assertEquals("""
+                1 connection in 1 channel left
+                Waiting: 1 recording to finish
+                Waiting: 6 files to upload, 1 webhook to deliver
+                Waiting: 2 webhooks to deliver
+                Drained: no connections left; the node takes no new ones""", printed());
+    }
+
+    @Test
+    void shouldGiveUpFailingUploadsButNotSlowOnes() throws CommandException {
+        pause = () -> nanos += TimeUnit.SECONDS.toNanos(40);
+        answers.addAll(Collections.nCopies(4, waiting("'uploads':6")));
+        answers.addAll(Collections.nCopies(2, waiting("'uploads':6,'upload_failure':'HTTP 413'")));
+
+        assertEquals(3, drain());
+
+        assertEquals(6, asked.size());
+        assertTrue(printed().contains("Not drained, nothing finished for 60 s: 6 files to upload"), printed());
+        assertTrue(printed().contains("uploads fail: HTTP 413"), printed());
+    }
+
+    @Test
+    void shouldReadTheBacklogOfAnOlderNodeFromItsMetrics() throws CommandException {
+        String older = left(0, 0).replace(",'waiting':{}", "");
+        answers.addAll(List.of(older, "200 starling_upload_waiting_files 6\nstarling_event_webhook_outbox 2\n", older));
+
+        assertEquals(3, drain("--deadline", "0"));
+        assertTrue(printed().contains("Not drained at the deadline: 6 files to upload, 2 webhooks to deliver"), printed());
+        assertEquals(0, drain("--calls-only"));
+    }
+
+    private static String waiting(String members) {
+        return left(0, 0).replace("'waiting':{}", "'waiting':{" + members + "}");
     }
 
     private static String moving(int connections, String rest) {
@@ -465,7 +508,7 @@ class OperatorMainTest {
     /** The node closes over nine tenths of the deadline, from when it is asked to. */
     @Test
     void shouldNotCountTheTimeUntilTheNodeWasAsked() throws CommandException {
-        answers.addAll(List.of(left(1, 1), left(0, 0)));
+        answers.addAll(List.of(left(1, 1), left(0, 0), left(0, 0)));
         LongSupplier slowStart = () -> nanos + (asked.isEmpty() ? 0 : TimeUnit.SECONDS.toNanos(5));
 
         assertEquals(0, new DrainCommand(new ApiClient(URI.create(api + "/")), out, slowStart,
@@ -591,7 +634,10 @@ class OperatorMainTest {
 
     private int drain(String... arguments) throws CommandException {
         return new DrainCommand(new ApiClient(URI.create(api + "/")), out, () -> nanos,
-                millis -> nanos += TimeUnit.MILLISECONDS.toNanos(millis)).run(List.of(arguments));
+                millis -> {
+                    nanos += TimeUnit.MILLISECONDS.toNanos(millis);
+                    pause.run();
+                }).run(List.of(arguments));
     }
 
     private int run(String arguments) throws CommandException {
@@ -606,6 +652,6 @@ class OperatorMainTest {
 
     private static String left(int connections, int channels) {
         return "200 {'draining':true,'mode':'normal','connections':" + connections + ",'channels':" + channels
-                + ",'largest_channels':[{'channel_id':'room','connections':" + connections + "}]}";
+                + ",'largest_channels':[{'channel_id':'room','connections':" + connections + "}],'waiting':{}}";
     }
 }

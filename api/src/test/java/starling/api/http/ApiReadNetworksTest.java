@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import starling.api.FakeNode;
 import starling.api.operation.TargetDispatcher;
+import starling.api.upload.UploadCounts;
 import starling.api.webhook.WebhookCounters;
 import starling.core.conf.SettingsReader;
 import starling.core.settings.NodeSettings;
@@ -31,7 +32,7 @@ class ApiReadNetworksTest {
         NodeSettings settings = SettingsReader.read("api_read_networks = 192.0.2.0/24, 2001:db8::7", "2026.1.0")
                 .settings();
         token = new ApiToken(Optional.of("secret"), settings.apiReading().networks(),
-                TargetDispatcher.create(node.cluster(), node.channels(), node.control(), new WebhookCounters())::reads);
+                TargetDispatcher.create(node.cluster(), node.channels(), node.control(), new WebhookCounters(), () -> UploadCounts.NONE)::reads);
     }
 
     private static HttpRequest call(String from, String target) throws Exception {

@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import starling.api.FakeChannels;
 import starling.api.FakeControl;
+import starling.api.upload.UploadCounts;
 import starling.api.webhook.WebhookCounters;
 import starling.cluster.ClusterNode;
 import starling.cluster.ClusterOperations;
@@ -18,7 +19,7 @@ final class Catalogue {
     final FakeChannels channels = new FakeChannels();
     final FakeControl control = new FakeControl();
     final List<Operation> operations = TargetDispatcher.catalogue(new Alone(), channels, control,
-            new WebhookCounters());
+            new WebhookCounters(), () -> UploadCounts.NONE);
     private final TargetDispatcher dispatcher = new TargetDispatcher(operations);
 
     ApiAnswer answer(String target, Optional<byte[]> body) {

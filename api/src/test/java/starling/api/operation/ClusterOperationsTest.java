@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import starling.api.FakeChannels;
 import starling.api.FakeControl;
+import starling.api.upload.UploadCounts;
 import starling.api.webhook.WebhookCounters;
 import starling.cluster.ClusterNode;
 import starling.cluster.ClusterOperations;
@@ -80,7 +81,7 @@ class ClusterOperationsTest {
                                     List.of(new DifferentSetting("cluster_relay", "true", "false"))))),
                     new ClusterNode("node-02@127.0.0.2", false, Optional.empty()));
         }
-    }, new FakeChannels(), control, new WebhookCounters());
+    }, new FakeChannels(), control, new WebhookCounters(), () -> UploadCounts.NONE);
 
     @Test
     void shouldListConnectedNodesWithAllMembersAndOthersByName() {
@@ -162,7 +163,8 @@ class ClusterOperationsTest {
 
     @Test
     void shouldDrainUntilCancelled() {
-        String left = "'connections':0,'channels':0,'largest_channels':[],'moving':false,'moved':0,'told_to_come_back':0,'reasons':[]}";
+        String left = "'connections':0,'channels':0,'largest_channels':[],'moving':false,'moved':0,'told_to_come_back':0,'reasons':[],"
+                + "'waiting':{'recordings':0,'uploads':0,'scanning':false,'webhooks':0}}";
 
         assertEquals("{'draining':true,'closing':false,'mode':'block_new_connection'," + left,
                 call("Starling_20261123.StartDrain", "{}"));

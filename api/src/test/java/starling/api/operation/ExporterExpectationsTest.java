@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import starling.api.FakeNode;
+import starling.api.upload.UploadCounts;
 import starling.api.webhook.WebhookCounters;
 import starling.cluster.ClusterNode;
 import starling.cluster.ledger.LedgerStatus;
@@ -45,7 +46,7 @@ class ExporterExpectationsTest {
 
     private JsonNode call(String target) {
         ApiAnswer answer = TargetDispatcher.create(node.cluster(), node.channels(), node.control(),
-                new WebhookCounters()).call(target, Optional.empty()).toCompletableFuture().join();
+                new WebhookCounters(), () -> UploadCounts.NONE).call(target, Optional.empty()).toCompletableFuture().join();
         assertEquals(200, answer.status());
         return answer.body();
     }

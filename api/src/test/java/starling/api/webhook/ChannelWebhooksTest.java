@@ -25,6 +25,7 @@ import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import starling.api.Await;
 import starling.cluster.journal.SessionVanished;
 import starling.cluster.node.NodeName;
 import starling.core.conf.SettingsReader;
@@ -458,8 +459,10 @@ class ChannelWebhooksTest {
                 assertEquals(otherWorker("room"), receiver.next().body().path("channel_id").asText());
             }
 
+            Await.await("only the unanswered one", Duration.ofSeconds(20), () -> webhooks.undelivered() == 1);
             hang.countDown();
             assertEquals("room", receiver.next().body().path("channel_id").asText());
+            Await.await("nothing for a drain to wait for", Duration.ofSeconds(20), () -> webhooks.undelivered() == 0);
         }
     }
 

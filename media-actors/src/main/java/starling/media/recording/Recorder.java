@@ -6,15 +6,18 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
@@ -76,6 +79,10 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
     private final Queue<Runnable> orders = new ConcurrentLinkedQueue<>();
     private final Map<Integer, Recorded> byTap = new HashMap<>();
     private final Map<RecordingId, Here> recordings = new HashMap<>();
+    /** Recordings that no other node takes part in, so that their report is this node's to write. */
+    private final Set<RecordingId> unshared = new HashSet<>();
+    /** Counted down by the finishing thread, after the files are there. */
+    private final AtomicInteger unfinished = new AtomicInteger();
     private final ClosedRecordings closed = new ClosedRecordings();
     private final ArchiveNotices notices = new ArchiveNotices();
     private final Thread thread = new Thread(this::run, "recorder");
@@ -125,7 +132,7 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
 
     /** Any thread. */
     public RecordingCounts counts() {
-        return memory.counts();
+        return memory.counts(unfinished.get());
     }
 
     /** Reports are written together with what these nodes have to say. */
@@ -184,8 +191,17 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
             Here part = recordings.get(recording.order().id());
             if (part != null) {
                 finishing.execute(() -> part.files().shared(others));
+                owesReport(recording, !others);
             }
         });
+    }
+
+    private void owesReport(Recording recording, boolean owes) {
+        if (owes && unshared.add(recording.order().id())) {
+            unfinished.incrementAndGet();
+        } else if (!owes && unshared.remove(recording.order().id())) {
+            finishing.execute(unfinished::decrementAndGet);
+        }
     }
 
     @Override
@@ -294,6 +310,7 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
         TappedFrames frames = new TappedFrames(member, recording.order().terms().format(), lostHere);
         Archive archive = new Archive(part.files(), part.clock(), begun, frames, memory, finishing, ending, nowNanos);
         byTap.put(tap, new Recorded(connection, part, archive, tapping.get()));
+        unfinished.incrementAndGet();
         news.tell(recording.channel(), "archive.started", begun, member);
     }
 
@@ -309,6 +326,7 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
         }
         NodeRecording files = new NodeRecording(recording, work.place(recording.order().id()));
         files.open();
+        owesReport(recording, true);
         finishLeft();
         return new Here(files, RecordingClock.of(files.begin(), clocks.instant(), clocks.nanos()));
     }
@@ -320,7 +338,11 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
     private Here endHere(int tap, boolean moved) {
         Recorded ended = byTap.remove(tap);
         ended.tapping().close();
-        ended.archive().end(clocks.nanos(), moved);
+        try {
+            ended.archive().end(clocks.nanos(), moved);
+        } finally {
+            finishing.execute(unfinished::decrementAndGet);
+        }
         return ended.part();
     }
 
@@ -333,6 +355,10 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
         List.copyOf(byTap.entrySet()).stream().filter(each -> each.getValue().part() == part)
                 .forEach(each -> endHere(each.getKey()));
         Instant end = part.clock().instant(clocks.nanos());
+        if (reports) {
+            unfinished.incrementAndGet(); // until the other nodes have answered
+        }
+        owesReport(recording, false);
         if (!reports) {
             finishing.execute(() -> {
                 closed.add(part.files());
@@ -342,11 +368,14 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
             return;
         }
         finishing.execute(() -> part.files().shared(false)); // whatever happens now, no other node writes it
-        others.apply(recording.order().id()).whenComplete((parts, failure) -> finishing.execute(() -> {
-            closed.resume(part.files());
-            part.files().add(failure == null ? parts : OtherParts.NONE);
-            part.files().close(end, known != null || part.files().owesReport() ? news : null);
-        }));
+        others.apply(recording.order().id()).whenComplete((parts, failure) -> {
+            finishing.execute(() -> {
+                closed.resume(part.files());
+                part.files().add(failure == null ? parts : OtherParts.NONE);
+                part.files().close(end, known != null || part.files().owesReport() ? news : null);
+            });
+            finishing.execute(unfinished::decrementAndGet);
+        });
     }
 
     private void endWithNode(Here part) {

@@ -29,8 +29,8 @@ final class RecordingMemory {
         return new RecordingMemory(TapPages.ofHeap(heapBytes), heapBytes / HEAP_PART);
     }
 
-    RecordingCounts counts() {
-        return new RecordingCounts(pages.heldBytes() + frames.held(), packets.sum(), pictures.sum());
+    RecordingCounts counts(int unfinished) {
+        return new RecordingCounts(pages.heldBytes() + frames.held(), packets.sum(), pictures.sum(), unfinished);
     }
 
     /** Recorder's thread: whether something was lost. */

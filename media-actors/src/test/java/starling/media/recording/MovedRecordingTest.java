@@ -90,6 +90,30 @@ class MovedRecordingTest {
                 .toList();
     }
 
+    /** A drain waits for this count, and must not wait for a call that goes on elsewhere. */
+    @Test
+    void shouldCountWhatThisNodeStillHasToWrite() {
+        record(0);
+        assertEquals(2, first.recorder.counts().unfinished(), "an archive and the report");
+
+        first.recorder.shared(recording, true);
+        first.finishes = false;
+        move(first, second);
+        assertEquals(2, first.recorder.counts().unfinished());
+        first.finishes = true;
+        first.turn();
+        assertEquals(0, first.recorder.counts().unfinished());
+
+        CompletableFuture<OtherParts> others = new CompletableFuture<>();
+        second.recorder.collectFrom(id -> others);
+        second.recorder.close(recording, true);
+        second.turn();
+        assertEquals(1, second.recorder.counts().unfinished());
+        others.complete(OtherParts.NONE);
+        second.turn();
+        assertEquals(0, second.recorder.counts().unfinished());
+    }
+
     @Test
     void shouldWriteAFileForEachStayAndNameAllOnce() throws IOException {
         record(0);
