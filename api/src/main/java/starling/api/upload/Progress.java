@@ -92,8 +92,8 @@ final class Progress {
     }
 
     /**
-     * One success proves little: a proxy may pass small files and refuse large ones. A failure after this line is logged at once, so the last
-     * line is never a false all-clear; the limit on this line bounds the log of a storage that comes and goes.
+     * One success proves little: a proxy may pass small files and refuse large ones. A failure after this line is logged at once, so the
+     * last line is never a false all-clear. Limiting this line bounds the log of a storage that comes and goes.
      */
     private void checkResumed() {
         if (failing || storageFailures > 0) {

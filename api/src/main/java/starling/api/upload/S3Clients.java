@@ -47,7 +47,7 @@ final class S3Clients {
     }
 
     /**
-     * The SDK, the JDK's client and MinIO all refuse a host such as {@code minio_1}, so its requests are addressed to, and signed for, its IP
+     * The SDK, the JDK's client and MinIO all refuse a host such as {@code minio_1}, so requests are sent to and signed for its IP
      * address. Each request resolves the name again, because containers change their address.
      */
     private static S3ClientBuilder builder(URI endpoint, Resolver resolver) {
