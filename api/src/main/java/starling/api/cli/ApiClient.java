@@ -60,6 +60,12 @@ final class ApiClient {
         return call(target, Optional.of(body));
     }
 
+    /** The text of {@code /metrics}; empty if the answer is not 200. */
+    Optional<String> metrics() throws CommandException {
+        HttpResponse<String> answer = send(api.resolve("metrics"), HttpRequest.newBuilder());
+        return answer.statusCode() == 200 ? Optional.of(answer.body()) : Optional.empty();
+    }
+
     static ObjectNode body() {
         return JsonNodeFactory.instance.objectNode();
     }

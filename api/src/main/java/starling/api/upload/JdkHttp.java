@@ -23,6 +23,7 @@ import software.amazon.awssdk.http.HttpExecuteResponse;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.http.SdkHttpResponse;
+import starling.api.outgoing.HttpClients;
 import starling.api.webhook.LimitedBody;
 
 /**
@@ -42,7 +43,7 @@ final class JdkHttp implements SdkHttpClient {
 
     /** @param patience for a request without a body */
     JdkHttp(Optional<SSLContext> tls, int maxMbps, Duration patience) {
-        HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
+        HttpClient.Builder builder = HttpClients.builder().version(HttpClient.Version.HTTP_1_1)
                 .connectTimeout(patience);
         this.client = tls.map(builder::sslContext).orElse(builder).build();
         this.maxMbps = maxMbps;
