@@ -23,7 +23,7 @@
     <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-persistence-typed_${scala.binary}</artifactId></dependency>
     <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-persistence-query_${scala.binary}</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>com.lightbend.akka</groupId><artifactId>akka-persistence-jdbc_${scala.binary}</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId></dependency>
     <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-slf4j_${scala.binary}</artifactId></dependency>
