@@ -243,11 +243,7 @@ public final class JournalStore implements AutoCloseable {
     }
 
     private static String url(Path dir) {
-        // Written when committed, not half a second later; ended by us, not by the JVM's end.
-        return "jdbc:h2:file:" + dir.resolve(JournalFile.NAME)
-                + ";WRITE_DELAY=0;DB_CLOSE_ON_EXIT=FALSE;DB_CLOSE_DELAY=-1"
-                // A close that is cut off must have moved nothing.
-                + ";MAX_COMPACT_TIME=0";
+        return H2File.url(dir.resolve(JournalFile.NAME)) + ";DB_CLOSE_DELAY=-1";
     }
 
     /** After the actor that writes has ended. */

@@ -80,8 +80,7 @@ public final class OutboxStore implements AutoCloseable {
     }
 
     private static OutboxStore openFile(Path dir, NodeName node) {
-        // Written when committed, not half a second later; ended by us, not by the JVM's end.
-        String url = "jdbc:h2:file:" + dir.resolve(FILE) + ";WRITE_DELAY=0;DB_CLOSE_ON_EXIT=FALSE";
+        String url = H2File.url(dir.resolve(FILE));
         OutboxStore store = new OutboxStore(node, TABLE.formatted("VARBINARY(" + MAX_BODY_BYTES + ")", "id"),
                 () -> DriverManager.getConnection(url, USER, ""));
         try {
