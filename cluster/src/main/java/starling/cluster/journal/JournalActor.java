@@ -67,6 +67,7 @@ final class JournalActor extends EventSourcedBehavior<JournalActor.Command, Jour
     private final JournalWork work;
     private final String life;
     private final List<ActorRef<Done>> flushing = new ArrayList<>();
+    private boolean openingLogged;
 
     private JournalActor(ActorContext<Command> context, TimerScheduler<Command> timers, PersistenceId id,
             JournalWork work, String life) {
@@ -118,19 +119,27 @@ final class JournalActor extends EventSourcedBehavior<JournalActor.Command, Jour
             context.getSelf().tell(new Begin());
             return;
         }
-        work.open().journalHas(state.open().keySet());
+        startWriting(state);
         context.getSelf().tell(new Probe());
         context.getSelf().tell(new Report());
     }
 
     private Effect<JournalRecord, State> onBegin(State state, Begin command) {
         return Effect().persist(new LifeStarted(life)).thenRun(started -> {
-            work.open().wakeBy(() -> context.getSelf().tell(new Changes()));
-            work.open().journalHas(started.open().keySet());
-            work.began(started.vanished().size());
+            startWriting(started);
             marked();
             context.getSelf().tell(new Report());
         });
+    }
+
+    /** Also runs after a recovery: a {@link LifeStarted} that timed out may have been committed without its callback. */
+    private void startWriting(State state) {
+        work.open().wakeBy(() -> context.getSelf().tell(new Changes()));
+        work.open().journalHas(state.open().keySet());
+        if (!openingLogged) {
+            openingLogged = true;
+            work.began(state.vanished().size());
+        }
     }
 
     private Effect<JournalRecord, State> onChanges(State state, Changes command) {

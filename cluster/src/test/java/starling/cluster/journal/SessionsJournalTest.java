@@ -13,6 +13,11 @@ import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -31,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import starling.cluster.Await;
 import starling.cluster.node.NodeName;
 import starling.cluster.node.NodeStartException;
 import starling.core.conf.SettingsReader;
@@ -59,11 +65,16 @@ class SessionsJournalTest {
         private final ActorSystem<Void> system;
 
         Life(JournalSettings settings, Path dir, boolean mayReport) {
+            this(settings, dir, mayReport, "");
+        }
+
+        Life(JournalSettings settings, Path dir, boolean mayReport, String akkaSettings) {
             this.mayReport = new AtomicBoolean(mayReport);
             store = JournalStore.open(settings, dir, NODE);
             journal = new SessionsJournal(NODE, store, () -> Instant.EPOCH);
             journal.vanished().subscribe(told::add);
             system = ActorSystem.create(Behaviors.empty(), "sfu-node", store.config()
+                    .withFallback(ConfigFactory.parseString(akkaSettings))
                     .withFallback(ConfigFactory.parseResources("starling-node.conf"))
                     .withFallback(ConfigFactory.load()));
             journal.start(system, this.mayReport::get, now -> failing = now);
@@ -149,6 +160,43 @@ class SessionsJournalTest {
             purged.end();
             purged.mayReport.set(true);
             assertNull(purged.told.poll(1500, TimeUnit.MILLISECONDS));
+        }
+    }
+
+    /** A write that Akka's circuit breaker has given up on can still be committed. Here it is the first write of a process. */
+    @Test
+    void shouldKeepWritingAfterAWriteThatTimedOutAndWasCommitted() throws Exception {
+        JournalStore store = JournalStore.open(IN_FILE, dir, NODE);
+        String url = store.config().getString("akka-persistence-jdbc.shared-databases.slick.db.url");
+        store.disconnect();
+        try (Connection blocker = DriverManager.getConnection(url, "sa", "");
+                Statement sql = blocker.createStatement()) {
+            sql.execute("SET DEFAULT_LOCK_TIMEOUT 120000");
+            blocker.setAutoCommit(false);
+            sql.execute("INSERT INTO \"event_journal\" VALUES(DEFAULT, FALSE, '"
+                    + SessionsJournal.persistenceId(NODE).id() + "', 1, '', 0, '', X'', 0, '', NULL, NULL, NULL)");
+            try (Life first = new Life(IN_FILE, dir, true, "jdbc-journal.circuit-breaker.call-timeout = 700ms")) {
+                Await.await("a blocked write",
+                        () -> count(sql, "INFORMATION_SCHEMA.SESSIONS WHERE EXECUTING_STATEMENT ILIKE 'insert%'"),
+                        n -> n == 1);
+                Await.await("the timeout", () -> first.failing);
+                blocker.rollback();
+                Await.await("the recovery", () -> !first.failing);
+
+                first.journal.events().sessionCreated(ROOM, SESSION);
+
+                Await.await("the session's record, without a flush",
+                        () -> count(sql, "\"event_journal\" WHERE UTF8TOSTRING(\"event_payload\") LIKE '%"
+                                + SESSION.value() + "%'"),
+                        n -> n == 1);
+            }
+        }
+    }
+
+    private static int count(Statement sql, String rows) throws SQLException {
+        try (ResultSet result = sql.executeQuery("SELECT COUNT(*) FROM " + rows)) {
+            result.next();
+            return result.getInt(1);
         }
     }
 
