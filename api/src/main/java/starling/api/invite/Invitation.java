@@ -41,7 +41,7 @@ record Invitation(ObjectNode claims, ObjectNode items, List<String> roles) {
         expect(!said.has(Rights.KEY), Rights.KEY + ": in a token it is called rights");
 
         ObjectNode items = Json.object();
-        items.set(Rights.KEY, said.has("rights") ? claims.get("rights") : Json.object());
+        items.set(Rights.KEY, said.has("rights") ? Json.emptyArrayAsObject(claims.get("rights")) : Json.object());
         expect(isAnswer(items), "rights: only booleans send_audio send_video send_messages moderate hidden");
         if (said.has(LIFETIME)) {
             items.set(LIFETIME, claims.get(LIFETIME));
@@ -84,7 +84,7 @@ record Invitation(ObjectNode claims, ObjectNode items, List<String> roles) {
             JsonText theirs = JsonText.of(given.path(item.getKey()));
             if (theirs.isNothing()) {
                 given.set(item.getKey(), item.getValue());
-            } else if (theirs.isObject() && item.getValue().isObject()) {
+            } else if (theirs.countsAsObject() && item.getValue().isObject()) {
                 given.set(item.getKey(), joined(theirs.members(), item.getValue()));
             }
         }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
+import starling.core.json.Json;
 import starling.core.text.Written;
 
 /** What an operation's JSON body must look like. Members that are not named here are accepted and ignored. */
@@ -118,6 +119,8 @@ record Parameters(List<Parameter> members) {
             } else if (member.type() == Type.INTEGER && value.canConvertToExactIntegral()
                     && value.canConvertToLong()) {
                 body.put(member.name(), value.longValue());
+            } else if (member.type() == Type.OBJECT && Json.countsAsObject(value)) {
+                body.set(member.name(), Json.emptyArrayAsObject(value));
             } else if (value.isTextual()) {
                 Written.word(value.textValue(), member.allowed()).ifPresent(word -> body.put(member.name(), word));
             }

@@ -26,6 +26,7 @@ import starling.cluster.ClusterOperations;
 import starling.cluster.NodeControl;
 import starling.cluster.members.AllMembers;
 import starling.cluster.node.ClusterException;
+import starling.core.json.Json;
 import starling.core.member.Member;
 
 /**
@@ -125,7 +126,7 @@ public final class TargetDispatcher {
         if (body.isEmpty()) {
             return run(operation, JsonNodeFactory.instance.objectNode(), caller);
         }
-        Optional<JsonNode> json = RequestBody.parse(body.get());
+        Optional<JsonNode> json = RequestBody.parse(body.get()).map(Json::emptyArrayAsObject);
         if (json.isEmpty()) {
             return done(ApiAnswer.error(DispatchError.INVALID_JSON, JsonNodeFactory.instance.arrayNode()
                     .add(JsonNodeFactory.instance.objectNode().put("invalid", "parse").put("message",

@@ -86,7 +86,7 @@ class InvitationsTest {
                 hs256("{'alg':'HS256','kid':'new','typ':'JWT'}", GOOD, OTHER_SECRET), signed(GOOD) + "\n",
                 es256("{'alg':'ES256','kid':'backend'}", GOOD, PAIR), with("'nbf':1060"), with("'role':'sendrecv'"),
                 with("'role':['recvonly','sendrecv']"), with("'iat':1,'jti':'a','sub':null,'rights':null"),
-                signed("{'channel_id':'room','exp':1000.5}"));
+                signed("{'channel_id':'room','exp':1000.5}"), with("'rights':[]"));
     }
 
     @ParameterizedTest

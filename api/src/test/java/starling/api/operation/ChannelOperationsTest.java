@@ -40,7 +40,8 @@ class ChannelOperationsTest {
     void shouldDisconnectAndRepeatWhatIdentified(String target, String body) {
         assertEquals("200 " + body, call(target, body));
         assertEquals("200 " + body, call(target, body.replace("}", ",'reason':{'why':1.10},'more':[]}")));
-        assertEquals(List.of("disconnect ", "disconnect {\"why\":1.10}"), catalogue.channels.calls);
+        assertEquals("200 " + body, call(target, body.replace("}", ",'reason':[]}")));
+        assertEquals(List.of("disconnect ", "disconnect {\"why\":1.10}", "disconnect {}"), catalogue.channels.calls);
     }
 
     @ParameterizedTest

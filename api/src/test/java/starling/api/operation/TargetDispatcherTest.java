@@ -63,7 +63,8 @@ class TargetDispatcherTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '"', value = {"[]                      | wrong_type | [] | []",
+    @CsvSource(delimiter = '|', quoteCharacter = '"', value = {"[1]                     | wrong_type | [1] | []",
+            "[]                      | missing_required_property | {} | ['name']",
             "{'name':'a'}            | missing_required_property | {'name':'a'} | ['list']",
             "{'name':1,'list':[]}    | wrong_type | 1 | ['name']",
             "{'name':null,'list':[]} | wrong_type | null | ['name']",

@@ -72,6 +72,16 @@ class InvitedQuestionsTest {
     }
 
     @Test
+    void shouldKeepTheBansOfTheTokenWhenTheAnswerHasEmptyArrays() throws Exception {
+        receiver.answers(200, "{\"allowed\":true,\"signaling_notify_metadata\":[],\"starling_rights\":[]}");
+
+        Overrides terms = assertInstanceOf(AuthVerdict.Allowed.class, verdict(ADA, true)).overrides();
+
+        assertFalse(terms.rights().orElseThrow().sendVideo());
+        assertEquals("{\"name\":\"Ada\"}", terms.metadata().notified().toString());
+    }
+
+    @Test
     void shouldLetNobodyInWhomTheWebhookDoesNot() throws Exception {
         receiver.answers(200, "{\"allowed\":false,\"reason\":\"banned\"}");
         assertEquals(new AuthVerdict.Refused("banned"), verdict(ADA, true));

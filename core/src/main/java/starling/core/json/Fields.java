@@ -162,7 +162,7 @@ public final class Fields {
         if (node.isMissingNode()) {
             return Optional.empty();
         }
-        if (node instanceof ObjectNode inner) {
+        if (Json.emptyArrayAsObject(node) instanceof ObjectNode inner) {
             return Optional.of(new Fields(inner, path + key + ".", blame));
         }
         blame(key);
@@ -175,7 +175,7 @@ public final class Fields {
         ArrayNode array = array(key);
         for (int i = 0; i < array.size(); i++) {
             String place = key + "[" + i + "]";
-            if (array.get(i) instanceof ObjectNode inner) {
+            if (Json.emptyArrayAsObject(array.get(i)) instanceof ObjectNode inner) {
                 elements.add(new Fields(inner, path + place + ".", blame));
             } else {
                 blame(place);

@@ -45,6 +45,16 @@ public final class Json {
         return JsonNodeFactory.instance.objectNode();
     }
 
+    /** An object, or {@code []}: PHP and Lua write an empty map that way. */
+    public static boolean countsAsObject(JsonNode value) {
+        return value.isObject() || value.isArray() && value.isEmpty();
+    }
+
+    /** Replaces {@code []} by an empty object, and returns any other value as it is. See {@link #countsAsObject}. */
+    public static JsonNode emptyArrayAsObject(JsonNode value) {
+        return value.isArray() && value.isEmpty() ? object() : value;
+    }
+
     /** The object a text stands for; empty if it is no JSON, another value, or breaks a bound. */
     public static Optional<ObjectNode> readObject(String text) {
         try {

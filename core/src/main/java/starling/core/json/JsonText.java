@@ -71,6 +71,11 @@ public final class JsonText implements JsonSerializable {
         return text.startsWith("{");
     }
 
+    /** See {@link Json#countsAsObject}. */
+    public boolean countsAsObject() {
+        return isObject() || isEmptyList();
+    }
+
     public boolean isList() {
         return text.startsWith("[");
     }

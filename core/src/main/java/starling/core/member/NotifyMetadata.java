@@ -62,7 +62,7 @@ public final class NotifyMetadata {
 
     /** What the member was given when it connected: both in one, what a webhook said winning. {@code null} if nothing. */
     static JsonText given(JsonText own, JsonText byWebhook) {
-        if (own.isObject() && byWebhook.isObject()) {
+        if (own.isObject() && byWebhook.countsAsObject()) {
             ObjectNode both = own.members();
             both.setAll(byWebhook.members());
             return JsonText.of(both);
@@ -80,7 +80,7 @@ public final class NotifyMetadata {
         if (edit instanceof Put put) {
             return checked(put.metadata());
         }
-        if (!now.isObject() && !now.isNothing()) {
+        if (!now.countsAsObject() && !now.isNothing()) {
             return new NoObject();
         }
         ObjectNode next = now.members();

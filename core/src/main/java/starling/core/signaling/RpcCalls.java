@@ -56,7 +56,7 @@ final class RpcCalls {
         if (allowed.stream().flatMap(each -> RpcMethod.of(each).stream()).noneMatch(method.get()::equals)) {
             return answer(id, RpcError.NOT_ALLOWED, "rpc_methods of the auth webhook's answer does not name it");
         }
-        if (!params.isMissingNode() && !params.isObject()) {
+        if (!params.isMissingNode() && !Json.countsAsObject(params)) {
             return answer(id, RpcError.INVALID_PARAMS, "params: an object is expected");
         }
         if (unanswered == MAX_UNANSWERED || !rate.admits(nowNanos)) {

@@ -157,7 +157,7 @@ public record AuthAnswer(AuthVerdict verdict, String problem, List<String> ignor
     }
 
     private static Optional<Boolean> isOn(Fields answer, String kind) {
-        return answer.any(kind).isObject() ? Optional.of(true) : answer.flag(kind);
+        return Json.countsAsObject(answer.any(kind)) ? Optional.of(true) : answer.flag(kind);
     }
 
     private static Optional<Integer> seconds(Fields answer) {

@@ -8,6 +8,7 @@ import starling.core.id.ChannelId;
 import starling.core.id.ClientId;
 import starling.core.id.ConnectionId;
 import starling.core.json.Fields;
+import starling.core.json.Json;
 import starling.core.json.JsonText;
 import starling.core.media.Codec;
 import starling.core.member.Capabilities;
@@ -106,7 +107,7 @@ public final class ConnectReader {
     private Capabilities capabilities() {
         ClientDefaults defaults = settings.defaults();
         // Very old clients send {"rid": "r0"}.
-        boolean simulcast = connect.any("simulcast").isObject() || connect.flag("simulcast", false);
+        boolean simulcast = Json.countsAsObject(connect.any("simulcast")) || connect.flag("simulcast", false);
         return Capabilities.NONE.withSimulcast(simulcast).withSpotlight(SpotlightTerms.asked(connect)).withDataChannels(
                 connect.flag("data_channel_signaling", defaults.dataChannelSignaling()),
                 connect.flag("ignore_disconnect_websocket", defaults.ignoreDisconnectWebSocket()));

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import starling.core.json.Fields;
 import starling.core.json.Json;
+import starling.core.json.JsonText;
 import starling.core.member.FilterReader;
 import starling.core.member.ForwardingFilters;
 import starling.core.member.RecordingTerms;
@@ -41,7 +42,7 @@ public record SessionAnswer(SessionTerms terms, Optional<RecordingTerms> recordi
      * @param limits of recordings
      */
     public static SessionAnswer read(String body, RecordingTerms.Limits limits) {
-        if (body.isBlank()) {
+        if (body.isBlank() || JsonText.parse(body).filter(JsonText::isEmptyList).isPresent()) {
             return new SessionAnswer(SessionTerms.NONE, Optional.empty(), "", List.of());
         }
         Optional<ObjectNode> object = Json.readMembers(body,

@@ -86,4 +86,14 @@ class NotifyMetadataTest {
     private static JsonNode json(String text) {
         return text.equals("-") ? MissingNode.getInstance() : Json.readValue(text.replace('\'', '"')).orElseThrow();
     }
+
+    @Test
+    void shouldTreatAnEmptyArrayAsAnEmptyObjectWhenMergingOrEditing() {
+        JsonText empty = NotifyMetadata.read("[]");
+        JsonText own = NotifyMetadata.read("{\"a\":1}");
+
+        assertEquals(own, NotifyMetadata.given(own, empty));
+        assertEquals(new NotifyMetadata.Done(own),
+                NotifyMetadata.apply(empty, new NotifyMetadata.PutItem("a", own.tree().get("a"))));
+    }
 }

@@ -68,12 +68,19 @@ class RpcCallsTest {
             "{\"jsonrpc\":\"2.0\",\"method\":\"x\",\"id\":1.5} | -32600 | null",
             "{\"jsonrpc\":\"2.0\",\"method\":\"x\",\"id\":1} | -32601 | 1",
             "{\"jsonrpc\":\"2.0\",\"method\":\"2025.2.0/PutSignalingNotifyMetadata\",\"id\":1} | -32000 | 1",
-            "{\"jsonrpc\":\"2.0\",\"method\":\"2025.2.0/PutSignalingNotifyMetadataItem\",\"id\":1,\"params\":[]} | -32602 | 1"})
+            "{\"jsonrpc\":\"2.0\",\"method\":\"2025.2.0/PutSignalingNotifyMetadataItem\",\"id\":1,\"params\":[1]} | -32602 | 1"})
     void shouldSayWhatIsWrongWithACall(String text, int code, String id) {
         String reply = reply(calls.read(text == null ? "" : text, 0));
 
         assertEquals("{\"jsonrpc\":\"2.0\",\"id\":" + id + ",\"error\":{\"code\":" + code + ",",
                 reply.substring(0, reply.indexOf("\"message\"")));
+    }
+
+    @Test
+    void shouldReadEmptyArrayParamsAsNone() {
+        String call = "{\"jsonrpc\":\"2.0\",\"method\":\"" + NAME + "\",\"params\":";
+
+        assertEquals(calls.read(call + "{}}", 0), calls.read(call + "[]}", SECOND));
     }
 
     @Test

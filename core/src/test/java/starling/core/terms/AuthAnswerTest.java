@@ -101,6 +101,17 @@ public class AuthAnswerTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"'starling_rights':[]", "'forwarding_filter':[]", "'forwarding_filters':[[]]", "'audio':[]",
+            "'video':[]", "'audio_opus_params':[]", "'video_vp9_params':[]", "'video_h264_params':[]",
+            "'video':{'av1_params':[]}"})
+    void shouldReadAnEmptyArrayAsAnEmptyObject(String item) {
+        String body = "{\"allowed\":true," + item.replace('\'', '"') + "}";
+
+        assertEquals("", AuthAnswer.read(body).problem());
+        assertEquals(AuthAnswer.read(body.replace("[]", "{}")), AuthAnswer.read(body));
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"'' | the answer is no JSON object: empty, or no UTF-8",
             "[] | the answer is no JSON object",
             "{} | allowed is missing or no boolean", "{\"allowed\":\"true\"} | allowed is missing or no boolean",
@@ -111,12 +122,12 @@ public class AuthAnswerTest {
             "{\"allowed\":true,\"client_id\":\"\"} | client_id has a wrong type or value",
             "{\"allowed\":true,\"forwarding_filters\":[{},{}]} | forwarding_filters[1].name has a wrong type or value",
             "{\"allowed\":true,\"data_channels\":[{\"label\":\"#a\"}]} | data_channels[0].direction: must be sendonly, recvonly or sendrecv",
-            "{\"allowed\":true,\"forwarding_filter\":[]} | forwarding_filter has a wrong type or value",
+            "{\"allowed\":true,\"forwarding_filter\":[1]} | forwarding_filter has a wrong type or value",
             "{\"allowed\":true,\"bundle_id\":1} | bundle_id has a wrong type or value",
             "{\"allowed\":true,\"audio\":\"yes\"} | audio has a wrong type or value",
             "{\"allowed\":true,\"audio_codec_type\":\"LYRA\"} | audio_codec_type has a wrong type or value",
             "{\"allowed\":true,\"audio_bit_rate\":5} | audio_bit_rate has a wrong type or value",
-            "{\"allowed\":true,\"audio_opus_params\":[]} | audio_opus_params has a wrong type or value",
+            "{\"allowed\":true,\"audio_opus_params\":[1]} | audio_opus_params has a wrong type or value",
             "{\"allowed\":true,\"video_codec_type\":\"vp7\"} | video_codec_type has a wrong type or value",
             "{\"allowed\":true,\"video_bit_rate\":99999999999} | video_bit_rate has a wrong type or value",
             "{\"allowed\":true,\"video\":{\"bit_rate\":\"1\"}} | video.bit_rate has a wrong type or value",

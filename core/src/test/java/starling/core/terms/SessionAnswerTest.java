@@ -21,7 +21,7 @@ class SessionAnswerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", " \n", "{}", "{\"trial_max_connections\":null}", "{\"recording\":false}"})
+    @ValueSource(strings = {"", " \n", "{}", "[]", "[ ]\n", "{\"trial_max_connections\":null}", "{\"recording\":false}"})
     void shouldBeContentWithAnAnswerThatSaysNothing(String body) {
         assertEquals(new SessionAnswer(SessionTerms.NONE, Optional.empty(), "", List.of()), read(body));
     }
@@ -45,7 +45,7 @@ class SessionAnswerTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"ok | the answer is no JSON object: line 1, column 1",
-            "[] | the answer is no JSON object",
+            "[1] | the answer is no JSON object",
             "{\"a\":1,\"a\":1} | the answer is no JSON object: line 1, column 11",
             "null | the answer is no JSON object",
             "{\"trial_max_connections\":0} | trial_max_connections has a wrong type or value",
