@@ -109,7 +109,7 @@ class ChannelOperationsTest {
                 + " characters (expected: <= 16384)'}}",
                 call("Sora_20201124.PutSignalingNotifyMetadataItem",
                         ids + ",'key':'a','value':'" + "x".repeat(16_377) + "'}"));
-        catalogue.control.metadata = JsonText.of(JsonNodeFactory.instance.arrayNode());
+        catalogue.control.metadata = JsonText.of(JsonNodeFactory.instance.arrayNode().add(1));
         assertTrue(call("Sora_20201124.DeleteSignalingNotifyMetadataItem", ids + ",'key':'a'}")
                 .startsWith("400 {'error_type':'SignalingNotifyMetadataNotObject'"));
         catalogue.control.metadataExt = false;
@@ -118,7 +118,7 @@ class ChannelOperationsTest {
             assertTrue(call("Sora_20201124." + target, ids + ",'key':'a','value':1,'metadata':{}}")
                     .startsWith("400 {'error_type':'SignalingNotifyMetadataExtDisabled'"), target);
         }
-        assertEquals("[]", catalogue.control.metadata.toString());
+        assertEquals("[1]", catalogue.control.metadata.toString());
         assertEquals(List.of(), catalogue.channels.calls);
     }
 
