@@ -367,6 +367,27 @@ final class SettingKeys {
             "Keys that sign invitations; starling invite --new-key makes the file, and changes count within 10 s. With it"
                     + " a client needs an invitation, before auth_webhook_url is asked.",
             Agreement.ALL_OR_NONE);
+    static final SettingKey<URI> INVITATION_JWKS_URL = key("invitation_jwks_url", SettingTypes.webhookUrl(), "",
+            "Where an identity service publishes the keys of its tokens (its jwks_uri). With it a client needs a token."
+                    + " Needs invitation_issuer and invitation_audience.",
+            Agreement.ALL_OR_NONE);
+    static final SettingKey<String> INVITATION_JWKS_CACERT_FILE = key("invitation_jwks_tls_verify_cacert_file",
+            SettingTypes.path("file"), "",
+            "PEM file with the CA certificates that verify an https invitation_jwks_url. Without it those the machine trusts.");
+    static final SettingKey<List<String>> INVITATION_ISSUER = key("invitation_issuer", SettingTypes.texts("issuer"), "",
+            "The claim iss of every token must be exactly one of these.", Agreement.SAME_VALUE);
+    static final SettingKey<List<String>> INVITATION_AUDIENCE = key("invitation_audience",
+            SettingTypes.texts("audience"), "", "The claim aud of every token must name one of these.",
+            Agreement.SAME_VALUE);
+    static final SettingKey<List<String>> INVITATION_CHANNELS = key("invitation_channels",
+            SettingTypes.texts("channel id"), "",
+            "Channels that a token without channel_id opens; a final * matches any text. Without it such a token opens none."
+                    + " Needs invitation_issuer and invitation_audience.",
+            Agreement.SAME_VALUE);
+    static final SettingKey<String> INVITATION_CLAIM_PREFIX = key("invitation_claim_prefix",
+            SettingTypes.matching("[!-~&&[^\"']]{1,200}", "text without spaces and quotation marks"), "",
+            "Prefix of the claims channel_id, role, rights and connection_lifetime in tokens of an identity service.",
+            Agreement.SAME_VALUE);
     static final SettingKey<Boolean> INVITATION_OPTIONAL = key("invitation_optional", SettingTypes.bool(), "false",
             "If true, auth_webhook_url alone decides on clients without a token signed by one of these keys.",
             Agreement.SAME_VALUE);

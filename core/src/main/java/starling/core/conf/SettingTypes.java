@@ -103,6 +103,16 @@ final class SettingTypes {
         return type(what, text -> isPlain(text) ? Optional.of(text) : Optional.empty());
     }
 
+    /** Several values with commas between. Quotation marks and comments do not fit, so that {@link SoraConf} takes them off. */
+    static SettingType<List<String>> texts(String what) {
+        return type(what + ", or several with commas between", text -> {
+            List<String> parts = Stream.of(text.split(",", -1)).map(PlainValue::strip).toList();
+            boolean fits = isPlain(text) && PlainValue.of(text).equals(text)
+                    && parts.stream().allMatch(part -> !part.isEmpty() && part.indexOf('"') < 0);
+            return fits ? Optional.of(parts) : Optional.empty();
+        });
+    }
+
     /** Of a file or a directory, as {@code what} says. */
     static SettingType<String> path(String what) {
         return new Type<>(what, text(what)::parse, true, false);

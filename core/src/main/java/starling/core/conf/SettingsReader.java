@@ -116,13 +116,7 @@ public final class SettingsReader {
     }
 
     private InvitationSettings invitations() throws InvalidSettingException {
-        Optional<String> keys = conf.find(SettingKeys.INVITATION_KEYS_FILE);
-        boolean required = !conf.get(SettingKeys.INVITATION_OPTIONAL);
-        if (keys.isPresent() && !required && conf.find(SettingKeys.AUTH_WEBHOOK_URL).isEmpty()) {
-            throw conf.contradiction(SettingKeys.INVITATION_OPTIONAL,
-                    "false, or auth_webhook_url: else everybody comes in", SettingKeys.AUTH_WEBHOOK_URL);
-        }
-        return new InvitationSettings(keys, required);
+        return InvitationReader.read(conf);
     }
 
     private AudioStreamingSettings audioStreaming() throws InvalidSettingException {
