@@ -98,7 +98,8 @@ record InviteMain(Path root, PrintStream out, PrintStream err, Instant now) {
             throw new IOException(
                     keys + ": does not exist (expected: keys; starling invite --new-key makes the first)");
         }
-        String token = Inviter.token(claims, keys, options.text("--key"), options.path("--private-key"));
+        String token = Inviter.token(claims, settings.invitations().claims(), keys, options.text("--key"),
+                options.path("--private-key"));
         out.println(token);
         String node = options.text("--url").orElse(InviteLink.node(settings));
         err.println("Valid until " + Instant.ofEpochSecond(claims.path("exp").longValue()) + ". To join"

@@ -52,6 +52,7 @@ final class NamedFilesCheck {
         problems.addAll(WebhookClient.problems(clientFiles(ClientTls.WEBHOOKS)));
         problems.addAll(new ClientTls(ClientTls.AUDIO_STREAMING, clientFiles(ClientTls.AUDIO_STREAMING)).problems());
         problems.addAll(UploadAccess.problems(readable));
+        problems.addAll(new ClientTls("invitation_jwks_tls_", clientFiles("invitation_jwks_tls_")).problems());
         file("invitation_keys_file").ifPresent(keys -> problems.addAll(KeysFile.problems(keys)));
         try {
             ClusterTrust.secrets(new ClusterSecretSettings(List.of(), file("cluster_secret_file")));

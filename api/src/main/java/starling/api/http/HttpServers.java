@@ -169,6 +169,8 @@ public final class HttpServers {
                   parsing.uri-parsing-mode = relaxed
                   parsing.max-content-length = %d
                   parsing.max-header-count = 64
+                  # A redirected WHIP request has its token in the URL.
+                  parsing.max-uri-length = 10k
                   parsing.illegal-header-warnings = off
                   parsing.error-logging-verbosity = off
                   parsing.illegal-response-header-value-processing-mode = ignore

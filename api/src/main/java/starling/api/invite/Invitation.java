@@ -14,15 +14,17 @@ import starling.core.json.Json;
 import starling.core.json.JsonText;
 import starling.core.member.Role;
 import starling.core.rights.Rights;
+import starling.core.settings.InvitationSettings.ClaimRules;
 import starling.core.terms.AuthAnswer;
 
 /**
  * What a signed token says ({@code docs/invitations.md}).
  *
+ * @param claims under their plain names
  * @param items the same as items of an auth webhook's answer
  * @param roles in which one may come; empty: any
  */
-record Invitation(ObjectNode claims, ObjectNode items, List<String> roles) {
+record Invitation(ObjectNode claims, ObjectNode items, List<String> roles, ClaimRules rules) {
     /** The clock of who signs may be ahead, and libraries put the present into {@code nbf}. */
     private static final int EARLY_SECONDS = 60;
     /** The year 5138. More are milliseconds, and the token would never be old. */
@@ -30,10 +32,14 @@ record Invitation(ObjectNode claims, ObjectNode items, List<String> roles) {
     private static final String NOTIFIED = "signaling_notify_metadata";
     private static final String LIFETIME = "connection_lifetime";
 
-    /** @param claims signed by one of our keys */
-    static Invitation read(ObjectNode claims) throws Refusal {
+    /** @param signed claims that one of our keys has signed */
+    static Invitation read(ObjectNode signed, ClaimRules rules) throws Refusal {
+        ObjectNode claims = TokenClaims.withoutPrefix(signed, rules.prefix());
         Fields said = new Fields(claims);
-        expect(said.text("channel_id", ChannelId::isValid).isPresent(),
+        expect(claims.has("channel_id") || !rules.channels().isEmpty(),
+                "channel_id: expected this claim, or invitation_channels on the server");
+        // A null is refused: a backend that failed to find the channel must not open invitation_channels.
+        expect(!claims.has("channel_id") || said.text("channel_id", ChannelId::isValid).isPresent(),
                 "channel_id: expected a text of 1 to 255 bytes");
         expect(isTime(claims.path("exp")), "exp: expected the end, in seconds since 1970");
         expect(!said.has("nbf") || isTime(claims.path("nbf")), "nbf: expected the beginning, in seconds since 1970");
@@ -51,7 +57,7 @@ record Invitation(ObjectNode claims, ObjectNode items, List<String> roles) {
         expect(said.blamed().isEmpty(), "sub: expected a text of 1 to 255 bytes");
         said.text("name").ifPresent(name -> items.putObject(NOTIFIED).put("name", name));
         expect(said.blamed().isEmpty(), "name: expected a text");
-        return new Invitation(claims, items, said.has("role") ? roles(claims.path("role")) : List.of());
+        return new Invitation(claims, items, said.has("role") ? roles(claims.path("role")) : List.of(), rules);
     }
 
     /** Returns if it lets somebody in who comes like this. */
@@ -62,7 +68,10 @@ record Invitation(ObjectNode claims, ObjectNode items, List<String> roles) {
         if (now.getEpochSecond() + EARLY_SECONDS < claims.path("nbf").doubleValue()) {
             throw Refusal.of("NOT-YET-VALID come back at " + Instant.ofEpochSecond(claims.path("nbf").longValue()));
         }
-        if (!channel.value().equals(claims.path("channel_id").textValue())) {
+        if (!claims.has("channel_id") && !rules.opens(channel.value())) {
+            throw Refusal.of("OTHER-CHANNEL connect to one of the server's invitation_channels");
+        }
+        if (claims.has("channel_id") && !channel.value().equals(claims.path("channel_id").textValue())) {
             throw Refusal.of("OTHER-CHANNEL connect to the channel_id that it names, or ask for another");
         }
         if (!roles.isEmpty() && !roles.contains(role)) {

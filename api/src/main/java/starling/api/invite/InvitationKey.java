@@ -2,59 +2,81 @@ package starling.api.invite;
 
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.JWSObject;
 import com.nimbusds.jose.JWSVerifier;
-import com.nimbusds.jose.crypto.ECDSAVerifier;
+import com.nimbusds.jose.crypto.MACSigner;
 import com.nimbusds.jose.crypto.MACVerifier;
+import com.nimbusds.jose.crypto.factories.DefaultJWSVerifierFactory;
 import com.nimbusds.jose.jwk.Curve;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
-import java.security.interfaces.ECPublicKey;
-import java.security.spec.X509EncodedKeySpec;
-import java.util.Base64;
+import java.security.Key;
+import java.security.interfaces.RSAPublicKey;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A key by which invitations are checked. It is for one algorithm, whatever a token says (RFC 8725 3.1).
  *
- * @param name what a token's {@code kid} calls it
+ * @param name what a token's {@code kid} calls it; empty: it fits any {@code kid}
+ * @param strict the key may belong to an identity service, so an {@code iss} or {@code aud} that no setting names is refused
  */
-record InvitationKey(String name, JWSAlgorithm algorithm, JWSVerifier verifier) {
-    /** RFC 7518 3.2: as long as the hash. */
-    private static final int MIN_SECRET_BYTES = 32;
+record InvitationKey(String name, JWSAlgorithm algorithm, JWSVerifier verifier, boolean strict) {
+    static final List<JWSAlgorithm> ALGORITHMS = List.of(JWSAlgorithm.HS256, JWSAlgorithm.HS384, JWSAlgorithm.HS512,
+            JWSAlgorithm.RS256, JWSAlgorithm.RS384, JWSAlgorithm.RS512, JWSAlgorithm.PS256, JWSAlgorithm.PS384,
+            JWSAlgorithm.PS512, JWSAlgorithm.ES256, JWSAlgorithm.ES384, JWSAlgorithm.ES512);
+    /** RFC 7518 3.3. */
+    private static final int MIN_RSA_BITS = 2048;
     /** Random hex digits have more; what somebody has filled up with one letter has not. */
-    private static final int MIN_DIFFERENT_CHARS = 8;
+    private static final int MIN_DIFFERENT_BYTES = 8;
 
-    /** @param secret signs as the text it is, which is what libraries do with a string */
-    static InvitationKey hs256(String name, String secret) throws IOException {
-        if (publicKey(secret).isPresent()) {
-            throw new IOException("a public key is no secret (expected: ES256 before it)");
-        }
-        byte[] bytes = secret.getBytes(StandardCharsets.UTF_8);
-        if (bytes.length < MIN_SECRET_BYTES || secret.chars().distinct().count() < MIN_DIFFERENT_CHARS) {
-            throw new IOException("a weak secret, which can be guessed from any token (expected: " + MIN_SECRET_BYTES
-                    + " random characters or more; take the line out, and starling invite --new-key makes one)");
-        }
+    static InvitationKey ofSecret(String name, JWSAlgorithm algorithm, byte[] secret, boolean strict)
+            throws IOException {
         try {
-            return new InvitationKey(name, JWSAlgorithm.HS256, new MACVerifier(bytes));
+            int minBytes = MACSigner.getMinRequiredSecretLength(algorithm) / Byte.SIZE;
+            if (secret.length < minBytes
+                    || IntStream.range(0, secret.length).map(i -> secret[i]).distinct().count() < MIN_DIFFERENT_BYTES) {
+                throw new IOException("a weak secret, which can be guessed from any token (expected: " + minBytes
+                        + " random characters or more; take the line out, and starling invite --new-key makes one)");
+            }
+            return new InvitationKey(name, algorithm, verifier(algorithm, new SecretKeySpec(secret, "HMAC")), strict);
         } catch (JOSEException e) {
-            throw new IllegalStateException("a secret that is long enough was not taken", e);
+            throw new IOException("a secret for " + algorithm + " (expected: HS256, HS384 or HS512)", e);
         }
     }
 
-    /** @param base64 what stands within the PEM of a public key */
-    static InvitationKey es256(String name, String base64) throws IOException {
-        String problem = "no public key of the curve P-256 (expected: what openssl ec -pubout writes)";
-        ECPublicKey key = publicKey(base64)
-                .filter(read -> Curve.P_256.equals(Curve.forECParameterSpec(read.getParams())))
-                .orElseThrow(() -> new IOException(problem));
+    /** @param key null if none could be read */
+    static InvitationKey ofPublicKey(String name, JWSAlgorithm algorithm, @Nullable Key key, boolean strict)
+            throws IOException {
+        String problem = "no public key for " + algorithm + " (expected: what openssl pkey -pubout writes for "
+                + (JWSAlgorithm.Family.EC.contains(algorithm)
+                        ? "the curve " + Curve.forJWSAlgorithm(algorithm).iterator().next()
+                        : "RSA with " + MIN_RSA_BITS + " bits or more")
+                + ")";
+        if (key == null || key instanceof RSAPublicKey rsa && rsa.getModulus().bitLength() < MIN_RSA_BITS) {
+            throw new IOException(problem);
+        }
         try {
-            return new InvitationKey(name, JWSAlgorithm.ES256, new ECDSAVerifier(key));
+            return new InvitationKey(name, algorithm, verifier(algorithm, key), strict);
         } catch (JOSEException e) {
             throw new IOException(problem, e);
         }
+    }
+
+    private static JWSVerifier verifier(JWSAlgorithm algorithm, Key key) throws JOSEException {
+        JWSVerifier verifier = new DefaultJWSVerifierFactory().createJWSVerifier(new JWSHeader(algorithm), key);
+        if (!verifier.supportedJWSAlgorithms().contains(algorithm)) {
+            throw new JOSEException("another curve");
+        }
+        return verifier;
+    }
+
+    boolean fits(JWSHeader header) {
+        return algorithm.equals(header.getAlgorithm())
+                && (header.getKeyID() == null || name.isEmpty() || name.equals(header.getKeyID()));
     }
 
     boolean hasSigned(JWSObject token) {
@@ -72,14 +94,5 @@ record InvitationKey(String name, JWSAlgorithm algorithm, JWSVerifier verifier) 
     @Override
     public String toString() {
         return name + " " + algorithm;
-    }
-
-    private static Optional<ECPublicKey> publicKey(String base64) {
-        try {
-            return Optional.of((ECPublicKey) KeyFactory.getInstance("EC")
-                    .generatePublic(new X509EncodedKeySpec(Base64.getDecoder().decode(base64))));
-        } catch (GeneralSecurityException | IllegalArgumentException e) {
-            return Optional.empty();
-        }
     }
 }

@@ -2,14 +2,24 @@ package starling.api.invite;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.JWSObject;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import starling.core.json.Json;
 import starling.core.json.JsonText;
 import starling.core.settings.InvitationSettings;
+import starling.core.settings.InvitationSettings.ClaimRules;
 import starling.core.terms.AuthQuestion;
 import starling.core.terms.AuthVerdict;
 import starling.media.port.AuthPort;
@@ -18,7 +28,9 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 
 /** Looks at a client's invitation before the auth webhook is asked, or in place of that ({@code docs/invitations.md}). Any thread. */
 public final class Invitations implements AuthPort {
-    private final KeysFile file;
+    private final Supplier<InvitationKeys> fileKeys;
+    private final @Nullable JwksCache jwks;
+    private final ClaimRules rules;
     private final boolean required;
     private final AfterInvitation next;
     private final CheckQueue queue;
@@ -26,9 +38,12 @@ public final class Invitations implements AuthPort {
     private final LongAdder accepted = new LongAdder();
     private final LongAdder refused = new LongAdder();
 
-    Invitations(KeysFile file, boolean required, AfterInvitation next, CheckQueue queue, InstantSource clock) {
-        this.file = file;
-        this.required = required;
+    Invitations(Supplier<InvitationKeys> fileKeys, @Nullable JwksCache jwks, InvitationSettings settings,
+            AfterInvitation next, CheckQueue queue, InstantSource clock) {
+        this.fileKeys = fileKeys;
+        this.jwks = jwks;
+        this.rules = settings.claims();
+        this.required = settings.required();
         this.next = next;
         this.queue = queue;
         this.clock = clock;
@@ -40,11 +55,19 @@ public final class Invitations implements AuthPort {
      * @throws IOException if the keys cannot be used; with one line for the operator
      */
     public static AuthPort before(AfterInvitation next, InvitationSettings settings) throws IOException {
-        if (settings.keysFile().isEmpty()) {
+        if (settings.keysFile().isEmpty() && settings.jwksUrl().isEmpty()) {
             return next;
         }
-        return new Invitations(new KeysFile(Path.of(settings.keysFile().get()), System::nanoTime), settings.required(),
-                next, new CheckQueue(CheckQueue.PLACES), InstantSource.system());
+        Supplier<InvitationKeys> fileKeys = settings.keysFile().isEmpty()
+                ? () -> InvitationKeys.NONE
+                : new KeysFile(Path.of(settings.keysFile().get()), System::nanoTime)::keys;
+        JwksCache jwks = null;
+        if (settings.jwksUrl().isPresent()) {
+            URI url = settings.jwksUrl().get();
+            jwks = new JwksCache(url, new JwksClient(url, settings.jwksCaFile())::download, System::nanoTime);
+            jwks.keys(); // starts the first download, so that a wrong URL is in the log before a client comes
+        }
+        return new Invitations(fileKeys, jwks, settings, next, new CheckQueue(CheckQueue.PLACES), InstantSource.system());
     }
 
     @Override
@@ -52,7 +75,11 @@ public final class Invitations implements AuthPort {
         if (!required && token(question.fields()).isEmpty()) {
             return next.authorize(question, client);
         }
-        return queue.inTurn(client, () -> check(question, client),
+        return enqueue(question, client, true);
+    }
+
+    private CompletionStage<AuthVerdict> enqueue(AuthQuestion question, InetAddress client, boolean mayWait) {
+        return queue.inTurn(client, () -> check(question, client, mayWait),
                 () -> refuse(question, client, Refusal.of("BUSY too many wait to be checked: try again in a moment")));
     }
 
@@ -62,18 +89,43 @@ public final class Invitations implements AuthPort {
         return new Counts(asked.allowed(), asked.denied(), asked.failed(), accepted.sum(), refused.sum());
     }
 
-    private CompletionStage<AuthVerdict> check(AuthQuestion question, InetAddress client) {
-        ObjectNode fields = question.fields();
-        Invitation invitation;
+    /** @param mayWait for a download of the JWK set, after which the token is queued once more */
+    private CompletionStage<AuthVerdict> check(AuthQuestion question, InetAddress client, boolean mayWait) {
         try {
-            invitation = Invitation.read(file.keys().claims(token(fields)));
-            fields.set("invitation", invitation.claims());
-            invitation.admit(question.channelId(), fields.path("role").asText(), clock.instant());
+            JWSObject token = InvitationKeys.token(token(question.fields()));
+            JWSHeader header = token.getHeader();
+            InvitationKeys published = jwks == null ? InvitationKeys.NONE : jwks.keys();
+            InvitationKeys keys = fileKeys.get().and(published);
+            Optional<InvitationKey> signer = keys.signer(token);
+            if (signer.isEmpty() && jwks != null && !JWSAlgorithm.Family.HMAC_SHA.contains(header.getAlgorithm())) {
+                CompletableFuture<?> download = jwks.refresh();
+                boolean newer = !download.isDone() || !jwks.keys().equals(published);
+                if (mayWait && newer && download.getNumberOfDependents() < CheckQueue.PLACES) {
+                    return download.thenCompose(ended -> enqueue(question, client, false));
+                }
+                if (jwks.isOutdated() && !keys.hasKeyFor(header)) {
+                    throw Refusal.foreign("BUSY the server cannot fetch invitation_jwks_url: try again in a moment");
+                }
+            }
+            return admit(question, client, token, signer.orElseThrow(() -> keys.refusal(header)));
         } catch (Refusal refusal) {
-            return refusal.isForeign() && !required
-                    ? next.authorize(question, client)
-                    : refuse(question, client, refusal);
+            if (refusal.isForeign() && !required) {
+                question.fields().remove("invitation"); // the webhook takes it as proof of a valid token
+                return next.authorize(question, client);
+            }
+            return refuse(question, client, refusal);
         }
+    }
+
+    private CompletionStage<AuthVerdict> admit(AuthQuestion question, InetAddress client, JWSObject token,
+            InvitationKey signer) throws Refusal {
+        ObjectNode fields = question.fields();
+        ObjectNode claims = Json.readObject(token.getPayload().toString())
+                .orElseThrow(() -> Refusal.of("INVALID claims: expected a JSON object with each name once"));
+        fields.set("invitation", claims); // before the checks, so that the log of a refusal shows them
+        TokenClaims.checkScope(claims, rules, signer.strict());
+        Invitation invitation = Invitation.read(claims, rules);
+        invitation.admit(question.channelId(), fields.path("role").asText(), clock.instant());
         accepted.increment();
         // Rights and mutes go by client_id: who could choose his would get those of somebody else.
         invitation.items().putIfAbsent("client_id", fields.textNode(question.connectionId().value()));

@@ -18,32 +18,37 @@ import java.security.PrivateKey;
 import java.util.Optional;
 import starling.api.tls.PemFile;
 import starling.core.json.Json;
+import starling.core.settings.InvitationSettings.ClaimRules;
 
 /** Makes tokens, and none that a node with the same keys could not read. */
 public final class Inviter {
     private Inviter() {}
 
     /**
+     * @param claims gets the first issuer and audience of the rules
      * @param name of the key; empty: the last one that fits
      * @param privateKey a PEM file, for ES256; empty: HS256
      * @throws IOException with one line for the operator
      */
-    public static String token(ObjectNode claims, Path keysFile, Optional<String> name, Optional<Path> privateKey)
-            throws IOException {
+    public static String token(ObjectNode claims, ClaimRules rules, Path keysFile, Optional<String> name,
+            Optional<Path> privateKey) throws IOException {
         InvitationKeys keys = KeysFile.read(keysFile);
+        rules.issuers().stream().findFirst().ifPresent(issuer -> claims.put("iss", issuer));
+        rules.audiences().stream().findFirst().ifPresent(audience -> claims.put("aud", audience));
         try {
-            Invitation.read(claims);
+            Invitation.read(claims, rules);
             Optional<JWSSigner> own = privateKey.isEmpty()
                     ? Optional.empty()
                     : Optional.of(new ECDSASigner(read(privateKey.get()), Curve.P_256));
             for (int i = keys.all().size() - 1; i >= 0; i--) {
                 InvitationKey key = keys.all().get(i);
-                if (name.orElse(key.name()).equals(key.name()) && key.secret().isPresent() == own.isEmpty()) {
+                boolean fits = own.isPresent() ? key.algorithm().equals(JWSAlgorithm.ES256) : key.secret().isPresent();
+                if (name.orElse(key.name()).equals(key.name()) && fits) {
                     JWSObject token = new JWSObject(header(key.algorithm(), key.name()),
                             new Payload(Json.writeText(claims)));
                     token.sign(own.isPresent() ? own.get() : new MACSigner(key.secret().orElseThrow()));
                     if (key.hasSigned(token)) {
-                        keys.claims(token.serialize());
+                        InvitationKeys.token(token.serialize());
                         return token.serialize();
                     }
                 }

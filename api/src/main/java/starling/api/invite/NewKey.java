@@ -13,6 +13,7 @@ import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Optional;
+import starling.core.text.SavedText;
 
 /** Adds a key to a {@link KeysFile}. Files that it makes are for their owner alone. */
 public final class NewKey {
@@ -35,6 +36,9 @@ public final class NewKey {
         boolean exists = Files.exists(keysFile);
         String before = exists ? KeysFile.text(keysFile) : "";
         String added = (before.isEmpty() || before.endsWith("\n") ? "" : "\n") + line + "\n";
+        if (InvitationKeys.isJson(before)) {
+            throw new IOException(keysFile + ": holds JWKs, to which no line can be added (expected: another file, by --keys)");
+        }
         KeysFile.keys(keysFile, before + added);
         if (privateKey.isPresent()) {
             write(privateKey.get(), true, "-----BEGIN PRIVATE KEY-----\n"
@@ -51,7 +55,8 @@ public final class NewKey {
                 Files.createFile(file,
                         PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             }
-            Files.writeString(file, text, StandardOpenOption.APPEND); // a full disk must not take the other keys
+            // Appends, in the file's own encoding: a full disk must not take the other keys.
+            Files.writeString(file, text, SavedText.charset(Files.readAllBytes(file)), StandardOpenOption.APPEND);
         } catch (IOException e) {
             throw new IOException(file + ": cannot be written (expected: "
                     + (anew ? "a new name in a directory" : "a file") + " that this user may write to)", e);

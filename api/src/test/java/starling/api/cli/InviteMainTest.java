@@ -53,6 +53,15 @@ class InviteMainTest {
     }
 
     @Test
+    void shouldNameTheConfiguredIssuerAndAudience() throws Exception {
+        Files.writeString(conf, "invitation_keys_file = invitation.keys\ninvitation_issuer = \"me\"\ninvitation_audience = a, b");
+
+        assertEquals(0, run("room"));
+
+        assertEquals("{'channel_id':'room','exp':3600,'iss':'me','aud':'a'}", part(1));
+    }
+
+    @Test
     void shouldSignWithTheLastKeyThatFitsOrTheNamedOne() {
         assertEquals(0, run("--new-key --key second"));
         assertEquals(0, run("--new-key --key mine --private-key " + dir.resolve("mine.pem")));

@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import starling.core.json.JsonText;
 import starling.core.rights.Rights;
+import starling.core.settings.InvitationSettings;
 import starling.core.terms.AuthAnswer;
 import starling.core.terms.AuthQuestion;
 import starling.core.terms.AuthVerdict;
@@ -77,8 +78,8 @@ class InvitationsTest {
     void start(@TempDir Path dir) throws Exception {
         Path file = Files.writeString(dir.resolve("keys"),
                 "# ours\nold HS256 " + SECRET + "\nbackend ES256 " + Tokens.pem(PAIR) + "new hs256 " + OTHER_SECRET);
-        invitations = new Invitations(new KeysFile(file, () -> 0), true, new Nobody(), new CheckQueue(1),
-                InstantSource.fixed(Instant.ofEpochSecond(1000)));
+        invitations = new Invitations(new KeysFile(file, () -> 0)::keys, null, InvitationSettings.NONE, new Nobody(),
+                new CheckQueue(1), InstantSource.fixed(Instant.ofEpochSecond(1000)));
     }
 
     static Stream<String> goodTokens() throws Exception {

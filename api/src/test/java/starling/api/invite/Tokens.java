@@ -1,10 +1,15 @@
 package starling.api.invite;
 
+import com.nimbusds.jose.jwk.Curve;
+import com.nimbusds.jose.jwk.ECKey;
+import com.nimbusds.jose.jwk.RSAKey;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.Signature;
+import java.security.interfaces.ECPublicKey;
+import java.security.interfaces.RSAPublicKey;
 import java.security.spec.ECGenParameterSpec;
 import java.util.Base64;
 import java.util.SplittableRandom;
@@ -22,6 +27,7 @@ public final class Tokens {
     public static final String SECRET = "0123456789abcdefghijklmnopqrstuv";
     static final String HS256 = "{'alg':'HS256'}";
     static final String ES256 = "{'alg':'ES256'}";
+    static final KeyPair RSA = rsa(2048);
 
     private Tokens() {}
 
@@ -41,7 +47,14 @@ public final class Tokens {
     }
 
     static String es256(String header, String claims, KeyPair pair) throws GeneralSecurityException {
-        Signature signature = Signature.getInstance("SHA256withECDSAinP1363Format");
+        return signed(header, claims, pair, Signature.getInstance("SHA256withECDSAinP1363Format"));
+    }
+
+    static String rs256(String kid, String claims) throws GeneralSecurityException {
+        return signed("{'alg':'RS256','typ':'at+jwt','kid':'" + kid + "'}", claims, RSA, Signature.getInstance("SHA256withRSA"));
+    }
+
+    static String signed(String header, String claims, KeyPair pair, Signature signature) throws GeneralSecurityException {
         signature.initSign(pair.getPrivate());
         String text = unsigned(header, claims);
         signature.update(text.getBytes(StandardCharsets.UTF_8));
@@ -65,6 +78,23 @@ public final class Tokens {
         } catch (GeneralSecurityException e) {
             throw new AssertionError(e);
         }
+    }
+
+    static KeyPair rsa(int bits) {
+        try {
+            KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
+            generator.initialize(bits);
+            return generator.generateKeyPair();
+        } catch (GeneralSecurityException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    /** The public key, without {@code alg} and {@code use}. */
+    static String jwk(String kid, KeyPair pair) {
+        return pair.getPublic() instanceof RSAPublicKey rsa
+                ? new RSAKey.Builder(rsa).keyID(kid).build().toJSONString()
+                : new ECKey.Builder(Curve.P_256, (ECPublicKey) pair.getPublic()).keyID(kid).build().toJSONString();
     }
 
     static String pem(KeyPair pair) {

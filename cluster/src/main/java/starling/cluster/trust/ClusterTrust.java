@@ -21,6 +21,7 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import starling.cluster.node.NodeStartException;
+import starling.core.conf.PlainValue;
 import starling.core.settings.ClusterSecretSettings;
 import starling.core.settings.ClusterSettings;
 import starling.core.text.SavedText;
@@ -64,7 +65,9 @@ public final class ClusterTrust {
     private static List<String> read(String file) {
         String expected = " (expected: a file with " + ClusterSecretSettings.EXPECTATION + ")";
         try {
-            return ClusterSecretSettings.parse(SavedText.of(Files.readAllBytes(Path.of(file))).strip()).orElseThrow(
+            String text = SavedText.of(Files.readAllBytes(Path.of(file))).strip();
+            // As in sora.conf: what fits is taken whole, else a comment and invisible spaces are taken off.
+            return ClusterSecretSettings.parse(text).or(() -> ClusterSecretSettings.parse(PlainValue.of(text))).orElseThrow(
                     () -> new NodeStartException("cluster_secret_file = " + file + ": has something else" + expected,
                             null));
         } catch (IOException e) {

@@ -31,4 +31,13 @@ class SecretFilesTest {
             assertEquals(List.of(SECRET), ClusterTrust.secrets(new ClusterSecretSettings(List.of(), file)));
         }
     }
+
+    @Test
+    void shouldReadTheClusterSecretAsSoraConfWould() throws Exception {
+        for (String text : List.of(SECRET + "\u00a0\n", "\u200b" + SECRET, SECRET + " # since May\n")) {
+            Optional<String> file = Optional.of(Files.writeString(dir.resolve("secret"), text).toString());
+
+            assertEquals(List.of(SECRET), ClusterTrust.secrets(new ClusterSecretSettings(List.of(), file)));
+        }
+    }
 }

@@ -4,10 +4,10 @@ package starling.core.conf;
  * What somebody meant who wrote a value as other programs want it: in quotation marks, with a comment behind it, or with spaces
  * around it that nobody sees. {@code scripts/starling} has the same rules.
  */
-final class PlainValue {
+public final class PlainValue {
     private PlainValue() {}
 
-    static String of(String value) {
+    public static String of(String value) {
         String text = strip(value);
         if (text.startsWith("\"") || text.startsWith("'")) {
             int end = text.indexOf(text.charAt(0), 1);
@@ -25,7 +25,7 @@ final class PlainValue {
     }
 
     /** Without any space around. */
-    static String strip(String text) {
+    public static String strip(String text) {
         int start = 0;
         int end = text.length();
         while (start < end && isSpace(text.charAt(start))) {

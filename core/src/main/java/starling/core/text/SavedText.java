@@ -49,7 +49,7 @@ public final class SavedText {
     }
 
     /** No text begins with a NUL, or has one behind its first letter, which in these files and messages is of ASCII. */
-    private static Charset charset(byte[] b) {
+    public static Charset charset(byte[] b) {
         if (b.length >= 2 && (b[0] == (byte) 0xFE && b[1] == (byte) 0xFF || b[0] == 0 && b[1] > 0)) {
             return StandardCharsets.UTF_16BE;
         }

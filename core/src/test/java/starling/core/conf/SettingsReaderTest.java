@@ -76,6 +76,18 @@ class SettingsReaderTest {
                 """).logs());
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"jwks_url = https://id.example/keys | issuer = a | tokens for other applications",
+            "jwks_url = https://id.example/keys | audience = a | tokens for other applications",
+            "keys_file = keys | channels = * | tokens for other applications", "issuer = a | audience = b | no token is checked",
+            "jwks_url = https://id.example/keys | optional = true | everybody comes in",
+            "keys_file = keys | audience = a,,b | several with commas"})
+    void shouldRefuseInvitationSettingsThatAdmitClientsByMistake(String first, String second, String expected) {
+        String problem = refusal("invitation_" + first + "\ninvitation_" + second);
+
+        assertTrue(problem.contains(expected), problem);
+    }
+
     /** However it was written, and whether it was written at all. */
     @Test
     void shouldGiveEqualTextsForWhatNodesMustAgreeOn() throws Exception {
