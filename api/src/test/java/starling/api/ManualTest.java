@@ -35,6 +35,7 @@ class ManualTest {
     /** Of Sora, of S3, of other programs; a file that the reader is to make, the end of several names, and three that are put together. */
     private static final Set<String> FOREIGN = Set
             .of("""
+                    service_accounts sfu_channel_id
                     simulcast_encodings_file legacy_log_format legacy_log_extension legacy_auth_webhook_log erl_crash sora_exporter sora_up
                     legacy_event_webhook_connection_destroyed_reason total_up_trend total_history_not_ready
                     ListBucket PutObject GetObject ListMultipartUploadParts AbortMultipartUpload

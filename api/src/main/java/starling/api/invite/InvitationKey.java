@@ -28,6 +28,8 @@ record InvitationKey(String name, JWSAlgorithm algorithm, JWSVerifier verifier, 
     static final List<JWSAlgorithm> ALGORITHMS = List.of(JWSAlgorithm.HS256, JWSAlgorithm.HS384, JWSAlgorithm.HS512,
             JWSAlgorithm.RS256, JWSAlgorithm.RS384, JWSAlgorithm.RS512, JWSAlgorithm.PS256, JWSAlgorithm.PS384,
             JWSAlgorithm.PS512, JWSAlgorithm.ES256, JWSAlgorithm.ES384, JWSAlgorithm.ES512);
+    /** Those of the first release with invitations, whose behaviour is kept. */
+    static final List<JWSAlgorithm> FIRST_ALGORITHMS = List.of(JWSAlgorithm.HS256, JWSAlgorithm.ES256);
     /** RFC 7518 3.3. */
     private static final int MIN_RSA_BITS = 2048;
     /** Random hex digits have more; what somebody has filled up with one letter has not. */

@@ -15,8 +15,6 @@ import starling.core.conf.PlainValue;
 /** The keys that hold at one time. Immutable. */
 record InvitationKeys(List<InvitationKey> all) {
     static final InvitationKeys NONE = new InvitationKeys(List.of());
-    /** Those of the first release with invitations, whose behaviour is kept. */
-    static final List<JWSAlgorithm> FIRST_ALGORITHMS = List.of(JWSAlgorithm.HS256, JWSAlgorithm.ES256);
     /** Tokens that list a user's groups are long. This still fits into a header of 8 KiB. */
     static final int MAX_TOKEN_CHARS = 8000;
     /** A forged token without {@code kid} costs a signature check for each key. */
@@ -62,7 +60,8 @@ record InvitationKeys(List<InvitationKey> all) {
             return Refusal.foreign("SIGNATURE changed, or not signed by a key of the server: ask for a new invitation");
         }
         JWSAlgorithm algorithm = header.getAlgorithm();
-        return FIRST_ALGORITHMS.contains(algorithm) || all.stream().anyMatch(key -> key.algorithm().equals(algorithm))
+        return InvitationKey.FIRST_ALGORITHMS.contains(algorithm)
+                || all.stream().anyMatch(key -> key.algorithm().equals(algorithm))
                 ? Refusal.foreign("UNKNOWN-KEY the server has no key of this kid and alg: ask for a new invitation")
                 : Refusal.foreign("MALFORMED the server has no key for alg " + algorithm + ": sign with one of its keys");
     }

@@ -29,7 +29,7 @@ final class JwkKeys {
     static List<InvitationKey> parse(String text, boolean published) throws IOException {
         JsonNode json = Json.readObject(text).orElseGet(Json::object);
         if (!json.path("keys").isArray() && !json.has("kty")) {
-            throw new IOException("no JWK set (expected: JSON with the member keys, as served at an identity service's jwks_uri)");
+            throw new IOException("no JWK set (expected: valid JSON with the member keys, as served at an identity service's jwks_uri)");
         }
         if (json.path("keys").size() > MAX_KEYS) {
             throw new IOException(json.path("keys").size() + " keys (expected: at most " + MAX_KEYS + ")");
@@ -52,6 +52,9 @@ final class JwkKeys {
                     throw new IOException("key " + number + ": " + e.getMessage(), e);
                 }
             }
+        }
+        if (keys.isEmpty() && !published) {
+            throw new IOException("no JWK for signatures (expected: kty RSA, EC or oct, and no use other than sig)");
         }
         return keys;
     }

@@ -29,7 +29,7 @@ final class KeyLines {
             .compile(SPACE + "*+([!-~]{1,64})" + SPACE + "++((?i:[HRPE]S(?:256|384|512)))(" + SPACE + ".*)");
     private static final Pattern PEM = Pattern.compile("[\"']?-----BEGIN ((?:RSA )?PUBLIC KEY|CERTIFICATE)-----"
             + "([A-Za-z0-9+/=\\\\\\s\\p{Z}\\p{Cf}]+)-----END \\1-----[\"']?");
-    private static final String NO_KEY = "no key (expected: NAME HS256 SECRET, or NAME RS256 PUBLIC-KEY; also ES, PS, 384, 512)";
+    private static final String NO_KEY = "no key (expected: NAME HS256 SECRET, NAME RS256 PUBLIC-KEY, or a file of JWKs in JSON)";
 
     private KeyLines() {}
 
@@ -74,7 +74,7 @@ final class KeyLines {
         }
         JWSAlgorithm algorithm = JWSAlgorithm.parse(words.group(2).toUpperCase(Locale.ROOT));
         // Released versions ignore iss and aud with these two, and their tokens must stay valid.
-        boolean strict = !InvitationKeys.FIRST_ALGORITHMS.contains(algorithm);
+        boolean strict = !InvitationKey.FIRST_ALGORITHMS.contains(algorithm);
         String plain = PlainValue.of(words.group(3));
         PublicKey key = publicKey(plain);
         if (!JWSAlgorithm.Family.HMAC_SHA.contains(algorithm)) {

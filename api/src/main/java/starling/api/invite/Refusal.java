@@ -18,7 +18,7 @@ final class Refusal extends Exception {
         return new Refusal("INVITATION-" + reason, false);
     }
 
-    /** The same for a token that none of our keys has signed, or that is meant for somebody else: it may be a token of the application's own. */
+    /** The same for a token that none of our keys has signed, or that is meant for others. It may be the application's own. */
     static Refusal foreign(String reason) {
         return new Refusal("INVITATION-" + reason, true);
     }
