@@ -27,6 +27,7 @@ import starling.cluster.ClusterOperations;
 import starling.cluster.NodeControl;
 import starling.cluster.members.AllMembers;
 import starling.cluster.node.ClusterException;
+import starling.core.json.Json;
 import starling.core.member.Member;
 
 /**
@@ -128,7 +129,7 @@ public final class TargetDispatcher {
         }
         Optional<JsonNode> json = RequestBody.parse(body.get())
                 // Generated clients, such as Go's, write absent parameters as null.
-                .map(given -> given.isNull() ? JsonNodeFactory.instance.objectNode() : given);
+                .map(given -> given.isNull() ? Json.object() : Json.emptyArrayAsObject(given));
         if (json.isEmpty()) {
             return done(ApiAnswer.error(DispatchError.INVALID_JSON, JsonNodeFactory.instance.arrayNode()
                     .add(JsonNodeFactory.instance.objectNode().put("invalid", "parse").put("message",
