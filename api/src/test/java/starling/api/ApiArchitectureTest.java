@@ -6,13 +6,16 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static java.util.Map.entry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import javax.xml.XMLConstants;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Tag;
@@ -56,6 +59,22 @@ class ApiArchitectureTest {
                 .whereLayer("cluster").mayOnlyAccessLayers("core", "media-actors")
                 .whereLayer("api").mayNotBeAccessedByAnyLayer()
                 .check(STARLING);
+    }
+
+    /** Under {@code ar_EG} such calls write other digits, under {@code tr_TR} other letters, and Java 17 takes its charset from the locale. */
+    @Test
+    void shouldCallNothingThatDependsOnTheDefaultLocale() {
+        Pattern dependent = Pattern.compile(String.join("|",
+                "java.lang.String.(formatted.*|to(Lower|Upper)Case\\(\\)|getBytes\\(\\)|<init>\\(\\[B(, int, int)?\\))",
+                "java.(lang.String|io.\\w+).(format|printf)\\(java.lang.String.*",
+                "java.io.(InputStreamReader|OutputStreamWriter|FileReader|FileWriter).<init>(?!.*Charset).*",
+                "java.time.format.DateTimeFormatter(Builder)?.(ofPattern|ofLocalized|toFormatter)(?!.*Locale).*",
+                "java.(text.\\w*(Format|Collator)\\w*|util.(Formatter|Scanner|Calendar)).(<init>|get\\w*Instance|format)(?!.*Locale).*",
+                "java.util.Locale.getDefault.*"));
+
+        assertEquals(List.of(), STARLING.stream().flatMap(type -> type.getAccessesFromSelf().stream())
+                .filter(access -> dependent.matcher(access.getTarget().getFullName()).matches())
+                .map(JavaAccess::getDescription).sorted().toList(), "pass Locale.ROOT or a charset");
     }
 
     @Test

@@ -63,7 +63,8 @@ final class RelayExchange implements AutoCloseable {
                 LOG.info("RELAY-PEERS | {}", now);
                 added.forEach(peer -> NodeName.parse(peer.nodeName())
                         .flatMap(name -> NodeAddressCheck.SYSTEM.relayWarning(name, peer.address()))
-                        .ifPresent(warning -> LOG.warn("RELAY-ADDRESS-DIFFERS | node={} {}", peer.nodeName(), warning)));
+                        .ifPresent(
+                                warning -> LOG.warn("RELAY-ADDRESS-DIFFERS | node={} {}", peer.nodeName(), warning)));
             }
         } catch (RuntimeException e) { // a scheduled task that throws is never run again
             LOG.error("RELAY-PEERS-FAILED | the media half was not told of the other nodes", e);

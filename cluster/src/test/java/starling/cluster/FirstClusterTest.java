@@ -72,7 +72,8 @@ class FirstClusterTest {
         try (ServerSocket taken = new ServerSocket(nodes.port(), 1, InetAddress.getByName("127.0.0.2"))) {
             CompletionStage<Void> init = nodes.node(1).initCluster(ClusterFixture.names(1, 2));
             Await.await("a failed launch",
-                    () -> ClusterFixture.get(ReadyCall.isRefused(nodes.link(3), ThreeNodes.name(2))), refused -> refused);
+                    () -> ClusterFixture.get(ReadyCall.isRefused(nodes.link(3), ThreeNodes.name(2))),
+                    refused -> refused);
             nodes.ahead.put(1, Duration.ofSeconds(35).toNanos());
 
             assertEquals(ClusterError.JOIN_TIMEOUT, nodes.error(init));

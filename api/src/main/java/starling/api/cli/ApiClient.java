@@ -153,7 +153,8 @@ final class ApiClient {
     private HttpResponse<String> send(URI url, HttpRequest.Builder request) throws CommandException {
         token.ifPresent(text -> request.header("authorization", "Bearer " + text));
         try {
-            return http.send(HttpClients.build(request.timeout(ANSWER_LIMIT), url), HttpResponse.BodyHandlers.ofString());
+            return http.send(HttpClients.build(request.timeout(ANSWER_LIMIT), url),
+                    HttpResponse.BodyHandlers.ofString());
         } catch (IOException e) {
             throw new CommandException(CommandException.FAILED,
                     api + " does not answer (expected: the API of a running node; listen_address and api_port, or --api)");

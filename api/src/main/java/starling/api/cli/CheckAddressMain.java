@@ -143,7 +143,7 @@ public final class CheckAddressMain {
     }
 
     private void print(Finding finding, String what) {
-        out.printf("%-10s %s%s%n", finding.state().text(), what,
+        out.printf(Locale.ROOT, "%-10s %s%s%n", finding.state().text(), what,
                 finding.advice().isEmpty() ? "" : "   " + finding.advice());
     }
 

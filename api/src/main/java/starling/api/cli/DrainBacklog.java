@@ -24,7 +24,8 @@ record DrainBacklog(long recordings, long uploads, boolean scanning, long webhoo
 
     /** From the metrics of an older node, whose {@code GetDrain} counts only connections. */
     static DrainBacklog ofMetrics(String metrics) {
-        return new DrainBacklog(0, value(metrics, "upload_waiting_files"), false, value(metrics, "event_webhook_outbox"),
+        return new DrainBacklog(0, value(metrics, "upload_waiting_files"), false,
+                value(metrics, "event_webhook_outbox"),
                 value(metrics, "upload_failures_total") > 0 ? "see UPLOAD-FAILING and UPLOAD-FILE in sora.jsonl" : "");
     }
 
@@ -73,7 +74,8 @@ record DrainBacklog(long recordings, long uploads, boolean scanning, long webhoo
         if (webhooks > 0) {
             lines.add("webhooks: check their receiver, and event_webhook_error.jsonl");
         }
-        lines.add("keep this machine's disk and run drain again; for a restart in place, --calls-only does not wait for these");
+        lines.add(
+                "keep this machine's disk and run drain again; for a restart in place, --calls-only does not wait for these");
         return lines;
     }
 }

@@ -101,8 +101,9 @@ final class DrainCommand {
     /** Returns false, after printing what is left, at the deadline or when nothing advances. */
     private boolean awaitBacklog(JsonNode status, boolean hadCalls, long end) throws CommandException {
         if (!status.has("waiting")) {
-            out.println("This node is of an older version: only the files and stored webhooks in its /metrics are waited for,"
-                    + " not recordings that it has yet to finish");
+            out.println(
+                    "This node is of an older version: only the files and stored webhooks in its /metrics are waited for,"
+                            + " not recordings that it has yet to finish");
         }
         if (hadCalls) {
             sleep(Long.MAX_VALUE); // the events of the last connection follow its end
@@ -114,7 +115,8 @@ final class DrainCommand {
             // The scan that StartDrain asks for is no reason to miss a short deadline.
             boolean late = deadlineSeconds >= 0 && now - end >= (left.scanning() ? SCAN_NANOS : 0);
             if (late || (deadlineSeconds < 0 && now - advanced >= STALL_NANOS)) {
-                out.println((late ? "Not drained at the deadline: " : "Not drained, nothing finished for 60 s: ") + left.text()
+                out.println((late ? "Not drained at the deadline: " : "Not drained, nothing finished for 60 s: ")
+                        + left.text()
                         + "; the node goes on trying, and takes no new connections");
                 left.advice().forEach(line -> out.println("  " + line));
                 return false;

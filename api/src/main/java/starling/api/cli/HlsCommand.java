@@ -55,11 +55,13 @@ final class HlsCommand {
         Path playlist = directory.resolve(HlsEncoder.PLAYLIST);
         try (HlsServer server = new HlsServer(options.listen(), directory)) {
             early.await(STOP_SECONDS);
-            try (Forwarding forwarding = new Forwarding(ids, here, port); HlsDirectory files = HlsDirectory.open(directory)) {
+            try (Forwarding forwarding = new Forwarding(ids, here, port);
+                    HlsDirectory files = HlsDirectory.open(directory)) {
                 boolean resumes = files.resume();
                 HlsEncoder encoder = new HlsEncoder(forwarding.sdp, here, options, directory, resumes);
                 try (encoder; forwarding) { // the forwarding ends first, which lets FFmpeg finish its files
-                    out.println((resumes ? "Continuing the unfinished stream of " : "Waiting for the first seconds of ") + sender);
+                    out.println((resumes ? "Continuing the unfinished stream of " : "Waiting for the first seconds of ")
+                            + sender);
                     watch(encoder, playlist, server.url(here));
                 } finally {
                     files.finish();
@@ -127,7 +129,8 @@ final class HlsCommand {
             } catch (CommandException e) {
                 // The ports follow from the connection and were free a moment ago: a forwarding to them is what a killed run has left.
                 if (!OperationError.RTP_FORWARDING_ALREADY_STARTED.text().equals(e.error())
-                        || !String.valueOf(e.getMessage()).contains(new ForwardingTarget(here, port, port + 2).text())) {
+                        || !String.valueOf(e.getMessage())
+                                .contains(new ForwardingTarget(here, port, port + 2).text())) {
                     throw e;
                 }
                 api.call(STOP, ids);

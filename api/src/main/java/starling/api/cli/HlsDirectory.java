@@ -37,10 +37,12 @@ final class HlsDirectory implements AutoCloseable {
             if (files.findAny().isPresent() && !Files.exists(directory.resolve(LOCK))) {
                 throw new CommandException(CommandException.FAILED, directory + " has files" + EXPECTED);
             }
-            FileChannel lock = FileChannel.open(directory.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            FileChannel lock = FileChannel.open(directory.resolve(LOCK), StandardOpenOption.CREATE,
+                    StandardOpenOption.WRITE);
             if (lock.tryLock() == null) {
                 lock.close();
-                throw new CommandException(CommandException.FAILED, directory + " is in use by another starling hls" + EXPECTED);
+                throw new CommandException(CommandException.FAILED,
+                        directory + " is in use by another starling hls" + EXPECTED);
             }
             return new HlsDirectory(directory, lock);
         } catch (IOException e) {
@@ -81,7 +83,8 @@ final class HlsDirectory implements AutoCloseable {
     }
 
     private CommandException unwritable(IOException e) {
-        return new CommandException(CommandException.FAILED, playlist + ": " + e + " (expected: a writable directory, room on the disk)");
+        return new CommandException(CommandException.FAILED,
+                playlist + ": " + e + " (expected: a writable directory, room on the disk)");
     }
 
     /** How long a player waits between two requests; zero if there is no playlist to read. */

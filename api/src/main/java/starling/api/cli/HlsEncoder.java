@@ -24,7 +24,8 @@ final class HlsEncoder implements AutoCloseable {
      * Waits for the end of its input, which comes when this process is killed. FFmpeg would then run on, hold the ports and write into
      * the directory of the next run.
      */
-    private static final String GUARD = "read -r _; kill -9 \"$0\" && [ -f " + PLAYLIST + " ] && echo '" + HlsDirectory.END_TAG + "' >>"
+    private static final String GUARD = "read -r _; kill -9 \"$0\" && [ -f " + PLAYLIST + " ] && echo '"
+            + HlsDirectory.END_TAG + "' >>"
             + PLAYLIST;
 
     private final Process process;
@@ -33,12 +34,14 @@ final class HlsEncoder implements AutoCloseable {
      * @param here where the packets arrive
      * @param resumes whether the directory has a playlist to continue
      */
-    HlsEncoder(String sdp, InetAddress here, HlsOptions options, Path directory, boolean resumes) throws CommandException {
+    HlsEncoder(String sdp, InetAddress here, HlsOptions options, Path directory, boolean resumes)
+            throws CommandException {
         try {
             process = new ProcessBuilder(command(sdp, here, options, resumes)).directory(directory.toFile())
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD).redirectError(ProcessBuilder.Redirect.INHERIT)
                     .start();
-            Process guard = new ProcessBuilder("sh", "-c", GUARD, Long.toString(process.pid())).directory(directory.toFile()).start();
+            Process guard = new ProcessBuilder("sh", "-c", GUARD, Long.toString(process.pid()))
+                    .directory(directory.toFile()).start();
             var unused = process.onExit().thenRun(guard::destroyForcibly); // its process id may be given to another process
             try (OutputStream input = process.getOutputStream()) {
                 input.write(sdp.getBytes(StandardCharsets.UTF_8));
@@ -51,8 +54,9 @@ final class HlsEncoder implements AutoCloseable {
 
     private static List<String> command(String sdp, InetAddress here, HlsOptions options, boolean resumes) {
         // FFmpeg would keep the first size, which is small while a sender finds out what its line takes.
-        String scaled = "scale=%1$s:force_original_aspect_ratio=decrease:force_divisible_by=2,pad=%1$s:-1:-1,setsar=1"
-                .formatted(options.size().replace('x', ':'));
+        String scaled = String.format(Locale.ROOT,
+                "scale=%1$s:force_original_aspect_ratio=decrease:force_divisible_by=2,pad=%1$s:-1:-1,setsar=1",
+                options.size().replace('x', ':'));
         // Players take H.264; it is cut where the sender makes key frames, anything else where the encoder is told to.
         String picture = sdp.contains(" H264/")
                 ? "-c:v copy"

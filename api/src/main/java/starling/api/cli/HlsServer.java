@@ -59,7 +59,8 @@ final class HlsServer implements AutoCloseable {
 
     /** Whether no file has been sent for so long, and none is being sent. */
     boolean isIdleFor(Duration time) {
-        return answering.get() == 0 && servedNanos.stream().allMatch(nanos -> System.nanoTime() - nanos >= time.toNanos());
+        return answering.get() == 0
+                && servedNanos.stream().allMatch(nanos -> System.nanoTime() - nanos >= time.toNanos());
     }
 
     private void answer(HttpExchange exchange, Path directory) throws IOException {

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import starling.api.invite.Inviter;
 import starling.api.invite.NewKey;
@@ -112,7 +113,8 @@ record InviteMain(Path root, PrintStream out, PrintStream err, Instant now) {
 
     private void newKey(InviteOptions options, Path keys, Path data) throws CommandException, IOException {
         String name = options.text("--key")
-                .orElse(DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss").format(now.atOffset(ZoneOffset.UTC)));
+                .orElse(DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss", Locale.ROOT)
+                        .format(now.atOffset(ZoneOffset.UTC)));
         CommandException.expect(name.matches("[\\w.-]{1,64}"),
                 "--key " + name + ": not a name (expected: up to 64 letters, digits and . _ -)");
         boolean first = Files.notExists(keys);

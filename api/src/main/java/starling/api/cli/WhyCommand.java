@@ -17,6 +17,7 @@ import java.time.temporal.TemporalAccessor;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Locale;
 import starling.core.id.ConnectionId;
 
 /** {@code why}: says whose picture is frozen, since when, and whose fault it is. */
@@ -39,8 +40,8 @@ final class WhyCommand {
     private static final String CHANNEL_ID = "channel_id";
     private static final String CONNECTION_ID = "connection_id";
     private static final String SILENT_NODES = "silent_nodes";
-    private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss");
-    private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss");
+    private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
+    private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT);
     /** The worst come first; of a large channel the others tell little more. */
     private static final int TOLD = 20;
 

@@ -93,7 +93,8 @@ final class Composition {
         String mixed = "[sound" + opened + "]";
         long delayMillis = Math.round(1000 * (clip.beginSeconds() + clip.facts().firstSeconds() + from));
         // Older WebM files have gaps in their audio. By default FFmpeg lets these add up to 100 ms before it fills them.
-        filters.add(input + "aresample=48000:async=1:min_hard_comp=0.015:first_pts=0,adelay=" + delayMillis + ":all=1" + mixed);
+        filters.add(input + "aresample=48000:async=1:min_hard_comp=0.015:first_pts=0,adelay=" + delayMillis + ":all=1"
+                + mixed);
         sounds.add(mixed);
     }
 

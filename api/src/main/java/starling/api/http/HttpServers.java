@@ -159,7 +159,7 @@ public final class HttpServers {
      * HTTP/1.0, which knows no Host header: Akka refuses who has none unless it is given a name for him, and nobody has this one (RFC 2606).
      */
     private static String config(String version) {
-        return """
+        return String.format(Locale.ROOT, """
                 akka.http.server {
                   server-header = "Starling/%s"
                   backlog = 1024
@@ -176,6 +176,6 @@ public final class HttpServers {
                   parsing.error-logging-verbosity = off
                   parsing.illegal-response-header-value-processing-mode = ignore
                 }
-                """.formatted(version, ApiRoute.MAX_BODY_BYTES);
+                """, version, ApiRoute.MAX_BODY_BYTES);
     }
 }

@@ -24,8 +24,10 @@ final class OwnNames {
     static Set<String> of(NodeSettings settings) {
         Stream<String> urls = Stream.concat(settings.network().apiCorsOrigins().stream(),
                 Stream.of(settings.cluster().apiUrl(), settings.cluster().signalingUrl()));
-        return Stream.of(urls.flatMap(url -> UrlHost.of(URI.create(url)).stream()).map(UrlHost::name), settings.media().turnFqdn().stream(),
-                Stream.of(settings.nodeHost()), machine().stream())
+        return Stream
+                .of(urls.flatMap(url -> UrlHost.of(URI.create(url)).stream()).map(UrlHost::name),
+                        settings.media().turnFqdn().stream(),
+                        Stream.of(settings.nodeHost()), machine().stream())
                 .flatMap(names -> names).map(name -> name.toLowerCase(Locale.ROOT))
                 .collect(Collectors.toUnmodifiableSet());
     }

@@ -62,8 +62,10 @@ record InvitationKeys(List<InvitationKey> all) {
         JWSAlgorithm algorithm = header.getAlgorithm();
         return InvitationKey.FIRST_ALGORITHMS.contains(algorithm)
                 || all.stream().anyMatch(key -> key.algorithm().equals(algorithm))
-                ? Refusal.foreign("UNKNOWN-KEY the server has no key of this kid and alg: ask for a new invitation")
-                : Refusal.foreign("MALFORMED the server has no key for alg " + algorithm + ": sign with one of its keys");
+                        ? Refusal.foreign(
+                                "UNKNOWN-KEY the server has no key of this kid and alg: ask for a new invitation")
+                        : Refusal.foreign(
+                                "MALFORMED the server has no key for alg " + algorithm + ": sign with one of its keys");
     }
 
     /** Parses a token without checking its signature. */
@@ -74,7 +76,8 @@ record InvitationKeys(List<InvitationKey> all) {
         if (text.length() > MAX_TOKEN_CHARS) {
             throw Refusal.foreign("TOO-LONG expected at most " + MAX_TOKEN_CHARS + " characters: leave out claims");
         }
-        Refusal malformed = Refusal.foreign("MALFORMED expected a whole JWT, signed with an alg such as HS256, RS256 or ES256");
+        Refusal malformed = Refusal
+                .foreign("MALFORMED expected a whole JWT, signed with an alg such as HS256, RS256 or ES256");
         if (!COMPACT.matcher(text).matches()) {
             throw malformed;
         }

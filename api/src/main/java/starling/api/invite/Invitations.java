@@ -67,7 +67,8 @@ public final class Invitations implements AuthPort {
             jwks = new JwksCache(url, new JwksClient(url, settings.jwksCaFile())::download, System::nanoTime);
             jwks.keys(); // starts the first download, so that a wrong URL is in the log before a client comes
         }
-        return new Invitations(fileKeys, jwks, settings, next, new CheckQueue(CheckQueue.PLACES), InstantSource.system());
+        return new Invitations(fileKeys, jwks, settings, next, new CheckQueue(CheckQueue.PLACES),
+                InstantSource.system());
     }
 
     @Override

@@ -16,7 +16,8 @@ import starling.core.json.Json;
 final class JwkKeys {
     static final int MAX_KEYS = 64;
     /** The algorithm of a key without {@code alg}, by its curve or type. Entra publishes such RSA keys. */
-    private static final Map<String, String> DEFAULT_ALGORITHMS = Map.of("RSA", "RS256", "oct", "HS256", "P-256", "ES256",
+    private static final Map<String, String> DEFAULT_ALGORITHMS = Map.of("RSA", "RS256", "oct", "HS256", "P-256",
+            "ES256",
             "P-384", "ES384", "P-521", "ES512");
 
     private JwkKeys() {}
@@ -29,7 +30,8 @@ final class JwkKeys {
     static List<InvitationKey> parse(String text, boolean published) throws IOException {
         JsonNode json = Json.readObject(text).orElseGet(Json::object);
         if (!json.path("keys").isArray() && !json.has("kty")) {
-            throw new IOException("no JWK set (expected: valid JSON with the member keys, as served at an identity service's jwks_uri)");
+            throw new IOException(
+                    "no JWK set (expected: valid JSON with the member keys, as served at an identity service's jwks_uri)");
         }
         if (json.path("keys").size() > MAX_KEYS) {
             throw new IOException(json.path("keys").size() + " keys (expected: at most " + MAX_KEYS + ")");

@@ -96,11 +96,15 @@ final class JwksCache {
 
     private void log(String state) {
         if (failed) {
-            LOG.warn("INVITATION-JWKS-FAILED | invitation_jwks_url = {}: {}; check the URL and the service. Keys fetched earlier"
-                    + " stay valid for 24 h", url, state);
+            LOG.warn(
+                    "INVITATION-JWKS-FAILED | invitation_jwks_url = {}: {}; check the URL and the service. Keys fetched earlier"
+                            + " stay valid for 24 h",
+                    url, state);
         } else if (keys.all().isEmpty()) {
-            LOG.warn("INVITATION-JWKS-EMPTY | invitation_jwks_url = {}: no usable key (expected: public signing keys, RSA with"
-                    + " 2048 bits or more, or EC); a shared secret belongs in invitation_keys_file", url);
+            LOG.warn(
+                    "INVITATION-JWKS-EMPTY | invitation_jwks_url = {}: no usable key (expected: public signing keys, RSA with"
+                            + " 2048 bits or more, or EC); a shared secret belongs in invitation_keys_file",
+                    url);
         } else {
             LOG.info("INVITATION-JWKS-RENEWED | url={} keys={}", url, state);
         }

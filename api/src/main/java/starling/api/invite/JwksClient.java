@@ -23,7 +23,8 @@ final class JwksClient extends DefaultResourceRetriever {
     JwksClient(URI url, Optional<String> caFile) throws IOException {
         super(TIMEOUT_MILLIS, TIMEOUT_MILLIS, MAX_BYTES, true, caFile.isEmpty()
                 ? null
-                : ClientTls.trusting(new PemFile("invitation_jwks_tls_verify_cacert_file", caFile.get())).getSocketFactory());
+                : ClientTls.trusting(new PemFile("invitation_jwks_tls_verify_cacert_file", caFile.get()))
+                        .getSocketFactory());
         this.url = url;
     }
 

@@ -89,7 +89,8 @@ final class KeyLines {
         for (String secret : List.of(plain, words.group(3).strip()).stream().distinct().toList()) {
             try {
                 if (secret.matches("\\S+")) {
-                    readings.add(InvitationKey.ofSecret(name, algorithm, secret.getBytes(StandardCharsets.UTF_8), strict));
+                    readings.add(
+                            InvitationKey.ofSecret(name, algorithm, secret.getBytes(StandardCharsets.UTF_8), strict));
                 }
             } catch (IOException e) {
                 problem = e;
@@ -122,6 +123,7 @@ final class KeyLines {
 
     private static PublicKey pkcs1(byte[] der) throws GeneralSecurityException {
         RSAPublicKey key = RSAPublicKey.getInstance(der);
-        return KeyFactory.getInstance("RSA").generatePublic(new RSAPublicKeySpec(key.getModulus(), key.getPublicExponent()));
+        return KeyFactory.getInstance("RSA")
+                .generatePublic(new RSAPublicKeySpec(key.getModulus(), key.getPublicExponent()));
     }
 }

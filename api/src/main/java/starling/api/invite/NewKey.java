@@ -37,7 +37,8 @@ public final class NewKey {
         String before = exists ? KeysFile.text(keysFile) : "";
         String added = (before.isEmpty() || before.endsWith("\n") ? "" : "\n") + line + "\n";
         if (InvitationKeys.isJson(before)) {
-            throw new IOException(keysFile + ": holds JWKs, to which no line can be added (expected: another file, by --keys)");
+            throw new IOException(
+                    keysFile + ": holds JWKs, to which no line can be added (expected: another file, by --keys)");
         }
         KeysFile.keys(keysFile, before + added);
         if (privateKey.isPresent()) {

@@ -14,6 +14,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -31,7 +32,7 @@ final class OldFiles {
     private static final Logger LOG = LoggerFactory.getLogger(OldFiles.class);
     /** An operator may have compressed them. */
     private static final Pattern SUFFIX = Pattern.compile("\\.(\\d{8}T\\d{6}\\.\\d{3}Z)(?:\\.(?:gz|bz2|xz|zst))?");
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'")
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
     private static final long TRY_AGAIN_NANOS = TimeUnit.MINUTES.toNanos(1);
 

@@ -87,10 +87,12 @@ public final class NodeMetricsText {
             ends.merge(period.file().key(), period.notAfter().getEpochSecond(), Math::min);
         }
         String expiry = "starling_certificate_expiry_timestamp_seconds";
-        text.metric(expiry, "Unix time at which a loaded certificate chain, or the last certificate of a CA file, expires.");
+        text.metric(expiry,
+                "Unix time at which a loaded certificate chain, or the last certificate of a CA file, expires.");
         ends.forEach((key, seconds) -> text.sample(expiry, "setting", key, seconds));
         String start = "starling_certificate_valid_from_timestamp_seconds";
-        text.metric(start, "Unix time from which a loaded certificate chain, or the first certificate of a CA file, is valid.");
+        text.metric(start,
+                "Unix time from which a loaded certificate chain, or the first certificate of a CA file, is valid.");
         starts.forEach((key, seconds) -> text.sample(start, "setting", key, seconds));
     }
 

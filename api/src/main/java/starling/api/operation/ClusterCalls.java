@@ -14,6 +14,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import starling.cluster.ClusterNode;
@@ -37,7 +38,7 @@ record ClusterCalls(ClusterOperations cluster, NodeControl node) {
     private static final String TYPE = "Open Source";
     private static final String NEVER = "9999-12";
     private static final DateTimeFormatter MICROSECONDS = DateTimeFormatter
-            .ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'").withZone(ZoneOffset.UTC);
+            .ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     List<Operation> all() {
         return List.of(

@@ -18,7 +18,8 @@ import starling.core.settings.UrlHost;
 public final class HttpClients {
     static {
         // The JDK reads these once, when the process first uses its client.
-        System.getProperties().merge("jdk.httpclient.allowRestrictedHeaders", "host", (given, host) -> given + "," + host);
+        System.getProperties().merge("jdk.httpclient.allowRestrictedHeaders", "host",
+                (given, host) -> given + "," + host);
         // Idle connections close before common receivers close them (Node.js: 5 s), which would lose a request. The default is 20 min.
         System.getProperties().putIfAbsent("jdk.httpclient.keepalive.timeout", "2");
     }
@@ -36,14 +37,16 @@ public final class HttpClients {
             return request.uri(url).build();
         }
         UrlHost host = UrlHost.of(url).orElseThrow(() -> new IOException(url + " has no host"));
-        String address = IpLiteral.host(InetAddress.getByName(host.name())) + (host.port() < 0 ? "" : ":" + host.port());
+        String address = IpLiteral.host(InetAddress.getByName(host.name()))
+                + (host.port() < 0 ? "" : ":" + host.port());
         String target = url.getRawPath() + (url.getRawQuery() == null ? "" : "?" + url.getRawQuery());
         return request.uri(URI.create(url.getScheme() + "://" + address + target))
                 .version(HttpClient.Version.HTTP_1_1).setHeader("host", url.getRawAuthority()).build();
     }
 
     /** Like {@link HttpClient#sendAsync}: never blocks, and cancelling the result ends the exchange. The client needs an executor. */
-    public static <T> CompletableFuture<HttpResponse<T>> sendAsync(HttpClient client, HttpRequest.Builder request, URI url,
+    public static <T> CompletableFuture<HttpResponse<T>> sendAsync(HttpClient client, HttpRequest.Builder request,
+            URI url,
             HttpResponse.BodyHandler<T> body) {
         if (url.getHost() != null) {
             return client.sendAsync(request.uri(url).build(), body);

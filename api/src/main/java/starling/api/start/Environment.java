@@ -131,7 +131,8 @@ public final class Environment {
 
     private static void checkUdp(InetAddress address, int port) throws StartException {
         if (!bindsUdp(address, port)) {
-            throw new StartException(PortInUseException.message("media_udp_port", new InetSocketAddress(address, port)));
+            throw new StartException(
+                    PortInUseException.message("media_udp_port", new InetSocketAddress(address, port)));
         }
     }
 
@@ -158,7 +159,8 @@ public final class Environment {
     }
 
     /** The same; and the kernel lends ports of this height to outgoing connections, too: what holds one may be gone at the next start. */
-    private static void checkClusterPorts(ClusterSettings cluster, InetAddress address, int loops) throws StartException {
+    private static void checkClusterPorts(ClusterSettings cluster, InetAddress address, int loops)
+            throws StartException {
         int relayPorts = cluster.relay().enabled() ? loops : 0;
         for (int i = 0; cluster.listenMinPort() + i <= cluster.listenMaxPort(); i++) {
             int port = cluster.listenMinPort() + i;

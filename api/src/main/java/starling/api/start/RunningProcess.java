@@ -186,7 +186,8 @@ public final class RunningProcess {
         logs.namesKnownBy(node.control()::connectionName);
         DiskWatch disks = DiskWatch.of(settings);
         webhooks.resume();
-        HttpServers servers = listen(node, settings, version, webhooks.counters(), logs, disks, uploads, tls, certificates);
+        HttpServers servers = listen(node, settings, version, webhooks.counters(), logs, disks, uploads, tls,
+                certificates);
         disks.start();
         certificates.start();
         uploads.start();
@@ -204,7 +205,8 @@ public final class RunningProcess {
                 + shown(settings.network().apiAddress(), settings.network().apiPort()) + "/");
         LOG.info("STARTED | signaling_port={} api_port={}", settings.network().signalingPort(),
                 settings.network().apiPort());
-        return new RunningProcess(logs, pidFile, node, servers, webhooks, connections, quality, disks, uploads, certificates);
+        return new RunningProcess(logs, pidFile, node, servers, webhooks, connections, quality, disks, uploads,
+                certificates);
     }
 
     private static NodeEvents signaling(LogFiles logs) {

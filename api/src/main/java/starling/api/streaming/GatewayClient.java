@@ -56,7 +56,8 @@ final class GatewayClient implements AutoCloseable {
         boolean secure = url.getScheme().equals("https");
         this.url = url;
         UrlHost gateway = UrlHost.of(url).orElseThrow();
-        this.host = new HttpHost(url.getScheme(), gateway.name(), gateway.port() >= 0 ? gateway.port() : secure ? 443 : 80);
+        this.host = new HttpHost(url.getScheme(), gateway.name(),
+                gateway.port() >= 0 ? gateway.port() : secure ? 443 : 80);
         this.timeout = Timeout.of(timeout);
         this.tls = secure
                 ? Optional.of(new H2ClientTlsStrategy(trust.orElseGet(SSLContexts::createSystemDefault),
@@ -91,7 +92,9 @@ final class GatewayClient implements AutoCloseable {
     private static String visible(String text) {
         StringBuilder value = new StringBuilder();
         for (byte each : text.getBytes(StandardCharsets.UTF_8)) {
-            value.append(each > ' ' && each < 0x7F ? String.valueOf((char) each) : "%%%02X".formatted(each & 0xFF));
+            value.append(each > ' ' && each < 0x7F
+                    ? String.valueOf((char) each)
+                    : String.format(Locale.ROOT, "%%%02X", each & 0xFF));
         }
         return value.toString();
     }

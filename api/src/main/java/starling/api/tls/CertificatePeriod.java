@@ -48,29 +48,34 @@ public record CertificatePeriod(PemFile file, String subject, Instant notBefore,
         List<CertificatePeriod> periods = new ArrayList<>();
         for (X509Certificate certificate : certificates) {
             String subject = certificate.getSubjectX500Principal().toString().replaceAll("\\p{Cntrl}", " ");
-            periods.add(new CertificatePeriod(file, subject.substring(0, Math.min(subject.length(), MAX_SUBJECT_LENGTH)),
-                    certificate.getNotBefore().toInstant(), certificate.getNotAfter().toInstant()));
+            periods.add(
+                    new CertificatePeriod(file, subject.substring(0, Math.min(subject.length(), MAX_SUBJECT_LENGTH)),
+                            certificate.getNotBefore().toInstant(), certificate.getNotAfter().toInstant()));
         }
         return List.copyOf(periods);
     }
 
     /** Empty if the certificate is valid now and for 14 more days. */
     public Optional<SettingWarning> warning(Instant now) {
-        String renew = "replace it in the file" + (file.key().equals(ServerTls.FULL_CHAIN) ? "" : " and restart the node");
+        String renew = "replace it in the file"
+                + (file.key().equals(ServerTls.FULL_CHAIN) ? "" : " and restart the node");
         if (now.isAfter(notAfter)) {
             return warning("CERTIFICATE-EXPIRED", "expired at " + notAfter + "; " + renew);
         }
         if (now.isBefore(notBefore)) {
-            return warning("CERTIFICATE-NOT-YET-VALID", "is not valid before " + notBefore + "; check this machine's clock, or " + renew);
+            return warning("CERTIFICATE-NOT-YET-VALID",
+                    "is not valid before " + notBefore + "; check this machine's clock, or " + renew);
         }
         if (!now.plus(WARNING_TIME).isBefore(notAfter)) {
-            return warning("CERTIFICATE-EXPIRING", "expires at " + notAfter + ", within " + WARNING_TIME.toDays() + " days; " + renew);
+            return warning("CERTIFICATE-EXPIRING",
+                    "expires at " + notAfter + ", within " + WARNING_TIME.toDays() + " days; " + renew);
         }
         return Optional.empty();
     }
 
     private Optional<SettingWarning> warning(String tag, String text) {
         String name = subject.isEmpty() ? "without a subject" : subject;
-        return Optional.of(new SettingWarning(tag, file.key() + " = " + file.path() + ": the certificate " + name + " " + text));
+        return Optional.of(
+                new SettingWarning(tag, file.key() + " = " + file.path() + ": the certificate " + name + " " + text));
     }
 }

@@ -57,7 +57,8 @@ public final class CertificateWatch implements AutoCloseable {
     @SuppressWarnings("FutureReturnValueIgnored") // close() ends the task
     public void start() {
         check(Instant.now());
-        thread.scheduleWithFixedDelay(() -> check(Instant.now()), ServerTls.LOOK_NANOS, ServerTls.LOOK_NANOS, TimeUnit.NANOSECONDS);
+        thread.scheduleWithFixedDelay(() -> check(Instant.now()), ServerTls.LOOK_NANOS, ServerTls.LOOK_NANOS,
+                TimeUnit.NANOSECONDS);
     }
 
     /** As of the last check. Any thread may call; does not block. */

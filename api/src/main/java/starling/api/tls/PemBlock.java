@@ -14,7 +14,8 @@ record PemBlock(String label, String body, boolean complete) {
     private static final Pattern COMMENT = Pattern.compile("(?m)^\\h*#.*");
     /** A marker in the middle of a sentence begins no block. The Base64 of a DER sequence starts with M. */
     private static final Pattern BLOCK = Pattern
-            .compile("(?ms)-----BEGIN ([^-\\r\\n]{1,64})-----(?=\\h*+(?:$|M))(.*?)(?:(-----END \\1-----)|(?=-----BEGIN )|\\z)");
+            .compile(
+                    "(?ms)-----BEGIN ([^-\\r\\n]{1,64})-----(?=\\h*+(?:$|M))(.*?)(?:(-----END \\1-----)|(?=-----BEGIN )|\\z)");
 
     /** Ignores the text between blocks, and blocks that are commented out. */
     static List<PemBlock> all(String text) {

@@ -86,7 +86,8 @@ public record PemFile(String key, String path) {
             }
         }
         if (blocks.stream().anyMatch(PemBlock::hasPrivateKey)) {
-            throw unusable("a key that is not encrypted; remove the passphrase with: openssl pkey -in " + path + " -out NEW_FILE");
+            throw unusable("a key that is not encrypted; remove the passphrase with: openssl pkey -in " + path
+                    + " -out NEW_FILE");
         }
         throw unusable(blocks.isEmpty()
                 ? "a PEM private key that begins with -----BEGIN PRIVATE KEY-----"
@@ -138,7 +139,9 @@ public record PemFile(String key, String path) {
     }
 
     private static boolean allowsServers(PemBlock block) throws IOException {
-        CertificateTrustBlock trust = block.hasTrustSettings() ? new X509TrustedCertificateBlock(block.der()).getTrustBlock() : null;
+        CertificateTrustBlock trust = block.hasTrustSettings()
+                ? new X509TrustedCertificateBlock(block.der()).getTrustBlock()
+                : null;
         return trust == null || (Collections.disjoint(trust.getProhibitions(), SERVER_USES)
                 && (trust.getUses().isEmpty() || !Collections.disjoint(trust.getUses(), SERVER_USES)));
     }
@@ -151,7 +154,8 @@ public record PemFile(String key, String path) {
     }
 
     private static String found(List<PemBlock> blocks) {
-        return blocks.stream().map(PemBlock::label).distinct().limit(4).collect(Collectors.joining(", ", "; the file has only ", ""));
+        return blocks.stream().map(PemBlock::label).distinct().limit(4)
+                .collect(Collectors.joining(", ", "; the file has only ", ""));
     }
 
     FileTime changed() throws IOException {

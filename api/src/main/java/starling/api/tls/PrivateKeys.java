@@ -33,7 +33,8 @@ import org.bouncycastle.jcajce.provider.asymmetric.util.EC5Util;
 
 /** Converts private keys in PKCS #8, PKCS #1 or SEC 1 to keys that the JDK's TLS can use, and matches them to certificates. */
 final class PrivateKeys {
-    private static final PSSParameterSpec PSS = new PSSParameterSpec("SHA-256", "MGF1", MGF1ParameterSpec.SHA256, 32, 1);
+    private static final PSSParameterSpec PSS = new PSSParameterSpec("SHA-256", "MGF1", MGF1ParameterSpec.SHA256, 32,
+            1);
 
     private PrivateKeys() {}
 
@@ -52,7 +53,9 @@ final class PrivateKeys {
             RSAPrivateKey key = RSAPrivateKey.getInstance(info.parsePrivateKey());
             // Version 1 has more than two primes, which the JDK cannot decode. It can sign without the primes.
             return KeyFactory.getInstance("RSA").generatePrivate(
-                    key.getVersion().signum() == 0 ? encoded : new RSAPrivateKeySpec(key.getModulus(), key.getPrivateExponent()));
+                    key.getVersion().signum() == 0
+                            ? encoded
+                            : new RSAPrivateKeySpec(key.getModulus(), key.getPrivateExponent()));
         }
         return KeyFactory.getInstance(algorithm.equals(PKCSObjectIdentifiers.id_RSASSA_PSS) ? "RSASSA-PSS" : "EdDSA")
                 .generatePrivate(encoded);
@@ -64,7 +67,8 @@ final class PrivateKeys {
             ASN1Sequence key = ASN1Sequence.getInstance(in.readObject());
             ASN1Encodable afterVersion = key.getObjectAt(1);
             if (afterVersion instanceof ASN1Integer) {
-                return new PrivateKeyInfo(new AlgorithmIdentifier(PKCSObjectIdentifiers.rsaEncryption, DERNull.INSTANCE), key);
+                return new PrivateKeyInfo(
+                        new AlgorithmIdentifier(PKCSObjectIdentifiers.rsaEncryption, DERNull.INSTANCE), key);
             }
             if (afterVersion instanceof ASN1OctetString) {
                 ASN1Encodable curve = ECPrivateKey.getInstance(key).getParametersObject();
@@ -90,7 +94,8 @@ final class PrivateKeys {
         try {
             signature.initVerify(certified);
             signature.update((byte) 1);
-            return signature.verify(signed) && (!(key instanceof RSAKey) || key.getAlgorithm().equals(certified.getAlgorithm()));
+            return signature.verify(signed)
+                    && (!(key instanceof RSAKey) || key.getAlgorithm().equals(certified.getAlgorithm()));
         } catch (InvalidKeyException | SignatureException e) {
             return false; // keys of different types
         }

@@ -95,9 +95,11 @@ final class Bucket {
 
     /** Returns its ETag. */
     String putPart(String name, String upload, Checksums file, int number) throws StorageException {
-        return send(file.sizeOfPart(number), () -> Objects.requireNonNull(s3.uploadPart(put -> put.bucket(bucket).key(prefix + name)
-                .uploadId(upload).partNumber(number).contentMD5(file.ofPart(number)), body(file, number)).eTag(),
-                "an answer without ETag"));
+        return send(file.sizeOfPart(number),
+                () -> Objects.requireNonNull(s3.uploadPart(put -> put.bucket(bucket).key(prefix + name)
+                        .uploadId(upload).partNumber(number).contentMD5(file.ofPart(number)), body(file, number))
+                        .eTag(),
+                        "an answer without ETag"));
     }
 
     void complete(String name, String upload, List<String> tags) throws StorageException {

@@ -67,7 +67,8 @@ final class Retries {
 
     /** Makes everything that has failed due now. */
     void retryNow() {
-        tried.replaceAll((what, was) -> was.failures == 0 ? was : new Tried(was.last, Instant.MIN, was.failures, was.own));
+        tried.replaceAll(
+                (what, was) -> was.failures == 0 ? was : new Tried(was.last, Instant.MIN, was.failures, was.own));
     }
 
     /** Whether the parts behind it wait for it no longer. */

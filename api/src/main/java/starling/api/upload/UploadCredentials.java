@@ -112,8 +112,10 @@ final class UploadCredentials implements AwsCredentialsProvider, ExecutionInterc
             case KEYS -> "archive_upload_access_key_id and archive_upload_secret_access_key";
             case ENVIRONMENT -> "AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY in the node's environment";
             case INSTANCE -> "an instance with a role, and a metadata hop limit of 2 if the node is in a container";
-            case CONTAINER -> "a task role or pod identity, which sets AWS_CONTAINER_CREDENTIALS_RELATIVE_URI or _FULL_URI";
-            case WEB_IDENTITY -> "AWS_WEB_IDENTITY_TOKEN_FILE, an AWS_ROLE_ARN that trusts this token, and a reachable STS";
+            case CONTAINER ->
+                "a task role or pod identity, which sets AWS_CONTAINER_CREDENTIALS_RELATIVE_URI or _FULL_URI";
+            case WEB_IDENTITY ->
+                "AWS_WEB_IDENTITY_TOKEN_FILE, an AWS_ROLE_ARN that trusts this token, and a reachable STS";
         };
     }
 }

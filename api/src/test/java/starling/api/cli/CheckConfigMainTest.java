@@ -133,14 +133,18 @@ class CheckConfigMainTest {
     @Test
     void shouldWarnAboutAnExpiredCertificate() throws Exception {
         Path pem = Files.writeString(dir.resolve("old.pem"), PemSamples.pem(PemSamples.SIGNER) + PemSamples
-                .pem(PemSamples.certificate("Leaf", "CA", PemSamples.SIGNER, Instant.EPOCH, Instant.parse("2020-01-02T03:04:05Z"))));
+                .pem(PemSamples.certificate("Leaf", "CA", PemSamples.SIGNER, Instant.EPOCH,
+                        Instant.parse("2020-01-02T03:04:05Z"))));
         Path file = Files.writeString(dir.resolve("a.conf"),
-                "tls_fullchain_file = PEM\ntls_privkey_file = PEM\nwebhook_tls_verify_cacert_file = PEM".replace("PEM", pem.toString()));
+                "tls_fullchain_file = PEM\ntls_privkey_file = PEM\nwebhook_tls_verify_cacert_file = PEM".replace("PEM",
+                        pem.toString()));
 
         assertEquals(CheckConfigMain.GOOD, check(file.toString()));
-        String expired = " = " + pem + ": the certificate CN=Leaf expired at 2020-01-02T03:04:05Z; replace it in the file";
+        String expired = " = " + pem
+                + ": the certificate CN=Leaf expired at 2020-01-02T03:04:05Z; replace it in the file";
         assertTrue(printed().contains("warning: tls_fullchain_file" + expired + "\n"), printed());
-        assertTrue(printed().contains("warning: webhook_tls_verify_cacert_file" + expired + " and restart the node\n"), printed());
+        assertTrue(printed().contains("warning: webhook_tls_verify_cacert_file" + expired + " and restart the node\n"),
+                printed());
         assertEquals(CheckConfigMain.DOUBTS, check("--strict", file.toString()));
     }
 

@@ -33,6 +33,7 @@ class HlsDirectoryTest {
             assertEquals(Duration.ofSeconds(4), next.targetDuration());
         }
 
-        assertTrue(assertThrows(CommandException.class, () -> HlsDirectory.open(directory)).getMessage().contains("has files"));
+        assertTrue(assertThrows(CommandException.class, () -> HlsDirectory.open(directory)).getMessage()
+                .contains("has files"));
     }
 }

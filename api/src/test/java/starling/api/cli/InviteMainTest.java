@@ -54,7 +54,8 @@ class InviteMainTest {
 
     @Test
     void shouldNameTheConfiguredIssuerAndAudience() throws Exception {
-        Files.writeString(conf, "invitation_keys_file = invitation.keys\ninvitation_issuer = \"me\"\ninvitation_audience = a, b");
+        Files.writeString(conf,
+                "invitation_keys_file = invitation.keys\ninvitation_issuer = \"me\"\ninvitation_audience = a, b");
 
         assertEquals(0, run("room"));
 

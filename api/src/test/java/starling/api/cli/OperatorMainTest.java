@@ -141,12 +141,15 @@ class OperatorMainTest {
         InetAddress here = InetAddress.getLoopbackAddress();
         int port = HlsEncoder.freePorts(here, CONNECTION.hashCode()) + shift;
         answers.addAll(List.of("400 {'error_type':'RtpForwardingAlreadyStarted','error_reason':{'message':'it goes to "
-                + new ForwardingTarget(here, port, port + 2).text() + "'}}", "200 {}", "400 {'error_type':'ConnectionNotFound'}"));
+                + new ForwardingTarget(here, port, port + 2).text() + "'}}", "200 {}",
+                "400 {'error_type':'ConnectionNotFound'}"));
 
-        CommandException refusal = assertThrows(CommandException.class, () -> run("hls room " + CONNECTION + " --address 127.0.0.1"));
+        CommandException refusal = assertThrows(CommandException.class,
+                () -> run("hls room " + CONNECTION + " --address 127.0.0.1"));
 
         assertEquals(error, refusal.error());
-        assertEquals(List.of(calls.split(" ")), asked.stream().map(call -> call.replaceAll(".*\\.(\\w+)ForwardingRtp.*", "$1")).toList());
+        assertEquals(List.of(calls.split(" ")),
+                asked.stream().map(call -> call.replaceAll(".*\\.(\\w+)ForwardingRtp.*", "$1")).toList());
     }
 
     @Test
@@ -456,7 +459,8 @@ class OperatorMainTest {
         answers.addAll(List.of(older, "200 starling_upload_waiting_files 6\nstarling_event_webhook_outbox 2\n", older));
 
         assertEquals(3, drain("--deadline", "0"));
-        assertTrue(printed().contains("Not drained at the deadline: 6 files to upload, 2 webhooks to deliver"), printed());
+        assertTrue(printed().contains("Not drained at the deadline: 6 files to upload, 2 webhooks to deliver"),
+                printed());
         assertEquals(0, drain("--calls-only"));
     }
 

@@ -32,7 +32,8 @@ class ApiReadNetworksTest {
         NodeSettings settings = SettingsReader.read("api_read_networks = 192.0.2.0/24, 2001:db8::7", "2026.1.0")
                 .settings();
         token = new ApiToken(Optional.of("secret"), settings.apiReading().networks(),
-                TargetDispatcher.create(node.cluster(), node.channels(), node.control(), new WebhookCounters(), () -> UploadCounts.NONE)::reads);
+                TargetDispatcher.create(node.cluster(), node.channels(), node.control(), new WebhookCounters(),
+                        () -> UploadCounts.NONE)::reads);
     }
 
     private static HttpRequest call(String from, String target) throws Exception {

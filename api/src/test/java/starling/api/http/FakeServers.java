@@ -36,7 +36,8 @@ final class FakeServers implements AutoCloseable {
         servers = HttpServers.bind(node,
                 SettingsReader.read("listen_address = 127.0.0.1\nsignaling_port = " + signalingPort + "\napi_port = "
                         + apiPort + "\n" + settings, "2026.1.0").settings(),
-                "2026.1.0", new WebhookCounters(), () -> LogCounts.NONE, List::of, () -> UploadCounts.NONE, () -> null, List::of)
+                "2026.1.0", new WebhookCounters(), () -> LogCounts.NONE, List::of, () -> UploadCounts.NONE, () -> null,
+                List::of)
                 .toCompletableFuture()
                 .get(60, TimeUnit.SECONDS);
     }

@@ -51,7 +51,8 @@ class IdentityTokensTest {
     private static final class Webhook implements AfterInvitation {
         @Override
         public CompletionStage<AuthVerdict> authorize(AuthQuestion question, InetAddress client) {
-            return CompletableFuture.completedStage(new AuthVerdict.Refused("asked" + question.fields().path("invitation")));
+            return CompletableFuture
+                    .completedStage(new AuthVerdict.Refused("asked" + question.fields().path("invitation")));
         }
 
         @Override
@@ -80,10 +81,12 @@ class IdentityTokensTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', value = {"| 'aud':['x','other'],'channel_id':'room' | allowed",
             "| 'client_id':'app','channel_id':'room' | allowed",
-            "| 'aud':'x','client_id':'app','channel_id':'room' | OTHER-AUDIENCE", "| 'channel_id':'room' | OTHER-AUDIENCE",
+            "| 'aud':'x','client_id':'app','channel_id':'room' | OTHER-AUDIENCE",
+            "| 'channel_id':'room' | OTHER-AUDIENCE",
             "| 'aud':'app' | INVALID channel_id", "| 'aud':'app','channel_id':'room','role':'authenticated' | allowed",
             "channels = lobby, ro* | 'aud':'app','role':'authenticated' | allowed",
-            "channels = lobby, roo | 'aud':'app' | OTHER-CHANNEL", "channels = * | 'aud':'app','role':'anon' | INVALID role",
+            "channels = lobby, roo | 'aud':'app' | OTHER-CHANNEL",
+            "channels = * | 'aud':'app','role':'anon' | INVALID role",
             "channels = * | 'aud':'app','channel_id':'lobby' | OTHER-CHANNEL",
             "channels = * | 'aud':'app','channel_id':null | INVALID channel_id",
             "claim_prefix = custom: | 'aud':'app','custom:channel_id':'room','role':'admin','rights':[1] | allowed",
@@ -92,7 +95,8 @@ class IdentityTokensTest {
             "claim_prefix = app_metadata.s_ | 'aud':'app','app_metadata':{'s_channel_id':'room','s_role':'recvonly'} | OTHER-ROLE"})
     void shouldOpenOnlyWhatTheSettingsAllow(String setting, String claims, String expected) throws Exception {
         auth = Invitations.before(new Webhook(),
-                settings(SCOPE + "invitation_jwks_url = " + service.url() + (setting == null ? "" : "\ninvitation_" + setting)));
+                settings(SCOPE + "invitation_jwks_url = " + service.url()
+                        + (setting == null ? "" : "\ninvitation_" + setting)));
 
         assertResult(expected, Tokens.rs256("a", USER + claims + "}"));
     }
@@ -118,7 +122,8 @@ class IdentityTokensTest {
 
     @Test
     void shouldBindPublishedKeysToOneAlgorithmAndSkipUnsafeOnes() throws Exception {
-        publish(Tokens.jwk("a", RSA), Tokens.jwk("enc", RSA).replace("{", "{'use':'enc',"), "{'kty':'RSA','kid':'broken'}",
+        publish(Tokens.jwk("a", RSA), Tokens.jwk("enc", RSA).replace("{", "{'use':'enc',"),
+                "{'kty':'RSA','kid':'broken'}",
                 Tokens.jwk("pss", RSA).replace("{", "{'alg':'PS256',"), "{'kty':'OKP','crv':'Ed25519'}",
                 "{'kty':'oct','k':'" + Tokens.encoded(SECRET.getBytes(StandardCharsets.UTF_8)) + "'}");
         startWithClock();
@@ -184,8 +189,10 @@ class IdentityTokensTest {
     }
 
     private void startWithClock() throws Exception {
-        JwksCache jwks = new JwksCache(service.url(), new JwksClient(service.url(), Optional.empty())::download, clock::get);
-        auth = new Invitations(() -> InvitationKeys.NONE, jwks, settings(SCOPE + "invitation_jwks_url = " + service.url()),
+        JwksCache jwks = new JwksCache(service.url(), new JwksClient(service.url(), Optional.empty())::download,
+                clock::get);
+        auth = new Invitations(() -> InvitationKeys.NONE, jwks,
+                settings(SCOPE + "invitation_jwks_url = " + service.url()),
                 new Webhook(), new CheckQueue(CheckQueue.PLACES), InstantSource.fixed(Instant.EPOCH));
     }
 

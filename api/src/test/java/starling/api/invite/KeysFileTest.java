@@ -74,7 +74,8 @@ class KeysFileTest {
     static Stream<Arguments> goodFiles() throws Exception {
         String rs256 = Tokens.rs256("a", "{}");
         String pem = Tokens.pem(RSA);
-        byte[] pkcs1 = SubjectPublicKeyInfo.getInstance(RSA.getPublic().getEncoded()).parsePublicKey().toASN1Primitive().getEncoded();
+        byte[] pkcs1 = SubjectPublicKeyInfo.getInstance(RSA.getPublic().getEncoded()).parsePublicKey().toASN1Primitive()
+                .getEncoded();
         X500Name name = new X500Name("CN=id");
         Date date = Date.from(Instant.EPOCH);
         byte[] certificate = new JcaX509v3CertificateBuilder(name, BigInteger.ONE, date, date, name, RSA.getPublic())
@@ -88,18 +89,22 @@ class KeysFileTest {
                 arguments("a RS256 " + pem("CERTIFICATE", certificate), rs256),
                 arguments("a PS256 " + pem, Tokens.signed("{'alg':'PS256'}", "{}", RSA, pss)),
                 arguments("a ES384 " + Tokens.pem(p384),
-                        Tokens.signed("{'alg':'ES384'}", "{}", p384, Signature.getInstance("SHA384withECDSAinP1363Format"))),
+                        Tokens.signed("{'alg':'ES384'}", "{}", p384,
+                                Signature.getInstance("SHA384withECDSAinP1363Format"))),
                 arguments(Tokens.jwk(null, RSA), rs256),
                 arguments("# saved in May\n{\n\"keys\": [" + Tokens.jwk("a", RSA) + "]\n}\n", rs256),
-                arguments("{\"kty\":\"oct\",\"k\":\"" + Tokens.encoded(SECRET.getBytes(UTF_8)) + "\"}", Tokens.signed("{}")),
-                arguments("#\n\u3000# ours\n\u00a0\n\u200ba\u00a0hs256\u3000" + SECRET + "\u00a0\n", Tokens.signed("{}")),
+                arguments("{\"kty\":\"oct\",\"k\":\"" + Tokens.encoded(SECRET.getBytes(UTF_8)) + "\"}",
+                        Tokens.signed("{}")),
+                arguments("#\n\u3000# ours\n\u00a0\n\u200ba\u00a0hs256\u3000" + SECRET + "\u00a0\n",
+                        Tokens.signed("{}")),
                 arguments("a HS256 '" + SECRET + "' # since May\n", Tokens.signed("{}")),
                 arguments("a HS256 '" + SECRET + "'\n", Tokens.signed("{}")),
                 arguments("a HS256 '" + SECRET + "'\n", Tokens.hs256(Tokens.HS256, "{}", "'" + SECRET + "'")));
     }
 
     private static String pem(String label, byte[] der) {
-        return "-----BEGIN " + label + "-----\n" + Base64.getMimeEncoder().encodeToString(der) + "\n-----END " + label + "-----\n";
+        return "-----BEGIN " + label + "-----\n" + Base64.getMimeEncoder().encodeToString(der) + "\n-----END " + label
+                + "-----\n";
     }
 
     @ParameterizedTest(name = "{index}")

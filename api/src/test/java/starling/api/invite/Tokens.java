@@ -51,10 +51,12 @@ public final class Tokens {
     }
 
     static String rs256(String kid, String claims) throws GeneralSecurityException {
-        return signed("{'alg':'RS256','typ':'at+jwt','kid':'" + kid + "'}", claims, RSA, Signature.getInstance("SHA256withRSA"));
+        return signed("{'alg':'RS256','typ':'at+jwt','kid':'" + kid + "'}", claims, RSA,
+                Signature.getInstance("SHA256withRSA"));
     }
 
-    static String signed(String header, String claims, KeyPair pair, Signature signature) throws GeneralSecurityException {
+    static String signed(String header, String claims, KeyPair pair, Signature signature)
+            throws GeneralSecurityException {
         signature.initSign(pair.getPrivate());
         String text = unsigned(header, claims);
         signature.update(text.getBytes(StandardCharsets.UTF_8));

@@ -48,7 +48,8 @@ class NodeMetricsTextTest {
     @Test
     void shouldTellEveryNumberOfGetStatsReportUnderItsOtherName() throws Exception {
         ParsedMetrics metrics = metrics();
-        String answer = TargetDispatcher.create(node.cluster(), node.channels(), node.control(), new WebhookCounters(), () -> UploadCounts.NONE)
+        String answer = TargetDispatcher
+                .create(node.cluster(), node.channels(), node.control(), new WebhookCounters(), () -> UploadCounts.NONE)
                 .call("Sora_20171010.GetStatsReport", Optional.empty()).toCompletableFuture().get().body().toString();
         JsonNode report = new ObjectMapper().readTree(answer);
 

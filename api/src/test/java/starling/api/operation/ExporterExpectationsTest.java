@@ -46,7 +46,8 @@ class ExporterExpectationsTest {
 
     private JsonNode call(String target) {
         ApiAnswer answer = TargetDispatcher.create(node.cluster(), node.channels(), node.control(),
-                new WebhookCounters(), () -> UploadCounts.NONE).call(target, Optional.empty()).toCompletableFuture().join();
+                new WebhookCounters(), () -> UploadCounts.NONE).call(target, Optional.empty()).toCompletableFuture()
+                .join();
         assertEquals(200, answer.status());
         return answer.body();
     }

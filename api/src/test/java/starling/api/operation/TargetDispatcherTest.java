@@ -29,7 +29,8 @@ class TargetDispatcherTest {
                             new Parameters.Parameter("list", Parameters.Type.STRINGS)),
                     TargetDispatcherTest::done),
             Operation.changing("Sora_20990101.Optional",
-                    Parameters.of(Parameters.Parameter.optional("name", Parameters.Type.STRING)), TargetDispatcherTest::done),
+                    Parameters.of(Parameters.Parameter.optional("name", Parameters.Type.STRING)),
+                    TargetDispatcherTest::done),
             Operation.changing("Sora_20990101.Crash", Parameters.NONE, p -> {
                 throw new IllegalStateException("made for this test");
             }), Operation.changing("Sora_20990101.Refused", Parameters.NONE, p -> CompletableFuture.failedFuture(

@@ -49,7 +49,8 @@ class EnvironmentTest {
     @Test
     void shouldExplainATakenRelayPortAndAllowAnotherStart() throws Exception {
         int port = FreePorts.freePorts(11, 1);
-        NodeSettings settings = clusterNode("node_name = a@127.0.0.1\ncluster = true\ncluster_listen_min_port = " + port);
+        NodeSettings settings = clusterNode(
+                "node_name = a@127.0.0.1\ncluster = true\ncluster_listen_min_port = " + port);
         try (DatagramSocket taken = new DatagramSocket(port + 2, InetAddress.getByName("127.0.0.1"))) {
             Environment.checkPorts(settings, Optional.empty(), 2);
 

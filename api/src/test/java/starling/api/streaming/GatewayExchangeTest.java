@@ -44,7 +44,8 @@ class GatewayExchangeTest {
         receive(RESULT + "\n" + ERROR + lineEnd);
         exchange.streamEnd(null);
 
-        assertEquals(Optional.of(new GatewayExchange.End("the gateway has given up: OutOfRange", true)), exchange.end());
+        assertEquals(Optional.of(new GatewayExchange.End("the gateway has given up: OutOfRange", true)),
+                exchange.end());
     }
 
     /** The last result of a silent speaker can be an old error. */

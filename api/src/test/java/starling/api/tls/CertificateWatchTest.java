@@ -31,7 +31,8 @@ class CertificateWatchTest {
 
     private CertificateWatch watch(String certificates, String configuration) throws Exception {
         Path file = Files.writeString(dir.resolve("all.pem"), certificates + pem(SIGNER));
-        NodeSettings settings = SettingsReader.read(configuration.replace("FILE", file.toString()), "2026.1.0").settings();
+        NodeSettings settings = SettingsReader.read(configuration.replace("FILE", file.toString()), "2026.1.0")
+                .settings();
         return new CertificateWatch(settings, ServerTls.open(settings.tls(), () -> nowNanos));
     }
 
@@ -64,7 +65,8 @@ class CertificateWatchTest {
                 webhook_tls_privkey_file = FILE
                 """)) {
             replace(certificate("Leaf", "CA", 0, 90), 1);
-            assertEquals(List.of("CERTIFICATE-EXPIRED webhook_tls_fullchain_file", "CERTIFICATE-EXPIRED tls_fullchain_file"),
+            assertEquals(
+                    List.of("CERTIFICATE-EXPIRED webhook_tls_fullchain_file", "CERTIFICATE-EXPIRED tls_fullchain_file"),
                     check(watch, day(2)), "without its key, the new certificate is not used");
 
             replace(certificate("Leaf", "CA", 0, 90) + pem(SIGNER), 2);
@@ -92,7 +94,8 @@ class CertificateWatchTest {
                 """)) {
             assertEquals(List.of(), check(watch, day(2)));
             assertEquals(List.of("CERTIFICATE-EXPIRING webhook_tls_verify_cacert_file",
-                    "CERTIFICATE-EXPIRING audio_streaming_tls_verify_cacert_file", "CERTIFICATE-EXPIRING archive_upload_cacert_file"),
+                    "CERTIFICATE-EXPIRING audio_streaming_tls_verify_cacert_file",
+                    "CERTIFICATE-EXPIRING archive_upload_cacert_file"),
                     check(watch, day(80)));
         }
     }

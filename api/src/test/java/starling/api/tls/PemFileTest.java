@@ -67,7 +67,8 @@ class PemFileTest {
         KeyPair rsa = keys("RSA", 1024);
         KeyPair pss = keys("RSASSA-PSS", 1024);
         KeyPair ed25519 = keys("Ed25519", 255);
-        byte[] pkcs1 = PrivateKeyInfo.getInstance(rsa.getPrivate().getEncoded()).parsePrivateKey().toASN1Primitive().getEncoded();
+        byte[] pkcs1 = PrivateKeyInfo.getInstance(rsa.getPrivate().getEncoded()).parsePrivateKey().toASN1Primitive()
+                .getEncoded();
         String parameters = pem("EC PARAMETERS", SECObjectIdentifiers.secp256r1.getEncoded());
         return Stream.of(arguments("SEC 1", EC, parameters + sec1(SECObjectIdentifiers.secp256r1)),
                 arguments("explicit curve", EC, sec1(ECNamedCurveTable.getByName("secp256r1"))),
@@ -98,26 +99,32 @@ class PemFileTest {
                 arguments("duplicates", pem(leaf, leaf, lower, upper, lower)),
                 arguments("unrelated", pem(leaf, certificate("Other", "Other", SIGNER), lower, upper)),
                 arguments("key first", pem(EC) + pem(leaf) + intermediates),
-                arguments("other blocks", pem(leaf) + pem(EC) + intermediates + pem("DH PARAMETERS", new byte[]{0x30, 0})),
-                arguments("text", "0 s:Leaf\n" + bag + pem(leaf) + "------\nup to -----BEGIN CERTIFICATE----- is text\n" + intermediates),
+                arguments("other blocks",
+                        pem(leaf) + pem(EC) + intermediates + pem("DH PARAMETERS", new byte[]{0x30, 0})),
+                arguments("text",
+                        "0 s:Leaf\n" + bag + pem(leaf) + "------\nup to -----BEGIN CERTIFICATE----- is text\n"
+                                + intermediates),
                 arguments("commented out", pem(root).replaceAll("(?m)^", "# ") + pem(leaf) + intermediates),
                 arguments("CRLF and BOMs", ("\uFEFF" + pem(leaf) + "\uFEFF" + intermediates).replace("\n", " \r\n")),
                 arguments("no line between", pem(leaf).strip() + intermediates.strip()),
                 arguments("old label", (pem(leaf) + intermediates).replace(" CERTIFICATE", " X509 CERTIFICATE")),
                 arguments("trusted", trusted(leaf, new DERSequence(KeyPurposeId.id_kp_serverAuth)) + intermediates),
                 arguments("PKCS #7", pem(leaf) + pem("PKCS7",
-                        CertificateFactory.getInstance("X.509").generateCertPath(List.of(lower, upper)).getEncoded("PKCS7"))));
+                        CertificateFactory.getInstance("X.509").generateCertPath(List.of(lower, upper))
+                                .getEncoded("PKCS7"))));
     }
 
     /** As {@code openssl x509 -trustout} writes it. */
     private static String trusted(X509Certificate certificate, ASN1Encodable... trust) throws Exception {
-        return pem("TRUSTED CERTIFICATE", Arrays.concatenate(certificate.getEncoded(), new DERSequence(trust).getEncoded()));
+        return pem("TRUSTED CERTIFICATE",
+                Arrays.concatenate(certificate.getEncoded(), new DERSequence(trust).getEncoded()));
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("chainFiles")
     void shouldSendChainInOrder(String name, String text) throws Exception {
-        assertEquals(List.of(leaf, lower, upper), handshake(text, text.contains("PRIVATE") ? text : pem(EC), pem(root)));
+        assertEquals(List.of(leaf, lower, upper),
+                handshake(text, text.contains("PRIVATE") ? text : pem(EC), pem(root)));
     }
 
     @Test
@@ -132,22 +139,26 @@ class PemFileTest {
     void shouldNotTrustAuthoritiesThatTheFileRejects() throws Exception {
         PemFile file = file("ca", trusted(root, new DERSequence(KeyPurposeId.id_kp_serverAuth))
                 + trusted(upper, new DERTaggedObject(false, 0, new DERSequence(KeyPurposeId.id_kp_serverAuth)))
-                + trusted(lower, new DERSequence(KeyPurposeId.id_kp_emailProtection)) + pem("TRUSTED CERTIFICATE", leaf.getEncoded()));
+                + trusted(lower, new DERSequence(KeyPurposeId.id_kp_emailProtection))
+                + pem("TRUSTED CERTIFICATE", leaf.getEncoded()));
 
         assertEquals(Set.of(root, leaf), Set.of(((X509TrustManager) KeyStores.trusted(file)[0]).getAcceptedIssuers()));
     }
 
     @Test
     void shouldReadDerCertificate() throws Exception {
-        assertEquals(List.of(root), new PemFile("ca", Files.write(dir.resolve("ca"), root.getEncoded()).toString()).certificates());
+        assertEquals(List.of(root),
+                new PemFile("ca", Files.write(dir.resolve("ca"), root.getEncoded()).toString()).certificates());
     }
 
     static Stream<Arguments> mistakes() throws Exception {
         String chain = pem(leaf, lower);
         String key = pem(EC);
-        String legacy = sec1(SECObjectIdentifiers.secp256r1).replaceFirst("\n", "\nProc-Type: 4,ENCRYPTED\nDEK-Info: AES-128-CBC,00\n\n");
+        String legacy = sec1(SECObjectIdentifiers.secp256r1).replaceFirst("\n",
+                "\nProc-Type: 4,ENCRYPTED\nDEK-Info: AES-128-CBC,00\n\n");
         return Stream.of(arguments(chain, key.replace("PRIVATE", "ENCRYPTED PRIVATE"), "key", "openssl pkey -in"),
-                arguments(chain, legacy, "key", "openssl pkey -in"), arguments(chain, chain, "key", "the file has only CERTIFICATE)"),
+                arguments(chain, legacy, "key", "openssl pkey -in"),
+                arguments(chain, chain, "key", "the file has only CERTIFICATE)"),
                 arguments(key, key, "chain", "the file has only PRIVATE KEY)"),
                 arguments(chain, key.substring(0, 60), "key", "-----END PRIVATE KEY-----"),
                 arguments(chain.substring(0, chain.length() - 60), key, "chain", "-----END CERTIFICATE-----"),
@@ -162,7 +173,8 @@ class PemFileTest {
     @ParameterizedTest(name = "{index}: {3}")
     @MethodSource("mistakes")
     void shouldNameTheFileAndTheRemedy(String chain, String key, String blamed, String remedy) {
-        String message = assertThrows(IOException.class, () -> KeyStores.own(file("chain", chain), file("key", key))).getMessage();
+        String message = assertThrows(IOException.class, () -> KeyStores.own(file("chain", chain), file("key", key)))
+                .getMessage();
 
         assertTrue(message.startsWith(blamed + " = " + dir.resolve(blamed)) && message.contains(remedy), message);
     }
@@ -175,9 +187,11 @@ class PemFileTest {
     private List<Certificate> handshake(String chainText, String keyText, String caText) throws Exception {
         String chain = file("chain", chainText).path();
         String key = file("key", keyText).path();
-        assertEquals(List.of(), ServerTls.problems(new TlsSettings(Optional.of(new CertificateFiles(chain, key)), Optional.empty())));
+        assertEquals(List.of(),
+                ServerTls.problems(new TlsSettings(Optional.of(new CertificateFiles(chain, key)), Optional.empty())));
         var context = new ClientTls(ClientTls.WEBHOOKS,
-                new WebhookTlsSettings(Optional.of(file("ca", caText).path()), Optional.of(chain), Optional.of(key))).context();
+                new WebhookTlsSettings(Optional.of(file("ca", caText).path()), Optional.of(chain), Optional.of(key)))
+                .context();
         SSLEngine client = context.orElseThrow().createSSLEngine();
         SSLEngine server = context.orElseThrow().createSSLEngine();
         client.setUseClientMode(true);

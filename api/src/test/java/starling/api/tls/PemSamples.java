@@ -36,11 +36,13 @@ public final class PemSamples {
         return certificate(name, issuer, keys, now.minus(Duration.ofDays(1)), now.plus(Duration.ofDays(90)));
     }
 
-    public static X509Certificate certificate(String name, String issuer, KeyPair keys, Instant from, Instant to) throws Exception {
-        return new JcaX509CertificateConverter().getCertificate(new JcaX509v3CertificateBuilder(new X500Name("CN=" + issuer),
-                BigInteger.ONE, Date.from(from), Date.from(to), new X500Name("CN=" + name), keys.getPublic())
-                .addExtension(Extension.basicConstraints, true, new BasicConstraints(!name.equals("Leaf")))
-                .build(new JcaContentSignerBuilder("SHA256withECDSA").build(SIGNER.getPrivate())));
+    public static X509Certificate certificate(String name, String issuer, KeyPair keys, Instant from, Instant to)
+            throws Exception {
+        return new JcaX509CertificateConverter()
+                .getCertificate(new JcaX509v3CertificateBuilder(new X500Name("CN=" + issuer),
+                        BigInteger.ONE, Date.from(from), Date.from(to), new X500Name("CN=" + name), keys.getPublic())
+                        .addExtension(Extension.basicConstraints, true, new BasicConstraints(!name.equals("Leaf")))
+                        .build(new JcaContentSignerBuilder("SHA256withECDSA").build(SIGNER.getPrivate())));
     }
 
     public static String pem(X509Certificate... certificates) throws Exception {

@@ -153,7 +153,8 @@ class BadStorageTest {
         node.record(MEDIA, 10);
 
         assertEquals(List.of(MEDIA), node.work().toldFiles());
-        assertTrue(objects.containsKey("/storage/v1/s3/bucket/" + UploadingNode.RECORDING + "/" + MEDIA), objects::toString);
+        assertTrue(objects.containsKey("/storage/v1/s3/bucket/" + UploadingNode.RECORDING + "/" + MEDIA),
+                objects::toString);
     }
 
     @ParameterizedTest

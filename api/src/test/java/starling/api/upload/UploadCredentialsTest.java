@@ -145,7 +145,8 @@ class UploadCredentialsTest {
     }
 
     private UploadSettings settings(String more) throws Exception {
-        return SettingsReader.read("archive_upload_bucket = bucket\narchive_upload_endpoint = " + url + "/s3\n" + more, "")
+        return SettingsReader
+                .read("archive_upload_bucket = bucket\narchive_upload_endpoint = " + url + "/s3\n" + more, "")
                 .settings().recording().upload().orElseThrow();
     }
 
@@ -174,8 +175,9 @@ class UploadCredentialsTest {
                     + "</SessionToken><Expiration>" + end
                     + "</Expiration></Credentials></AssumeRoleWithWebIdentityResult></Response>");
         } else if (path.equals("/container") || path.endsWith("/calls")) {
-            answer(exchange, 200, "{\"AccessKeyId\":\"" + key + "\",\"SecretAccessKey\":\"secret\",\"Token\":\"" + token()
-                    + "\",\"Expiration\":\"" + end + "\"}");
+            answer(exchange, 200,
+                    "{\"AccessKeyId\":\"" + key + "\",\"SecretAccessKey\":\"secret\",\"Token\":\"" + token()
+                            + "\",\"Expiration\":\"" + end + "\"}");
         } else {
             answer(exchange, 200, "calls"); // the metadata session's token, and the role's name
         }

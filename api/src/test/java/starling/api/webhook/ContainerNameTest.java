@@ -28,7 +28,8 @@ class ContainerNameTest {
                     ContainerNameTest.class.getName(), "http://" + authority + "/hook", "http://other_backend/")
                     .redirectError(ProcessBuilder.Redirect.DISCARD).start();
 
-            assertEquals("200\nUNREACHABLE\n", new String(client.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+            assertEquals("200\nUNREACHABLE\n",
+                    new String(client.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
             assertEquals(authority, receiver.next().headers().getFirst("host"));
         }
     }

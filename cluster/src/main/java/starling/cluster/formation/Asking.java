@@ -123,7 +123,8 @@ final class Asking {
                 node + " did not answer (expected: a node that is up, with cluster = true, and reachable)");
         if (failure != null) {
             // Akka puts its whole connect command before the socket's error.
-            message.append(": ").append(String.valueOf(failure.getMessage()).replaceFirst("^.*\\.(?=\\w+Exception: )", ""));
+            message.append(": ")
+                    .append(String.valueOf(failure.getMessage()).replaceFirst("^.*\\.(?=\\w+Exception: )", ""));
         }
         if (advice != null && !advice.isEmpty()) {
             message.append(". ").append(advice);

@@ -194,11 +194,15 @@ final class OperatorCalls {
         Request ready = new Request.Ready("why/" + UUID.randomUUID());
         CompletionStage<String> all = CompletableFuture.completedFuture("");
         for (String name : names) {
-            all = all.thenCombine(asking.ask(name, ready, Duration.ZERO).handle((done, failure) ->
-                    failure instanceof ClusterException refusal && refusal.error() == ClusterError.JOIN_TIMEOUT
-                            ? ". " + refusal.getMessage()
-                            : "")
-                    .toCompletableFuture().completeOnTimeout("", CAUSE_MILLIS, TimeUnit.MILLISECONDS), String::concat);
+            all = all.thenCombine(
+                    asking.ask(name, ready, Duration.ZERO)
+                            .handle((done,
+                                    failure) -> failure instanceof ClusterException refusal
+                                            && refusal.error() == ClusterError.JOIN_TIMEOUT
+                                                    ? ". " + refusal.getMessage()
+                                                    : "")
+                            .toCompletableFuture().completeOnTimeout("", CAUSE_MILLIS, TimeUnit.MILLISECONDS),
+                    String::concat);
         }
         return all;
     }

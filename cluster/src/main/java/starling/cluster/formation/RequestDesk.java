@@ -60,7 +60,8 @@ final class RequestDesk {
         if (message instanceof Request.Ready) {
             return serves.getAsBoolean()
                     ? RequestAnswer.done()
-                    : half.launchFailure().map(why -> RequestAnswer.refused(ClusterError.JOIN_TIMEOUT, self + ": " + why))
+                    : half.launchFailure()
+                            .map(why -> RequestAnswer.refused(ClusterError.JOIN_TIMEOUT, self + ": " + why))
                             .orElseGet(RequestAnswer::pending);
         }
         if (message instanceof Request.Look) {

@@ -81,7 +81,8 @@ public final class OutboxStore implements AutoCloseable {
 
     private static OutboxStore openFile(Path dir, NodeName node) {
         String url = H2File.url(dir.resolve(FILE));
-        OutboxStore store = new OutboxStore(node, TABLE.formatted("VARBINARY(" + MAX_BODY_BYTES + ")", "id"),
+        OutboxStore store = new OutboxStore(node,
+                String.format(Locale.ROOT, TABLE, "VARBINARY(" + MAX_BODY_BYTES + ")", "id"),
                 () -> DriverManager.getConnection(url, USER, ""));
         try {
             Files.createDirectories(dir);
@@ -96,7 +97,7 @@ public final class OutboxStore implements AutoCloseable {
 
     private static OutboxStore openServer(JournalSettings settings, NodeName node) {
         String password = JournalServer.password(settings);
-        OutboxStore store = new OutboxStore(node, TABLE.formatted("BYTEA", "node, id"),
+        OutboxStore store = new OutboxStore(node, String.format(Locale.ROOT, TABLE, "BYTEA", "node, id"),
                 () -> JournalServer.connect(settings, password));
         try {
             store.connection();

@@ -25,7 +25,8 @@ public record NodeAddressCheck(Function<String, Optional<InetAddress>> resolver)
 
     /** A warning if this node's host name resolves to loopback. A literal address and {@code localhost} are taken as intended. */
     public Optional<String> loopbackWarning(NodeName self) {
-        return Optional.of(self).filter(NodeAddressCheck::hasMachineName).flatMap(name -> resolver.apply(name.address()))
+        return Optional.of(self).filter(NodeAddressCheck::hasMachineName)
+                .flatMap(name -> resolver.apply(name.address()))
                 .filter(InetAddress::isLoopbackAddress).map(own -> listensOnLoopback(self, own));
     }
 
@@ -47,7 +48,8 @@ public record NodeAddressCheck(Function<String, Optional<InetAddress>> resolver)
             return tried + ". " + listensOnLoopback(self, own.getAddress());
         }
         if (peerLoopback && !ownLoopback) {
-            return tried + ", a loopback address, which leads to no other machine: correct /etc/hosts here, or node_name there";
+            return tried
+                    + ", a loopback address, which leads to no other machine: correct /etc/hosts here, or node_name there";
         }
         if (hasMachineName(self) || hasMachineName(peer)) {
             return tried + " from " + IpLiteral.host(own.getAddress())
@@ -59,7 +61,8 @@ public record NodeAddressCheck(Function<String, Optional<InetAddress>> resolver)
 
     /** A warning if a peer receives relayed media at another address than its host name has here, as it does behind NAT. */
     public Optional<String> relayWarning(NodeName peer, InetAddress announced) {
-        return Optional.of(peer).filter(NodeAddressCheck::hasMachineName).flatMap(name -> resolver.apply(name.address()))
+        return Optional.of(peer).filter(NodeAddressCheck::hasMachineName)
+                .flatMap(name -> resolver.apply(name.address()))
                 .filter(here -> !here.equals(announced))
                 .map(here -> peer.address() + " is " + IpLiteral.host(here) + " here, but " + IpLiteral.host(announced)
                         + " on its own machine, and relayed media is sent there. If that address cannot be reached from here,"

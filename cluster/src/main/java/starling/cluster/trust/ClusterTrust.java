@@ -67,9 +67,11 @@ public final class ClusterTrust {
         try {
             String text = SavedText.of(Files.readAllBytes(Path.of(file))).strip();
             // As in sora.conf: what fits is taken whole, else a comment and invisible spaces are taken off.
-            return ClusterSecretSettings.parse(text).or(() -> ClusterSecretSettings.parse(PlainValue.of(text))).orElseThrow(
-                    () -> new NodeStartException("cluster_secret_file = " + file + ": has something else" + expected,
-                            null));
+            return ClusterSecretSettings.parse(text).or(() -> ClusterSecretSettings.parse(PlainValue.of(text)))
+                    .orElseThrow(
+                            () -> new NodeStartException(
+                                    "cluster_secret_file = " + file + ": has something else" + expected,
+                                    null));
         } catch (IOException e) {
             throw new NodeStartException("cluster_secret_file = " + file + ": cannot be read" + expected, e);
         }

@@ -105,8 +105,9 @@ class AskingTest {
             }
         };
 
-        ExecutionException failure = assertThrows(ExecutionException.class, () -> new Asking(refused, loop, System::nanoTime)
-                .ask("a@1", PURGE, Duration.ZERO).toCompletableFuture().get(20, TimeUnit.SECONDS));
+        ExecutionException failure = assertThrows(ExecutionException.class,
+                () -> new Asking(refused, loop, System::nanoTime)
+                        .ask("a@1", PURGE, Duration.ZERO).toCompletableFuture().get(20, TimeUnit.SECONDS));
 
         assertEquals("a@1 did not answer (expected: a node that is up, with cluster = true, and reachable):"
                 + " ConnectException: Connection refused. Advice about a@1", failure.getCause().getMessage());

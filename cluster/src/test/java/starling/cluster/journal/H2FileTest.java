@@ -75,7 +75,8 @@ class H2FileTest {
                 Files.createDirectories(killed.resolve("journal"));
                 new JournalMarker(NODE.value(), acknowledged).write(killed.resolve("journal/identity.json"));
                 for (int i = 0; i < FILES.size(); i++) {
-                    Files.write(killed.resolve(FILES.get(i)), cutOff(before[i], read(running, i), acknowledged % 2 == 0));
+                    Files.write(killed.resolve(FILES.get(i)),
+                            cutOff(before[i], read(running, i), acknowledged % 2 == 0));
                 }
 
                 new StoreProcess(killed, acknowledged).close();

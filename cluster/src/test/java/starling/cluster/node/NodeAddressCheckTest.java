@@ -41,7 +41,8 @@ class NodeAddressCheckTest {
     void shouldExplainWhyAPeerIsUnreachable(String self, String peer, String cause, String end) {
         NodeName name = new NodeName(self);
 
-        String advice = CHECK.unreachable(name, new InetSocketAddress(address(name.address()), 49011), new NodeName(peer));
+        String advice = CHECK.unreachable(name, new InetSocketAddress(address(name.address()), 49011),
+                new NodeName(peer));
 
         assertTrue(advice.contains(cause) && advice.endsWith(end), advice);
     }

@@ -21,7 +21,8 @@ final class InvitationReader {
         }
         for (SettingKey<?> key : List.of(SettingKeys.INVITATION_ISSUER, SettingKeys.INVITATION_AUDIENCE)) {
             if (!hasKeys && conf.gives(key)) {
-                throw conf.contradiction(key, "invitation_jwks_url or invitation_keys_file too: else no token is checked",
+                throw conf.contradiction(key,
+                        "invitation_jwks_url or invitation_keys_file too: else no token is checked",
                         SettingKeys.INVITATION_JWKS_URL, SettingKeys.INVITATION_KEYS_FILE);
             }
         }

@@ -67,7 +67,8 @@ final class UploadReader {
         Optional<String> algorithm = conf.find(SettingKeys.ARCHIVE_UPLOAD_ENCRYPTION);
         Optional<String> kmsKey = conf.find(SettingKeys.ARCHIVE_UPLOAD_KMS_KEY_ID);
         if (kmsKey.isPresent() && !algorithm.orElse("").startsWith("aws:kms")) {
-            throw conf.contradiction(SettingKeys.ARCHIVE_UPLOAD_KMS_KEY_ID, "archive_upload_encryption = aws:kms with it",
+            throw conf.contradiction(SettingKeys.ARCHIVE_UPLOAD_KMS_KEY_ID,
+                    "archive_upload_encryption = aws:kms with it",
                     SettingKeys.ARCHIVE_UPLOAD_ENCRYPTION);
         }
         return algorithm.map(name -> new UploadSettings.Encryption(name, kmsKey));

@@ -70,7 +70,9 @@ final class FragmentHead {
 
     /** The length of a row of the traf at this place in the array. */
     int rowBytes(int traf) {
-        return BigEndian.i32(b, traf + RUN_FLAGS_AT) == WITH_COMPOSITION_OFFSETS ? HeldSamples.ROW : HeldSamples.SHORT_ROW;
+        return BigEndian.i32(b, traf + RUN_FLAGS_AT) == WITH_COMPOSITION_OFFSETS
+                ? HeldSamples.ROW
+                : HeldSamples.SHORT_ROW;
     }
 
     private static int trafBytes(HeldSamples samples) {
@@ -82,7 +84,8 @@ final class FragmentHead {
         if (rows > 0) {
             put(trafBytes(samples)).put(TRAF).put(16).put(TFHD).put(BASE_IS_MOOF).put(samples.track.id);
             put(20).put(TFDT).put(1 << 24).put(samples.firstTicks() >> 32).put(samples.firstTicks());
-            put(20 + rows).put(TRUN).put(samples.rowBytes() == HeldSamples.ROW ? WITH_COMPOSITION_OFFSETS : OFFSET_AND_ROWS);
+            put(20 + rows).put(TRUN)
+                    .put(samples.rowBytes() == HeldSamples.ROW ? WITH_COMPOSITION_OFFSETS : OFFSET_AND_ROWS);
             put(samples.count()).put(offset);
             for (int i = 0; i < samples.count(); i++) {
                 put(samples.rows, i * HeldSamples.ROW, samples.rowBytes());

@@ -86,7 +86,8 @@ final class SampleEntries {
         out.open("stsd", 0, 0).u32(entries.size());
         for (ByteBuffer key : entries.keySet()) {
             byte[] entry = key.array();
-            out.u32(entry.length + pasp.length).bytes(Arrays.copyOfRange(entry, Integer.BYTES, entry.length)).bytes(pasp);
+            out.u32(entry.length + pasp.length).bytes(Arrays.copyOfRange(entry, Integer.BYTES, entry.length))
+                    .bytes(pasp);
         }
         out.close();
     }

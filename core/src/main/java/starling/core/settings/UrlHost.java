@@ -25,7 +25,8 @@ public record UrlHost(String name, int port) {
         if (url.getHost() != null) {
             host = Optional.of(new UrlHost(url.getHost(), url.getPort()));
         } else if (parts.matches()) {
-            host = Optional.of(new UrlHost(parts.group(1), parts.group(2) == null ? -1 : Integer.parseInt(parts.group(2))));
+            host = Optional
+                    .of(new UrlHost(parts.group(1), parts.group(2) == null ? -1 : Integer.parseInt(parts.group(2))));
         }
         return host.filter(found -> found.port <= MAX_PORT);
     }

@@ -41,7 +41,8 @@ public final class WebmMuxer implements Muxer {
 
         @Override
         protected void append(int ticks, byte[] b, int off, int len) throws IOException {
-            held.insert(TrackEntries.AUDIO, nextTurnMs(TrackEntries.AUDIO, audioEndTicks / TICKS_PER_MS), 0, true, b, off, len);
+            held.insert(TrackEntries.AUDIO, nextTurnMs(TrackEntries.AUDIO, audioEndTicks / TICKS_PER_MS), 0, true, b,
+                    off, len);
             audioEndTicks += ticks;
             writeDueClusters();
         }
@@ -85,7 +86,8 @@ public final class WebmMuxer implements Muxer {
         long turnMs = nextTurnMs(TrackEntries.VIDEO, timeMs);
         boolean bFrame = !keyFrame && timeMs < newestVideoMs;
         newestVideoMs = Math.max(newestVideoMs, timeMs);
-        held.insert(TrackEntries.VIDEO, turnMs, bFrame ? (int) Math.max(timeMs - turnMs, Short.MIN_VALUE) : 0, keyFrame, b, off, len);
+        held.insert(TrackEntries.VIDEO, turnMs, bFrame ? (int) Math.max(timeMs - turnMs, Short.MIN_VALUE) : 0, keyFrame,
+                b, off, len);
         writeDueClusters();
     }
 

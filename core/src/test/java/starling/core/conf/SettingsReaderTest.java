@@ -77,9 +77,11 @@ class SettingsReaderTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"jwks_url = https://id.example/keys | issuer = a | tokens for other applications",
+    @CsvSource(delimiter = '|', value = {
+            "jwks_url = https://id.example/keys | issuer = a | tokens for other applications",
             "jwks_url = https://id.example/keys | audience = a | tokens for other applications",
-            "keys_file = keys | channels = * | tokens for other applications", "issuer = a | audience = b | no token is checked",
+            "keys_file = keys | channels = * | tokens for other applications",
+            "issuer = a | audience = b | no token is checked",
             "jwks_url = https://id.example/keys | optional = true | everybody comes in",
             "keys_file = keys | audience = a,,b | several with commas"})
     void shouldRefuseInvitationSettingsThatAdmitClientsByMistake(String first, String second, String expected) {
@@ -424,7 +426,8 @@ class SettingsReaderTest {
 
     @ParameterizedTest
     @CsvSource({"true, sora_1, true", "true, web.1, true", "true, sora-1, false", "false, sora_1, false"})
-    void shouldWarnOfANodeNameThatOtherNodesCannotAddress(boolean cluster, String host, boolean warns) throws Exception {
+    void shouldWarnOfANodeNameThatOtherNodesCannotAddress(boolean cluster, String host, boolean warns)
+            throws Exception {
         NodeSettings settings = read("cluster = " + cluster + "\nnode_name = a@" + host
                 + "\ncluster_api_url = http://a/\ncluster_signaling_url = ws://a/");
 

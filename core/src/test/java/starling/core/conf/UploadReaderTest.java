@@ -50,7 +50,8 @@ class UploadReaderTest {
             "prefix, a/../b, calls/tokyo", "region, eu central, eu-central-1",
             "endpoint, http://127.0.0.1:9000/s3/calls/, belongs into archive_upload_bucket",
             "credentials, instance, no archive_upload_access_key_id", "credentials, role, web_identity",
-            "kms_key_id, alias/calls, archive_upload_encryption = aws:kms", "secret_access_key_file, /run/secret, not both"})
+            "kms_key_id, alias/calls, archive_upload_encryption = aws:kms",
+            "secret_access_key_file, /run/secret, not both"})
     void shouldTellValueAndExpectation(String key, String value, String expected) {
         String name = "archive_upload_" + key + " = ";
 

@@ -28,7 +28,8 @@ class BFrameTimingTest {
         List<Long> timestamps = numbers(timestampsMs);
         for (int i = 0; i < timestamps.size(); i++) {
             byte[] payload = i == 0 ? KEY_FRAME : DELTA_FRAME;
-            frames.onPacket(MediaKind.VIDEO, i, 90 * timestamps.get(i) & 0xFFFF_FFFFL, true, payload, 0, payload.length, 40 * i * MILLIS);
+            frames.onPacket(MediaKind.VIDEO, i, 90 * timestamps.get(i) & 0xFFFF_FFFFL, true, payload, 0, payload.length,
+                    40 * i * MILLIS);
         }
         frames.finish();
 

@@ -47,7 +47,8 @@ class Mp4ReadersTest {
 
         assertEquals(List.of(type + " 160x90", type + " 96x64"), read.video().stream().map(Mp4File.Sample::entry)
                 .distinct().map(entry -> entry.type() + " " + entry.width() + "x" + entry.height()).toList());
-        assertEquals(codec == Codec.AV1, new String(file.toBytes(), 0, 32, StandardCharsets.ISO_8859_1).contains("av01"), "brand");
+        assertEquals(codec == Codec.AV1,
+                new String(file.toBytes(), 0, 32, StandardCharsets.ISO_8859_1).contains("av01"), "brand");
         assertEquals(file.size(), Mp4Repair.repair(file).orElseThrow().sizeBytes());
         String written = read.video().get(0).entry().configuration();
         assertTrue(written.startsWith(configuration), written);

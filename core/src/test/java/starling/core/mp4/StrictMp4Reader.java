@@ -56,7 +56,8 @@ final class StrictMp4Reader {
             boolean isVideo = in.getInt(track.get(0).at + 20) == 1;
             double trackMs = readMedia(track.get(1), isVideo, isVideo ? video : audio);
             assertEquals(Math.ceil(trackMs), in.getLong(track.get(0).at + 28));
-            int largest = video.stream().mapToInt(sample -> sample.entry().width() * sample.entry().height()).max().orElse(0);
+            int largest = video.stream().mapToInt(sample -> sample.entry().width() * sample.entry().height()).max()
+                    .orElse(0);
             int pixels = in.getChar(track.get(0).at + 88) * in.getChar(track.get(0).at + 92);
             assertTrue(!isVideo || pixels >= largest, "the track is smaller than a frame");
             assertTrue(trackMs <= durationMs, "a track is longer than the file");
@@ -135,7 +136,8 @@ final class StrictMp4Reader {
     private List<Mp4File.Entry> entries(Box stsd, boolean video) {
         List<Mp4File.Entry> entries = new ArrayList<>();
         for (Box entry : boxes(stsd.at + 8, stsd.end, video ? "[a-z0-9 ]+" : "Opus")) {
-            Box setup = boxes(entry.at + (video ? 78 : 28), entry.end, CONFIGURATIONS.get(entry.type) + (video ? " pasp" : ""))
+            Box setup = boxes(entry.at + (video ? 78 : 28), entry.end,
+                    CONFIGURATIONS.get(entry.type) + (video ? " pasp" : ""))
                     .get(0);
             entries.add(new Mp4File.Entry(entries.size() + 1, entry.type, video ? in.getShort(entry.at + 24) : 0,
                     video ? in.getShort(entry.at + 26) : 0, HexFormat.of().formatHex(file, setup.at, setup.end)));

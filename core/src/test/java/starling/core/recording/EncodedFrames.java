@@ -48,7 +48,8 @@ public final class EncodedFrames {
         String size = WIDTH + "x" + HEIGHT;
         String options = "aud=1:scenecut=0:bframes=3:b-adapt=0";
         return codec == Codec.H264
-                ? annexB(picture(size, "h264", "-c:v", "libx264", "-preset", "superfast", "-x264-params", options), H264_DELIMITER)
+                ? annexB(picture(size, "h264", "-c:v", "libx264", "-preset", "superfast", "-x264-params", options),
+                        H264_DELIMITER)
                 : annexB(picture(size, "hevc", "-c:v", "libx265", "-preset", "ultrafast", "-x265-params",
                         options + ":repeat-headers=1:pools=none:log-level=error"), H265_DELIMITER);
     }

@@ -60,7 +60,8 @@ class PlaybackTimingTest {
         }
         muxer.finish(13_000);
 
-        ShortBuffer samples = ByteBuffer.wrap(FFMPEG.run("-v", "warning", "-i", save(file), "-ac", "1", "-f", "s16le", "-").bytes())
+        ShortBuffer samples = ByteBuffer
+                .wrap(FFMPEG.run("-v", "warning", "-i", save(file), "-ac", "1", "-f", "s16le", "-").bytes())
                 .order(ByteOrder.LITTLE_ENDIAN).asShortBuffer();
 
         List<Integer> heardMs = new ArrayList<>();
@@ -88,7 +89,8 @@ class PlaybackTimingTest {
         muxer.addAudio();
         muxer.addVideo(new VideoTrack(codec, EncodedFrames.WIDTH, EncodedFrames.HEIGHT, new byte[0]));
         for (int i = 0; i < frames.size(); i++) {
-            muxer.write(MediaKind.VIDEO, places.get(i) * 40L, places.get(i) % 30 == 0, frames.get(i), 0, frames.get(i).length);
+            muxer.write(MediaKind.VIDEO, places.get(i) * 40L, places.get(i) % 30 == 0, frames.get(i), 0,
+                    frames.get(i).length);
             if (i % 7 == 0) {
                 muxer.flush();
             }
@@ -99,7 +101,8 @@ class PlaybackTimingTest {
         (format.equals("mp4") ? Mp4Repair.repair(crashed) : WebmRepair.repair(crashed)).orElseThrow();
 
         for (MemoryFile each : List.of(file, crashed)) {
-            assertEquals(IntStream.range(0, frames.size()).mapToObj(i -> String.valueOf(40 * i)).toList(), probe(each, "pts"));
+            assertEquals(IntStream.range(0, frames.size()).mapToObj(i -> String.valueOf(40 * i)).toList(),
+                    probe(each, "pts"));
         }
     }
 
@@ -115,7 +118,8 @@ class PlaybackTimingTest {
 
     /** One field of each decoded video frame, in display order. */
     private List<String> probe(MemoryFile media, String field) throws Exception {
-        return FFPROBE.run("-v", "warning", "-select_streams", "v", "-show_entries", "frame=" + field, "-of", "default=nw=1:nk=1",
+        return FFPROBE.run("-v", "warning", "-select_streams", "v", "-show_entries", "frame=" + field, "-of",
+                "default=nw=1:nk=1",
                 save(media)).text().lines().toList();
     }
 

@@ -133,12 +133,14 @@ class SdkContractTest {
     /** The iOS and Android SDKs drop members that they do not know. Of those they keep, {@code current_state} is a free string. */
     @Test
     void shouldGiveMobileAppsTheStateOfEveryModerationEvent() {
-        Member member = connect(SdkDecoder.ANDROID, "sendrecv", "").enters(Overrides.NONE).only(Effect.Open.class).member();
+        Member member = connect(SdkDecoder.ANDROID, "sendrecv", "").enters(Overrides.NONE).only(Effect.Open.class)
+                .member();
         Standing muted = new Standing(Rights.USUAL, Map.of(MediaKind.AUDIO, true, MediaKind.VIDEO, false));
         List<String> events = new ArrayList<>(ModerationNotify.mutes(member, Standing.USUAL, muted, Instant.EPOCH));
         events.addAll(ModerationNotify.mutes(member, muted, Standing.USUAL, Instant.EPOCH));
         List.of(true, false).forEach(locked -> events.add(ModerationNotify.lock(locked, Instant.EPOCH)));
-        List.of(Rights.USUAL, new Rights(false, false, false, true, true), new Rights(false, false, false, false, false))
+        List.of(Rights.USUAL, new Rights(false, false, false, true, true),
+                new Rights(false, false, false, false, false))
                 .forEach(rights -> events.add(ModerationNotify.rights(member, rights, Instant.EPOCH)));
 
         assertEquals(

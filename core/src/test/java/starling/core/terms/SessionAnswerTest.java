@@ -21,7 +21,8 @@ class SessionAnswerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", " \n", "{}", "[]", "[ ]\n", "{\"trial_max_connections\":null}", "{\"recording\":false}"})
+    @ValueSource(strings = {"", " \n", "{}", "[]", "[ ]\n", "{\"trial_max_connections\":null}",
+            "{\"recording\":false}"})
     void shouldBeContentWithAnAnswerThatSaysNothing(String body) {
         assertEquals(new SessionAnswer(SessionTerms.NONE, Optional.empty(), "", List.of()), read(body));
     }

@@ -24,7 +24,8 @@ public record WebmFile(long durationMs, List<Track> tracks, List<Cluster> cluste
 
     /** Those that were sent, without the silence in the gaps. */
     public List<Frame> frames(int track) {
-        return clusters.stream().flatMap(cluster -> cluster.frames().stream()).filter(frame -> frame.track() == track && !frame.isSilence())
+        return clusters.stream().flatMap(cluster -> cluster.frames().stream())
+                .filter(frame -> frame.track() == track && !frame.isSilence())
                 .toList();
     }
 }

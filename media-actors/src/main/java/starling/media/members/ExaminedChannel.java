@@ -36,13 +36,17 @@ public record ExaminedChannel(int members, List<Examined> listed, List<RelayLoss
                 .limit(MAX_LISTED).toList();
         Predicate<Finding> apart = finding -> finding.trouble() == Trouble.B_FRAMES;
         return new ExaminedChannel(all.size(),
-                worst.stream().map(one -> new Examined(one.connection(), one.findings().stream().filter(apart.negate()).toList())).toList(),
+                worst.stream()
+                        .map(one -> new Examined(one.connection(),
+                                one.findings().stream().filter(apart.negate()).toList()))
+                        .toList(),
                 relay, worst.stream().flatMap(one -> one.findings().stream()).filter(apart).toList());
     }
 
     /** All findings of a listed member. */
     public List<Finding> findingsOf(Examined member) {
         return Stream.concat(member.findings().stream(),
-                bFrames.stream().filter(finding -> finding.connection().equals(member.connection().connection()))).toList();
+                bFrames.stream().filter(finding -> finding.connection().equals(member.connection().connection())))
+                .toList();
     }
 }

@@ -41,7 +41,8 @@ final class MediaWriter implements EndedFile {
      * @param source tells which tracks the connection has
      * @param mostSeconds so long it gets; 0: nobody knows
      */
-    MediaWriter(String name, ObjectNode begun, long beginNanos, TappedFrames source, RecordingFormat format, int mostSeconds,
+    MediaWriter(String name, ObjectNode begun, long beginNanos, TappedFrames source, RecordingFormat format,
+            int mostSeconds,
             WorkFile file) {
         this.name = name;
         this.begun = begun;

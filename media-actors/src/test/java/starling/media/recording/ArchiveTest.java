@@ -329,7 +329,8 @@ class ArchiveTest {
         sender.hasAudio = false;
         sender.hasVideo = false;
         node.pass(500);
-        sender.send(MediaKind.VIDEO, true, HexFormat.of().parseHex("78000b6764001eacd940a02ff970000268ce0003658801"), node.nanos());
+        sender.send(MediaKind.VIDEO, true, HexFormat.of().parseHex("78000b6764001eacd940a02ff970000268ce0003658801"),
+                node.nanos());
         for (int aheadMs : new int[]{-80, 40, -80, -80, 40, -80, -80}) {
             node.pass(40);
             sender.skip(aheadMs);

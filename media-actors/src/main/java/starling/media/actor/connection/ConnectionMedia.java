@@ -287,7 +287,8 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
 
     private boolean isHandedOver() {
         return connect == null && restart == null && lose == null && block == null && want == null && limitVideo == null
-                && restrict == null && spare == null && negotiate == null && probe == null && messages.isEmpty() && !close;
+                && restrict == null && spare == null && negotiate == null && probe == null && messages.isEmpty()
+                && !close;
     }
 
     private boolean begin(Effect.Connect answered) {

@@ -160,8 +160,10 @@ final class FlowWatch {
         state |= bFrames ? SentState.B_FRAMES : 0;
         if (bFrames && !bFramesLogged) {
             bFramesLogged = true;
-            LOG.warn("B-FRAMES | channel_id={} connection_id={} sends {} with B-frames, which WebRTC receivers play jerkily or not at all:"
-                    + " turn B-frames off in the encoder (OBS: B-frames 0; FFmpeg: -bf 0)", session.channel(), session.id(),
+            LOG.warn(
+                    "B-FRAMES | channel_id={} connection_id={} sends {} with B-frames, which WebRTC receivers play jerkily or not at all:"
+                            + " turn B-frames off in the encoder (OBS: B-frames 0; FFmpeg: -bf 0)",
+                    session.channel(), session.id(),
                     in.track().codec());
         }
         memory.add(meter.slot, second, state, lostPercent, kbps, in.pulse().take());

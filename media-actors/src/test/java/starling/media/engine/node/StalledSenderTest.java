@@ -68,7 +68,8 @@ class StalledSenderTest {
         player.session().orders().probe(List.of(video(first), video(second)), playerNode.nowNanos());
         send(second, 200);
 
-        assertEquals(List.of("stalled " + first.id, "active " + second.id), player.senderEvents.stream().distinct().toList());
+        assertEquals(List.of("stalled " + first.id, "active " + second.id),
+                player.senderEvents.stream().distinct().toList());
     }
 
     /** Another node first gets a replay of the stalled sender's last frames. */
