@@ -3,6 +3,7 @@ package starling.api;
 import java.io.PrintStream;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Optional;
 import starling.api.start.Arguments;
 import starling.api.start.NodeStart;
@@ -25,6 +26,7 @@ public final class Main {
 
     /** Runs until the process is told to end. */
     public static void main(String[] args) {
+        Locale.setDefault(Locale.ROOT); // for the libraries; our own code names its locale
         Optional<RunningProcess> running = Optional.empty();
         try {
             running = new Main(System.out, new EventLoopNodeStart()).start(args);

@@ -42,6 +42,7 @@ public final class CertificateWatch implements AutoCloseable {
         this.server = server;
         add(ClientTls.WEBHOOKS, settings.webhooks().tls());
         add(ClientTls.AUDIO_STREAMING, settings.audioStreaming().tls());
+        add("invitation_jwks_tls_verify_cacert_file", settings.invitations().jwksCaFile());
         add("archive_upload_cacert_file", settings.recording().upload().flatMap(UploadSettings::caCertificates));
     }
 

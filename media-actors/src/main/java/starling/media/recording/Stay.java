@@ -1,6 +1,7 @@
 package starling.media.recording;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -41,7 +42,7 @@ record Stay(String connection, int moves) {
     }
 
     static String index(int number) {
-        return String.format("%04d", number);
+        return String.format(Locale.ROOT, "%04d", number);
     }
 
     /** How the names of split files begin; their index follows. */
