@@ -52,7 +52,7 @@ class ApiTokenTest {
         servers = HttpServers
                 .bind(new FakeNode(kit.system()), settings, "2026.1.0", new WebhookCounters(), () -> LogCounts.NONE,
                         List::of, () -> UploadCounts.NONE,
-                        () -> null)
+                        () -> null, List::of)
                 .toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
 
