@@ -13,6 +13,8 @@ final class TrackClock {
     private static final long SUDDEN_NANOS = 1_000_000_000L;
     /** Reports that suddenly differ by this much show a timestamp jump or a pause that RTP time skipped. Drift is far slower. */
     private static final long JUMP_NANOS = 100_000_000L;
+    /** Late frames whose delay shrinks by this much while they wait are a backlog. The delay of a replaced track stays the same. */
+    private static final long DRAINED_NANOS = 200_000_000L;
     /** No frame was captured so long before it came, nor after it, whatever the sender says. */
     private static final long MAX_WAY_NANOS = 10_000_000_000L;
     /** So far a frame is moved against the one before: so much, or this part of the time between them if that is more. */
@@ -74,7 +76,8 @@ final class TrackClock {
     void place(Frame frame) {
         boolean isReported = isReported(frame);
         boolean isSudden = placed && isSudden(frame);
-        boolean isOfFormerClock = isReported && isPossible(frame, offset);
+        boolean isBacklog = leastLag > offset && lag(frame) - leastLag > DRAINED_NANOS;
+        boolean isOfFormerClock = (isReported || isBacklog) && isPossible(frame, offset);
         if (reported.isKnown() && isPossible(frame, reported.nanos()) && (isReported || !isSudden)) {
             follow(frame);
         } else if (!placed || isSudden && !isOfFormerClock) {

@@ -136,6 +136,19 @@ class TrackClockTest {
         assertEquals(20 + DELAY, heldUp.timeNanos / 1e6, 0.01);
     }
 
+    /** As over TCP after a stall of 4 s. Moving these frames to their arrival would make the later ones overlap, and drop their audio. */
+    @Test
+    void shouldKeepTheTimeOfABacklogThatDrainsSlowly() {
+        report(0, DELAY);
+        place(0, DELAY);
+        Frame heldUp = frame(20, 4_000);
+        frame(2_420, 6_000);
+
+        clock.place(heldUp);
+
+        assertEquals(20 + DELAY, heldUp.timeNanos / 1e6, 0.01);
+    }
+
     private Frame frame(long captured, long arrival) {
         Frame frame = new Frame(MediaKind.AUDIO);
         clock.onFrame(frame, rtp(captured), arrival * MILLIS);
