@@ -101,6 +101,15 @@ class IdentityTokensTest {
         assertResult(expected, Tokens.rs256("a", USER + claims + "}"));
     }
 
+    @ParameterizedTest
+    @CsvSource(quoteCharacter = '"', value = {"custom:, 'custom:channel_id':null", "app.s_, 'app':{'s_channel_id':null}"})
+    void shouldNotOpenTheCommonChannelsForAPrefixedChannelThatIsNull(String prefix, String claim) throws Exception {
+        auth = Invitations.before(new Webhook(), settings(keysFile("b HS256 " + SECRET) + SCOPE
+                + "invitation_channels = *\ninvitation_claim_prefix = " + prefix));
+
+        assertResult("INVALID channel_id", Tokens.signed(USER + "'aud':'app'," + claim + "}"));
+    }
+
     @Test
     void shouldRequireTheSettingsForAnIssuerOrAudienceExceptWithOlderKeyLines() throws Exception {
         String file = keysFile("a RS256 " + Tokens.pem(RSA) + "b HS256 " + SECRET);
