@@ -91,10 +91,15 @@ class CertificateWatchTest {
                 archive_upload_access_key_id = identity
                 archive_upload_secret_access_key = secret-key
                 archive_upload_cacert_file = FILE
+                invitation_jwks_url = https://127.0.0.1/jwks
+                invitation_jwks_tls_verify_cacert_file = FILE
+                invitation_issuer = issuer
+                invitation_audience = audience
                 """)) {
             assertEquals(List.of(), check(watch, day(2)));
             assertEquals(List.of("CERTIFICATE-EXPIRING webhook_tls_verify_cacert_file",
                     "CERTIFICATE-EXPIRING audio_streaming_tls_verify_cacert_file",
+                    "CERTIFICATE-EXPIRING invitation_jwks_tls_verify_cacert_file",
                     "CERTIFICATE-EXPIRING archive_upload_cacert_file"),
                     check(watch, day(80)));
         }
