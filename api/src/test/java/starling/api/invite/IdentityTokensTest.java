@@ -102,7 +102,8 @@ class IdentityTokensTest {
     }
 
     @ParameterizedTest
-    @CsvSource(quoteCharacter = '"', value = {"custom:, 'custom:channel_id':null", "app.s_, 'app':{'s_channel_id':null}"})
+    @CsvSource(quoteCharacter = '"', value = {"custom:, 'custom:channel_id':null",
+            "app.s_, 'app':{'s_channel_id':null}"})
     void shouldNotOpenTheCommonChannelsForAPrefixedChannelThatIsNull(String prefix, String claim) throws Exception {
         auth = Invitations.before(new Webhook(), settings(keysFile("b HS256 " + SECRET) + SCOPE
                 + "invitation_channels = *\ninvitation_claim_prefix = " + prefix));

@@ -107,7 +107,8 @@ class UploadCredentialsTest {
 
         write("id", "");
         Files.delete(directory.resolve("token"));
-        assertTrue(bucket.lists("") && bucket.lists(""));
+        assertTrue(bucket.lists(""));
+        assertTrue(bucket.lists(""));
         assertEquals(2, log.of("UPLOAD-KEYS").size());
         assertEquals(List.of(), roleRequests);
     }

@@ -29,7 +29,7 @@ class BFrameTimingTest {
         for (int i = 0; i < timestamps.size(); i++) {
             byte[] payload = i == 0 ? KEY_FRAME : DELTA_FRAME;
             frames.onPacket(MediaKind.VIDEO, i, 90 * timestamps.get(i) & 0xFFFF_FFFFL, true, payload, 0, payload.length,
-                    40 * i * MILLIS);
+                    40L * i * MILLIS);
         }
         frames.finish();
 

@@ -2,6 +2,7 @@ package starling.core.recording;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.nio.ByteBuffer;
@@ -98,7 +99,7 @@ class PlaybackTimingTest {
         muxer.flush();
         MemoryFile crashed = MemoryFile.of(file.toBytes());
         muxer.finish(frames.size() * 40L);
-        (format.equals("mp4") ? Mp4Repair.repair(crashed) : WebmRepair.repair(crashed)).orElseThrow();
+        assertTrue((format.equals("mp4") ? Mp4Repair.repair(crashed) : WebmRepair.repair(crashed)).isPresent());
 
         for (MemoryFile each : List.of(file, crashed)) {
             assertEquals(IntStream.range(0, frames.size()).mapToObj(i -> String.valueOf(40 * i)).toList(),

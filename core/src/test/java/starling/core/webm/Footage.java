@@ -51,7 +51,7 @@ record Footage(List<Take> takes) {
         int audioDelay = random.nextInt(1_000);
         int videoDelay = random.nextInt(1_000);
         List<Long> arrivals = new ArrayList<>();
-        for (long t = 20 * random.nextInt(3); t < durationMs; t += random.nextInt(100) == 0
+        for (long t = 20L * random.nextInt(3); t < durationMs; t += random.nextInt(100) == 0
                 ? 20 + 20 * random.nextInt(2_000)
                 : 20) {
             byte[] packet = bytes(random, 1 + random.nextInt(150));

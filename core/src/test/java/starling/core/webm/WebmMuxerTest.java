@@ -255,7 +255,7 @@ class WebmMuxerTest {
         muxer.addAudio();
         byte[] large = new byte[1 << 20];
         for (int i = 0; i < 3; i++) {
-            muxer.write(MediaKind.AUDIO, 10 * i, false, large, 0, large.length / 4);
+            muxer.write(MediaKind.AUDIO, 10L * i, false, large, 0, large.length / 4);
         }
         assertTrue(muxer.heldBytes() > large.length * 3 / 4);
 
