@@ -36,7 +36,11 @@ final class UploadReader {
     /** Consoles show the address of a bucket with its name in the path, where it would be twice. */
     private URI endpoint(String bucket) throws InvalidSettingException {
         URI endpoint = conf.get(SettingKeys.ARCHIVE_UPLOAD_ENDPOINT);
-        if (endpoint.getRawQuery() != null || endpoint.getRawPath().replaceAll("/+$", "").endsWith("/" + bucket)) {
+        String path = endpoint.getRawPath().replaceAll("/+$", "") + "/";
+        // Supabase's /storage/v1/s3 is the path of the API, also for a bucket named storage.
+        boolean namesBucket = path.endsWith("/" + bucket + "/")
+                || (path.startsWith("/" + bucket + "/") && !path.endsWith("/s3/"));
+        if (endpoint.getRawQuery() != null || namesBucket) {
             throw conf.contradiction(SettingKeys.ARCHIVE_UPLOAD_ENDPOINT, "the URL of the S3 API without a query and"
                     + " without the bucket, whose name belongs into archive_upload_bucket");
         }

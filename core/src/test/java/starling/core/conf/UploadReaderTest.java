@@ -48,6 +48,7 @@ class UploadReaderTest {
     @CsvSource({"bucket, s3://calls, without s3://", "endpoint, 127.0.0.1:9000, http or https URL",
             "endpoint, http://127.0.0.1:9000/calls, belongs into archive_upload_bucket", "prefix, /a, calls/tokyo",
             "prefix, a/../b, calls/tokyo", "region, eu central, eu-central-1",
+            "endpoint, http://127.0.0.1:9000/calls/tokyo, belongs into archive_upload_bucket",
             "endpoint, http://127.0.0.1:9000/s3/calls/, belongs into archive_upload_bucket",
             "credentials, instance, no archive_upload_access_key_id", "credentials, role, web_identity",
             "kms_key_id, alias/calls, archive_upload_encryption = aws:kms",
