@@ -192,7 +192,7 @@ public final class FakeControl implements NodeControl {
                                 new LoopHistogram.Observed(List.of(5L, 0L, 2L, 0L, 0L, 0L, 0L, 1L), 13.5)),
                         List.of(new RelayPeerStats("node-02@127.0.0.2", new RelayPeerStats.Sent(1, 2, 5, 9),
                                 new RelayPeerStats.Received(3, 4, 6, 7, 8, 10)))),
-                new AuthPort.Counts(20, 5, 3), new RecordingCounts(1 << 20, 12, 34, 2),
+                new AuthPort.Counts(20, 5, 3), new RecordingCounts(1 << 20, 12, 34, 2, 1),
                 new StreamingCounts(6, 1, 900, 40, 18, 2));
     }
 

@@ -16,6 +16,7 @@ import starling.api.upload.UploadQueue;
 import starling.api.webhook.WebhookCounters;
 import starling.cluster.NodeControl;
 import starling.cluster.drain.NodeDrain;
+import starling.media.port.RecordingCounts;
 
 /**
  * Takes this node out of service, for {@code scripts/starling drain}. Our own operations, so they are of our own service;
@@ -75,12 +76,15 @@ record DrainCalls(NodeControl node, WebhookCounters webhooks, UploadQueue upload
 
     /** Each stage feeds the next, so reading them in this order misses nothing. Without a bucket, recordings stay here anyway. */
     private void putWaiting(ObjectNode waiting) {
-        int unfinished = uploads.pending().isPresent() ? node.statistics().recording().unfinished() : 0;
+        RecordingCounts recorded = uploads.pending().isPresent() ? node.statistics().recording() : RecordingCounts.NONE;
         UploadQueue.Pending pending = uploads.pending().orElse(new UploadQueue.Pending(0, true, ""));
-        waiting.put("recordings", unfinished).put("uploads", pending.files()).put("scanning", !pending.scanned())
-                .put("webhooks", webhooks.undelivered());
+        waiting.put("recordings", recorded.unfinished()).put("uploads", pending.files() + recorded.stranded())
+                .put("scanning", !pending.scanned()).put("webhooks", webhooks.undelivered());
         if (!pending.failure().isEmpty()) {
             waiting.put("upload_failure", pending.failure());
+        } else if (recorded.stranded() > 0 && pending.files() == 0) {
+            waiting.put("upload_failure", "a recording could not be finished, see ARCHIVE-UNFINISHED in sora.jsonl"
+                    + " (expected: a writable archive_dir with free space, then a restart)");
         }
     }
 }

@@ -109,6 +109,11 @@ final class Progress {
         }
     }
 
+    /** A drain gives up on a failure, but would wait for ever without one. */
+    void crashed(RuntimeException defect) {
+        lastFailure = defect.toString();
+    }
+
     void failed(Path what, IOException failure) {
         if (Thread.currentThread().isInterrupted()) {
             return; // the node stops

@@ -108,11 +108,12 @@ public final class Uploads implements NodeEvents, UploadQueue, AutoCloseable {
         }
     }
 
-    private static Uploader.Next round(Uploader uploader) {
+    private Uploader.Next round(Uploader uploader) {
         try {
             return uploader.round();
         } catch (RuntimeException e) {
             LOG.error("uploading goes on after a defect; please report this", e);
+            progress.crashed(e);
             return new Uploader.Next(AFTER_DEFECT, AFTER_DEFECT);
         }
     }

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import starling.api.FakeChannels;
 import starling.api.FakeControl;
 import starling.api.upload.UploadCounts;
+import starling.api.upload.UploadQueue;
 import starling.api.webhook.WebhookCounters;
 import starling.cluster.ClusterNode;
 import starling.cluster.ClusterOperations;
@@ -172,6 +173,27 @@ class ClusterOperationsTest {
                 call("Starling_20261123.GetDrain", null));
         assertEquals("{'draining':false,'closing':false,'mode':'normal'," + left,
                 call("Starling_20261123.CancelDrain", null));
+    }
+
+    @Test
+    void shouldCountARecordingThatCouldNotBeFinishedAsAFailedUpload() {
+        UploadQueue idle = new UploadQueue() {
+            @Override
+            public UploadCounts counts() {
+                return UploadCounts.NONE;
+            }
+
+            @Override
+            public Optional<Pending> pending() {
+                return Optional.of(new Pending(0, true, ""));
+            }
+        };
+        String waiting = new TargetDispatcher(new DrainCalls(control, new WebhookCounters(), idle).all())
+                .call("Starling_20261123.GetDrain", Optional.empty()).toCompletableFuture().join().body()
+                .path("waiting").toString();
+
+        assertTrue(waiting.startsWith("{\"recordings\":2,\"uploads\":1,") && waiting.contains("ARCHIVE-UNFINISHED"),
+                waiting);
     }
 
     private String call(String target, String body) {

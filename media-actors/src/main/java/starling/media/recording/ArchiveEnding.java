@@ -59,6 +59,9 @@ final class ArchiveEnding {
             work.run();
         } catch (IOException | RuntimeException e) {
             failed = true;
+            if (!unfinished) {
+                news.stranded().incrementAndGet();
+            }
             unfinished = true;
             ArchiveMetadata.about(LOG.atError(), begun).log(
                     "ARCHIVE-UNFINISHED | connection_id={} in {}: what was written is there, and finished when a node begins"

@@ -25,6 +25,7 @@ final class LeftRecordings {
     private final Executor files;
     private final Consumer<NodeRecording> finished;
     private final Queue<Work> work = new ArrayDeque<>();
+    private volatile boolean working;
 
     private interface Work {
         void run() throws IOException;
@@ -36,6 +37,11 @@ final class LeftRecordings {
         this.news = news;
         this.files = files;
         this.finished = finished;
+    }
+
+    /** Any thread. */
+    boolean isWorking() {
+        return working;
     }
 
     /** Looks for them, and begins with the first. */
@@ -56,6 +62,7 @@ final class LeftRecordings {
 
     private void next() {
         Work first = work.poll();
+        working = first != null;
         if (first != null) {
             attempt(first);
             files.execute(this::next);

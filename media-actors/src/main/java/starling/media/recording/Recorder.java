@@ -132,7 +132,7 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
 
     /** Any thread. */
     public RecordingCounts counts() {
-        return memory.counts(unfinished.get());
+        return memory.counts(unfinished.get() + (left.isWorking() ? 1 : 0), news.stranded().get());
     }
 
     /** Reports are written together with what these nodes have to say. */

@@ -29,8 +29,9 @@ final class RecordingMemory {
         return new RecordingMemory(TapPages.ofHeap(heapBytes), heapBytes / HEAP_PART);
     }
 
-    RecordingCounts counts(int unfinished) {
-        return new RecordingCounts(pages.heldBytes() + frames.held(), packets.sum(), pictures.sum(), unfinished);
+    RecordingCounts counts(int unfinished, int stranded) {
+        return new RecordingCounts(pages.heldBytes() + frames.held(), packets.sum(), pictures.sum(), unfinished,
+                stranded);
     }
 
     /** Recorder's thread: whether something was lost. */

@@ -116,6 +116,7 @@ class RecorderTroubleTest {
         close();
         assertEquals(List.of("archive.started", "archive.failed", "recording.report"), node.types());
         assertFalse(node.event("recording.report").path("file_written").asBoolean());
+        assertEquals(1, node.recorder.counts().stranded(), "a drain must not pass over it");
         node.recorder.close();
 
         TestRecorder next = new TestRecorder(directory);
@@ -123,6 +124,7 @@ class RecorderTroubleTest {
         next.turn();
 
         assertEquals(List.of("archive.available", "recording.report"), next.types());
+        assertEquals(0, next.recorder.counts().stranded() + next.recorder.counts().unfinished());
         assertEquals(6_000, whole(sender).lastMs(RecordedMedia.AUDIO), 2_000);
     }
 
