@@ -113,7 +113,7 @@ class SessionWebhookTest {
     @Test
     void shouldRefuseTheFirstClientIfThereIsNoUsableAnswer() throws Exception {
         refused(500, "{}");
-        refused(200, "[]");
+        refused(200, "[1]");
         refused(200, "{\"trial_max_connections\":\"two\"}");
         receiver.hangs();
         assertEquals("close 4490 SESSION-WEBHOOK-ERROR", connect("room").next());

@@ -188,7 +188,8 @@ class CatalogueTest {
                             .matches("no value|longer or deeper than allowed|line [0-9]+[:,] [a-zA-Z0-9 -]{1,20}"),
                     reason.toString());
         }
-        for (JsonNode other : List.of(JSON.nullNode(), JSON.numberNode(1), JSON.textNode("a"), JSON.arrayNode())) {
+        for (JsonNode other : List.of(JSON.booleanNode(false), JSON.numberNode(1), JSON.textNode("a"),
+                JSON.arrayNode().add(1))) {
             assertEquals("400 InvalidJSON",
                     error(catalogue.answer(target, Optional.of(bytes(other.toString())))), other.toString());
         }
