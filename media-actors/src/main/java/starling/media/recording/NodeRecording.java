@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import starling.core.id.ChannelId;
@@ -226,7 +227,7 @@ final class NodeRecording {
      *
      * @param news who hears of the report; null: another node writes it
      */
-    void close(Instant end, RecordingNews news) {
+    void close(Instant end, @Nullable RecordingNews news) {
         if (news != null && !reported && !report(end, news)) {
             return; // a later process may be able to
         }
