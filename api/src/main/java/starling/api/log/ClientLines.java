@@ -1,10 +1,10 @@
 package starling.api.log;
 
 import java.net.InetAddress;
-import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import starling.core.limit.SharedRate;
@@ -30,12 +30,13 @@ public final class ClientLines {
      * @param what is written, for the operator
      * @param mibPerMinute of it
      * @param nanoClock monotonic time
+     * @param random decides which addresses share a budget for a minute
      */
-    public ClientLines(String what, int mibPerMinute, LongSupplier nanoClock) {
+    public ClientLines(String what, int mibPerMinute, LongSupplier nanoClock, RandomGenerator random) {
         this.what = what;
         this.maxKib = mibPerMinute << 10;
         this.nanoClock = nanoClock;
-        this.rate = new SharedRate(maxKib, MINUTE_NANOS, new SplittableRandom());
+        this.rate = new SharedRate(maxKib, MINUTE_NANOS, random);
     }
 
     /** Whether a client's line, or several at once, may be written. */

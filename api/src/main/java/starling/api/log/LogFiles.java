@@ -107,7 +107,7 @@ public final class LogFiles implements AutoCloseable {
      * @param mibPerMinute of it
      */
     public ClientLines budget(String what, int mibPerMinute) {
-        ClientLines budget = new ClientLines(what, mibPerMinute, System::nanoTime);
+        ClientLines budget = new ClientLines(what, mibPerMinute, System::nanoTime, new SplittableRandom());
         budgets.add(budget);
         return budget;
     }

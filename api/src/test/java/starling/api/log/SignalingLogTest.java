@@ -15,6 +15,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -35,8 +36,8 @@ class SignalingLogTest {
 
     private final LogWriter writer = new LogWriter();
     private long nanos;
-    private final ClientLines strangers = new ClientLines("strangers", 1, () -> nanos);
-    private final ClientLines members = new ClientLines("members", 1, () -> nanos);
+    private final ClientLines strangers = new ClientLines("strangers", 1, () -> nanos, new Random(1));
+    private final ClientLines members = new ClientLines("members", 1, () -> nanos, new Random(1));
 
     private final ConnectionNames names = new ConnectionNames();
 

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -58,7 +59,7 @@ class AuthQuestionsTest {
             AuthWebhook webhook = new AuthWebhook(Optional.of(receiver.url()), client,
                     new WebhookSource("", "", ""), InstantSource.system(),
                     new AuthLog(line -> true, line -> true, Optional.empty(), InstantSource.system()),
-                    new ClientLines("lines", 1, System::nanoTime), false);
+                    new ClientLines("lines", 1, System::nanoTime, new Random(1)), false);
             List<CompletableFuture<AuthVerdict>> strangers = new ArrayList<>();
             for (int i = 0; i < 2 * PLACES; i++) {
                 strangers.add(ask(webhook, STRANGER));

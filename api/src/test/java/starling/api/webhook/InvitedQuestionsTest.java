@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -48,7 +49,7 @@ class InvitedQuestionsTest {
         webhook = new AuthWebhook(Optional.of(receiver.url()), client, new WebhookSource("", "", ""),
                 InstantSource.system(),
                 new AuthLog(line -> true, errors::add, Optional.empty(), InstantSource.system()),
-                new ClientLines("lines", 1, System::nanoTime), false);
+                new ClientLines("lines", 1, System::nanoTime, new Random(1)), false);
     }
 
     @AfterEach

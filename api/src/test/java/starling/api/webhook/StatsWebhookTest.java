@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -76,7 +77,7 @@ class StatsWebhookTest {
             return lines.add(read(line));
         };
         webhook = new StatsWebhook(new WebhookSource("label", "node-01@127.0.0.1", "2026.1.0"), url.isPresent(),
-                delivery, writes ? Optional.of(log) : Optional.empty(), new ClientLines("rtc_stats.jsonl", 1, () -> 0));
+                delivery, writes ? Optional.of(log) : Optional.empty(), new ClientLines("rtc_stats.jsonl", 1, () -> 0, new Random(1)));
     }
 
     private static void await(CountDownLatch latch) {
