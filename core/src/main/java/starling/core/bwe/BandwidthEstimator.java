@@ -142,6 +142,11 @@ public final class BandwidthEstimator {
                 : blind.isFull();
     }
 
+    /** Whether the delay has grown in the last two seconds. Unlike {@link #isCongested}, random loss does not cause that. */
+    public boolean isQueueing(long nowNanos) {
+        return measured.isQueueing(micros(nowNanos));
+    }
+
     /** The probe for which packets are to be sent now; 0 = none. */
     public int probe() {
         return probeBytes > 0 ? probing : 0;

@@ -10,6 +10,7 @@ final class FeedbackRate {
     /** More arrives than leaves: the queue gets shorter, whatever the trend still says. */
     private static final double DRAINING = 1.05;
 
+    private static final long QUEUEING = 2_000_000;
     private static final long SILENCE = 3_000_000;
     private static final long FADE_INTERVAL = 1_000_000;
     private static final double FADE = 0.8;
@@ -27,6 +28,7 @@ final class FeedbackRate {
     private final LossLimit lossLimit = new LossLimit();
     private long roundTrip = 100_000;
     private boolean heldUp;
+    private long overuseAt = Long.MIN_VALUE / 2;
     private boolean started;
     /** Up to here reports have told. */
     private long reported;
@@ -56,6 +58,10 @@ final class FeedbackRate {
     /** Whether what is sent now is too much, not only what could be sent. */
     boolean isCongested(long now) {
         return heldUp || now - STRAINED >= delay.strainedSince();
+    }
+
+    boolean isQueueing(long now) {
+        return now - overuseAt < QUEUEING;
     }
 
     void onRoundTrip(long micros) {
@@ -152,6 +158,7 @@ final class FeedbackRate {
             ackedKbps = Math.min(acked.ackedBps(), acked.sentBps()) / 1e3;
             use = settled && acked.ackedBps() <= DRAINING * acked.sentBps() ? use : LinkUse.UNDER;
         }
+        overuseAt = use == LinkUse.OVER ? now : overuseAt;
         boolean strained = use == LinkUse.OVER || heldUp || loss.share() > LossLimit.HIGH;
         delay.note(use == LinkUse.NORMAL && !strained, strained && settled, now);
         double proven = plan.onReport(reported, strained, now);

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import starling.core.media.MediaOptions.SenderRed;
 import starling.core.member.RecordingFormat;
 import starling.core.member.SpeechTerms;
 import starling.core.settings.AddressRange;
@@ -144,6 +145,21 @@ final class SettingKeys {
             "false",
             "Receivers whose line does not carry every picture get fewer of those without simulcast, the first in"
                     + " any case, until there is room again. Clients are not told: such a picture stands still.");
+    static final SettingKey<Boolean> AUDIO_NACK = key("audio_nack", SettingTypes.bool(), "true",
+            "Lost audio packets are retransmitted, from senders and to receivers.");
+    static final SettingKey<Boolean> AUDIO_RED_TO_RECEIVERS = key("audio_red_to_receivers", SettingTypes.bool(), "true",
+            "While a receiver loses audio, each packet to it repeats up to three earlier ones (RED).");
+    static final SettingKey<SenderRed> AUDIO_RED_FROM_SENDERS = key("audio_red_from_senders",
+            SettingTypes.choice(SenderRed.class), "on_loss",
+            "When senders add RED, which doubles their audio. on_loss asks for it by a re-offer while their uplink loses packets.");
+    static final SettingKey<Integer> AUDIO_FEC_MAX_RECEIVERS = key("audio_fec_max_receivers",
+            SettingTypes.integer(0, 100), "8",
+            "A sender with at most so many receivers is asked for in-band FEC while a receiver without RED loses audio."
+                    + " FEC lowers the quality a little for all of them. 0 = never.");
+    static final SettingKey<Boolean> RTP_HDREXT_ABS_CAPTURE_TIME = key("rtp_hdrext_abs_capture_time",
+            SettingTypes.bool(), "true", "Receivers learn when audio and video were captured.");
+    static final SettingKey<Boolean> RTP_HDREXT_PLAYOUT_DELAY = key("rtp_hdrext_playout_delay", SettingTypes.bool(),
+            "true", "The auth webhook and invitations may set a receiver's playout delay.");
     static final SettingKey<Duration> DIAGNOSIS_HISTORY = key("diagnosis_history",
             SettingTypes.interval(Duration.ofMinutes(1), HOUR), "10 min",
             "How far back scripts/starling why knows each second of a call that goes on. A connection takes 24 KB at most for"

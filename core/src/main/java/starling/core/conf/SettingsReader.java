@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import starling.core.media.Codec;
+import starling.core.media.MediaOptions;
 import starling.core.member.ConnectRules;
 import starling.core.member.MemberNames;
 import starling.core.member.RecordingTerms;
@@ -28,7 +29,6 @@ import starling.core.settings.ClusterSettings;
 import starling.core.settings.EventWebhookSettings;
 import starling.core.settings.ForwardingSettings;
 import starling.core.settings.IpLiteral;
-import starling.core.settings.InvitationSettings;
 import starling.core.settings.JournalSettings;
 import starling.core.settings.LogSettings;
 import starling.core.settings.MediaSettings;
@@ -111,12 +111,8 @@ public final class SettingsReader {
                 new LogSettings(conf.get(SettingKeys.RTC_STATS_LOG), conf.get(SettingKeys.LOG_ROTATE_MAX_SIZE),
                         conf.get(SettingKeys.LOG_ROTATE_DAILY), conf.get(SettingKeys.LOG_ROTATE_MAX_BACKUPS)),
                 new ApiReadSettings(conf.find(SettingKeys.API_READ_NETWORKS).orElse(List.of())),
-                new CaptureSettings(conf.get(SettingKeys.CAPTURE_DECRYPTED)), audioStreaming(), invitations(),
+                new CaptureSettings(conf.get(SettingKeys.CAPTURE_DECRYPTED)), audioStreaming(), InvitationReader.read(conf),
                 conf.find(SettingKeys.CALL_PAGE).orElse(conf.get(SettingKeys.DEVTOOLS)));
-    }
-
-    private InvitationSettings invitations() throws InvalidSettingException {
-        return InvitationReader.read(conf);
     }
 
     private AudioStreamingSettings audioStreaming() throws InvalidSettingException {
@@ -210,7 +206,7 @@ public final class SettingsReader {
     private void parts() {
         for (Part part : List.<Part>of(this::network, this::media, this::signaling, this::cluster, this::journal,
                 this::webhooks, this::eventWebhook, this::tls, new UploadReader(conf)::read, this::ports,
-                this::audioStreaming, this::invitations)) {
+                this::audioStreaming, () -> InvitationReader.read(conf))) {
             try {
                 part.read();
             } catch (InvalidSettingException e) {
@@ -275,7 +271,7 @@ public final class SettingsReader {
                         conf.get(SettingKeys.SENDER_MAX_PACKET_RATE),
                         conf.get(SettingKeys.STOP_UNWATCHED_ENCODINGS), conf.get(SettingKeys.ADAPT_TO_RECEIVERS),
                         conf.get(SettingKeys.WEAKEST_RECEIVER_MIN_BIT_RATE),
-                        conf.get(SettingKeys.PAUSE_VIDEO_ON_THIN_LINES)),
+                        conf.get(SettingKeys.PAUSE_VIDEO_ON_THIN_LINES), conf.get(SettingKeys.AUDIO_FEC_MAX_RECEIVERS)),
                 Optional.of(turnTcp()), conf.get(SettingKeys.DIAGNOSIS_HISTORY));
     }
 
@@ -310,7 +306,10 @@ public final class SettingsReader {
                 new SpotlightSettings(conf.get(SettingKeys.DEFAULT_SPOTLIGHT_NUMBER),
                         SimulcastTerms.wanted(conf.get(SettingKeys.DEFAULT_SPOTLIGHT_FOCUS_RID)),
                         SimulcastTerms.wanted(conf.get(SettingKeys.DEFAULT_SPOTLIGHT_UNFOCUS_RID)),
-                        conf.get(SettingKeys.SPOTLIGHT_FOCUS_DELAY)));
+                        conf.get(SettingKeys.SPOTLIGHT_FOCUS_DELAY)),
+                new MediaOptions(conf.get(SettingKeys.AUDIO_NACK), conf.get(SettingKeys.AUDIO_RED_TO_RECEIVERS),
+                        conf.get(SettingKeys.AUDIO_RED_FROM_SENDERS), conf.get(SettingKeys.RTP_HDREXT_ABS_CAPTURE_TIME), Optional.empty()),
+                conf.get(SettingKeys.RTP_HDREXT_PLAYOUT_DELAY));
         ConnectRules connect = new ConnectRules(conf.get(SettingKeys.SIGNALING_BUNDLE_ID),
                 conf.get(SettingKeys.SIGNALING_METADATA_MAX_BYTES), conf.get(SettingKeys.SIGNALING_VP9_PARAMS),
                 conf.get(SettingKeys.SIGNALING_AV1_PARAMS), conf.get(SettingKeys.SIGNALING_H264_PARAMS),

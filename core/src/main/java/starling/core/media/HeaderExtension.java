@@ -13,7 +13,10 @@ public enum HeaderExtension {
     DEPENDENCY_DESCRIPTOR(6,
             "https://aomediacodec.github.io/av1-rtp-spec/#dependency-descriptor-rtp-header-extension", true), //
     RTP_STREAM_ID(7, "urn:ietf:params:rtp-hdrext:sdes:rtp-stream-id", false), //
-    REPAIRED_RTP_STREAM_ID(8, "urn:ietf:params:rtp-hdrext:sdes:repaired-rtp-stream-id", false);
+    REPAIRED_RTP_STREAM_ID(8, "urn:ietf:params:rtp-hdrext:sdes:repaired-rtp-stream-id", false), //
+    /** Forwarded unchanged: our sender reports carry the original sender's clock, so receivers need no further offset. */
+    ABS_CAPTURE_TIME(9, "http://www.webrtc.org/experiments/rtp-hdrext/abs-capture-time", true), //
+    PLAYOUT_DELAY(10, "http://www.webrtc.org/experiments/rtp-hdrext/playout-delay", false);
 
     private final int id;
     private final String uri;

@@ -14,13 +14,14 @@ import java.util.List;
  * @param extensionBits accepted header extensions, see {@link HeaderExtension#bit()}
  * @param rids of its simulcast encodings as the client writes them into packets, the smallest picture first; empty without simulcast
  * @param parameterSets those that the client has told; they are not meant for simulcast
+ * @param redPayloadType under which it may send redundant audio (RFC 2198); 0: none
  */
 public record ReceiveTrack(String mid, Codec codec, RtpStream media, RtpStream rtx, RtcpFeedback feedback,
-        long maxBitrateBps, int extensionBits, List<String> rids, ParameterSets parameterSets) {
-    /** Without parameter sets. */
+        long maxBitrateBps, int extensionBits, List<String> rids, ParameterSets parameterSets, int redPayloadType) {
+    /** Without parameter sets and RED. */
     public ReceiveTrack(String mid, Codec codec, RtpStream media, RtpStream rtx, RtcpFeedback feedback,
             long maxBitrateBps, int extensionBits, List<String> rids) {
-        this(mid, codec, media, rtx, feedback, maxBitrateBps, extensionBits, rids, ParameterSets.NONE);
+        this(mid, codec, media, rtx, feedback, maxBitrateBps, extensionBits, rids, ParameterSets.NONE, 0);
     }
 
     /** The same without simulcast. */

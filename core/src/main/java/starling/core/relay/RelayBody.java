@@ -22,7 +22,8 @@ import starling.core.media.TrackKey;
  * STATE        handle, highest number (48 bits, all ones: none), and with REPORT: NTP time, RTP time, age in nanoseconds;
  *              its flags tell the track's encodings, too: how many (2 bits), which of them are sent (3 bits), and
  *              PICTURES_KEPT
- * LIMIT        handle, what the lines of the receivers there carry of it, kbit/s (24 bits, 0: enough)
+ * LIMIT        handle, what the lines of the receivers there carry of it, kbit/s (24 bits, 0: enough); for audio, their
+ *              loss in percent, which older nodes ignore
  * RATES        handle, what each of the track's encodings takes, kbit/s (3 times 24 bits)
  * MESSAGES     an SCTP packet (RFC 9260) of what clients say to each other
  * </pre>

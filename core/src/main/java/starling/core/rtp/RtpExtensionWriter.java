@@ -7,6 +7,9 @@ import starling.core.buffer.BigEndian;
  * {@link #begin}, any number of {@link #add}, {@link #finish}. Reusable, not thread safe.
  */
 public final class RtpExtensionWriter {
+    /** How much {@link #prepend} adds. */
+    public static final int PREPENDED = 8;
+
     private byte[] bytes = new byte[0];
     private int packet;
     private int block;
@@ -42,6 +45,36 @@ public final class RtpExtensionWriter {
         RtpExtensions.putUnsigned(bytes, at, value, size);
         at += size;
         return this;
+    }
+
+    /**
+     * Adds an element to a finished packet by moving its header towards the front: the packet then begins {@value #PREPENDED} bytes earlier, and
+     * its payload stays where it is.
+     *
+     * @param size 1..3 bytes
+     */
+    public static void prepend(byte[] b, int off, int id, int value, int size) {
+        int fixed = RtpHeader.FIXED_SIZE + 4 * (b[off] & 0x0F);
+        int to = off - PREPENDED;
+        int at = to + fixed + 4;
+        boolean twoByte = false;
+        if (RtpHeader.hasExtensions(b, off)) {
+            System.arraycopy(b, off, b, to, fixed + 4);
+            BigEndian.put16(b, at - 2, BigEndian.u16(b, at - 2) + PREPENDED / 4);
+            BigEndian.put32(b, at + 4, 0);
+            twoByte = BigEndian.u16(b, at - 4) != RtpExtensions.ONE_BYTE_PROFILE;
+        } else {
+            System.arraycopy(b, off, b, to, fixed);
+            RtpHeader.setExtensionBit(b, to, true);
+            BigEndian.put16(b, at - 4, RtpExtensions.ONE_BYTE_PROFILE);
+            BigEndian.put16(b, at - 2, 1);
+        }
+        BigEndian.put32(b, at, 0);
+        if (twoByte) {
+            b[at++] = (byte) id;
+        }
+        b[at] = (byte) (twoByte ? size : id << 4 | size - 1);
+        RtpExtensions.putUnsigned(b, at + 1, value, size);
     }
 
     /** Pads the block and sets the X bit; returns the position where the payload begins. */

@@ -56,6 +56,8 @@ final class AnswerBuilder {
             int repair = offered.said.rtxPayloadType(payloadType);
             formats.append(' ').append(payloadType).append(repair < 0 ? "" : " " + repair);
         }
+        int red = section.plays().isEmpty() ? 0 : section.plays().get(0).redPayloadType();
+        formats.append(red > 0 ? " " + red : "");
         line("m=" + offered.kind.text() + " 9 " + offered.section.protocol() + formats);
         line("c=IN IP4 0.0.0.0");
         if (offered.kind == MediaKind.VIDEO && section.plays().isEmpty()) {
@@ -78,6 +80,9 @@ final class AnswerBuilder {
         }
         section.extensions().forEach((extension, id) -> line("a=extmap:" + id + " " + extension.uri()));
         section.payloadTypes().forEach(payloadType -> codec(section, payloadType));
+        if (red > 0) {
+            OfferBuilder.redundancy(red, section.payloadType()).forEach(this::line);
+        }
         encodings(section.encodings());
         if (!section.plays().isEmpty()) {
             PlayedSection.lines(section.plays()).forEach(this::line);

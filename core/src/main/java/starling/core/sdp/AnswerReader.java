@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import starling.core.media.MediaKind;
 import starling.core.media.NegotiatedMedia;
+import starling.core.media.ParameterSets;
 import starling.core.media.ReceiveTrack;
 import starling.core.media.RemoteTransport;
 import starling.core.media.RtcpFeedback;
@@ -109,10 +110,14 @@ final class AnswerReader {
         RtpStream media = new RtpStream(pair.media(), single ? theirs.ssrc() : -1);
         boolean repaired = pair.rtx() >= 0 && theirs.rtxPayloadType(accepted) >= 0;
         RtpStream rtx = repaired ? new RtpStream(pair.rtx(), single ? theirs.rtxSsrc() : -1) : RtpStream.NONE;
-        RtcpFeedback feedback = new RtcpFeedback(theirs.hasFeedback(accepted, "nack"),
+        boolean audio = section.kind == MediaKind.AUDIO;
+        section.acceptsRed = audio && theirs.redPayloadType(accepted) > 0;
+        // libwebrtc answers audio NACKs, but leaves them out of its answer.
+        boolean nack = audio ? own.options().audioNack() : theirs.hasFeedback(accepted, "nack");
+        RtcpFeedback feedback = new RtcpFeedback(nack,
                 theirs.hasFeedback(accepted, "transport-cc"), theirs.hasFeedback(accepted, "goog-remb"));
         return Optional.of(new ReceiveTrack(section.mid, format.codec(), media, rtx, feedback,
-                section.kind == MediaKind.VIDEO ? own.videoBitRateKbps() * 1000L : 0, theirs.extensionBits(), rids));
+                section.kind == MediaKind.VIDEO ? own.videoBitRateKbps() * 1000L : 0, theirs.extensionBits(), rids, ParameterSets.NONE, section.acceptsRed ? payloadTypes.red(pair.media()) : 0));
     }
 
     /** Of the encodings that the client sends. The C SDK tells them at the end of its answer, whichever section that is. */
@@ -133,7 +138,7 @@ final class AnswerReader {
         int repair = section.rtxSsrc >= 0 ? theirs.rtxPayloadType(payloadType) : -1;
         RtpStream rtx = repair >= 0 ? new RtpStream(repair, section.rtxSsrc) : RtpStream.NONE;
         return Optional.of(new SendTrack(section.source, section.mid, section.format().codec(), media, rtx,
-                theirs.hasFeedback(payloadType, "nack"), theirs.extensionBits()));
+                theirs.hasFeedback(payloadType, "nack"), theirs.extensionBits()).with(own.options(), theirs.redPayloadType(payloadType)));
     }
 
     private int payloadType(Section section, ClientSection theirs) {

@@ -14,6 +14,7 @@ import starling.core.media.ExtensionIds;
 import starling.core.media.HeaderExtension;
 import starling.core.media.LocalTransport;
 import starling.core.media.MediaKind;
+import starling.core.media.MediaOptions;
 import starling.core.media.NegotiatedMedia;
 import starling.core.media.ReceiveTrack;
 import starling.core.media.RemoteTransport;
@@ -128,7 +129,7 @@ public final class ClientOffer {
             OfferedEncodings encodings = own.encodings().isEmpty() || !section.encodings().areSeveral()
                     ? OfferedEncodings.NONE
                     : section.encodings();
-            Map<HeaderExtension, Integer> extensions = agree(section, wanted(codec.get(), encodings), ids);
+            Map<HeaderExtension, Integer> extensions = agree(section, wanted(codec.get(), encodings, own.options()), ids);
             answered.add(new AnsweredSection(section, format, payloadType, extensions, encodings));
         }
         List<ReceiveTrack> receives = answered.stream().filter(section -> section.format().isPresent())
@@ -152,11 +153,11 @@ public final class ClientOffer {
             if (codecs.isEmpty()) {
                 return Optional.empty();
             }
-            Map<HeaderExtension, Integer> extensions = agree(section, PlayedSection.wanted(section.kind), ids);
+            Map<HeaderExtension, Integer> extensions = agree(section, PlayedSection.wanted(section.kind, own.options()), ids);
             boolean wanted = section.kind == MediaKind.AUDIO ? own.receivesAudio() : own.receivesVideo();
             answered.add(new AnsweredSection(section, Optional.empty(), section.payloadType(codecs.get(0)), extensions,
                     OfferedEncodings.NONE,
-                    wanted ? PlayedSection.tracks(section, codecs, extensions.keySet(), player) : List.of()));
+                    wanted ? PlayedSection.tracks(section, codecs, extensions.keySet(), player, own.options()) : List.of()));
         }
         return Optional.of(new PlayerAnswer(AnswerBuilder.build(answered, bundled, transport.roles(), own, local),
                 transport, answered.stream().flatMap(section -> section.plays().stream()).toList(),
@@ -181,9 +182,12 @@ public final class ClientOffer {
                 || ids.containsKey(one.getKey()) && !ids.get(one.getKey()).equals(one.getValue());
     }
 
-    private static Set<HeaderExtension> wanted(Codec codec, OfferedEncodings encodings) {
+    private static Set<HeaderExtension> wanted(Codec codec, OfferedEncodings encodings, MediaOptions options) {
         Set<HeaderExtension> wanted = EnumSet.of(HeaderExtension.MID, HeaderExtension.ABS_SEND_TIME,
                 HeaderExtension.TRANSPORT_CC);
+        if (options.absCaptureTime()) {
+            wanted.add(HeaderExtension.ABS_CAPTURE_TIME);
+        }
         if (codec.kind() == MediaKind.AUDIO) {
             wanted.add(HeaderExtension.AUDIO_LEVEL);
         } else if (encodings.areSeveral()) {
@@ -211,6 +215,6 @@ public final class ClientOffer {
                 section.offered().kind == MediaKind.VIDEO ? own.videoBitRateKbps() * 1000L : 0, bits,
                 section.encodings().forwarded(),
                 SpropParameters.read(section.format().orElseThrow().codec(),
-                        section.offered().parameters(payloadType)));
+                        section.offered().parameters(payloadType)), 0);
     }
 }

@@ -85,6 +85,19 @@ final class ClientSection {
         return -1;
     }
 
+    /** The payload type of RED (RFC 2198) that carries this one of Opus; 0 if there is none. */
+    int redPayloadType(int opus) {
+        for (String map : section.attributes().all("rtpmap")) {
+            String[] words = Words.split(map, 2);
+            if (words.length == 2 && words[1].strip().equalsIgnoreCase("red/48000/2")
+                    && section.formats().contains(words[0])
+                    && section.attributes().all("fmtp").contains(words[0] + " " + opus + "/" + opus)) {
+                return Math.max(0, Decimal.parse(words[0], 127));
+            }
+        }
+        return 0;
+    }
+
     /** Those of an {@code a=fmtp} in a form in which each is found by {@code ";name=value;"}. */
     static String comparable(String parameters) {
         return ";" + parameters.replace(" ", "").toLowerCase(Locale.ROOT) + ";";

@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import starling.core.ice.IceCredentials;
 import starling.core.media.LocalTransport;
 import starling.core.media.MediaKind;
+import starling.core.media.MediaOptions.SenderRed;
 import starling.core.media.ReceiveTrack;
 import starling.core.media.RemoteTransport;
 import starling.core.media.TrackKey;
@@ -31,6 +32,7 @@ public final class Negotiation {
         this.payloadTypes = new PayloadTypes(own.formats());
         this.plan = new SectionPlan(own, payloadTypes, random);
         this.sessionId = random.nextLong() >>> 2;
+        protectAudio(false);
     }
 
     /** Goes on from what another node has negotiated. */
@@ -69,6 +71,16 @@ public final class Negotiation {
         return plan.pause(tracks);
     }
 
+    /**
+     * The client is to add redundancy to its audio as far as the settings say so; true if that needs an offer.
+     *
+     * @param lossy whether its uplink loses packets
+     */
+    public boolean protectAudio(boolean lossy) {
+        SenderRed when = own.options().redFromSender();
+        return plan.preferRed(when == SenderRed.ALWAYS || when == SenderRed.ON_LOSS && lossy);
+    }
+
     /** With the next offer ICE begins anew (RFC 8839 section 4.4.3): these are the server's credentials from then on. */
     public void restartIce(IceCredentials next) {
         transport = transport.named(next);
@@ -86,6 +98,7 @@ public final class Negotiation {
      */
     public String offerTowards(LocalTransport there) {
         restartIce(there.ice());
+        plan.preferRed(false); // an older node would drop RED
         return offer(transport.behind(there));
     }
 

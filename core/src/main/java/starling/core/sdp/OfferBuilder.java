@@ -13,6 +13,7 @@ import starling.core.media.Codec;
 import starling.core.media.HeaderExtension;
 import starling.core.media.LocalTransport;
 import starling.core.media.MediaKind;
+import starling.core.media.MediaOptions.SenderRed;
 
 /** Writes offers: one BUNDLE, rtcp-mux, ICE and fingerprint on session level (RFC 8829; {@code docs/signaling.md}, "SDP"). */
 final class OfferBuilder {
@@ -98,6 +99,10 @@ final class OfferBuilder {
                 formats.append(' ').append(pair.rtx());
             }
         }
+        int red = red(section);
+        if (red > 0) {
+            formats.insert(section.prefersRed ? 0 : formats.length(), " " + red);
+        }
         line("m=" + section.kind.text() + (stopped ? " 0" : " 9") + " UDP/TLS/RTP/SAVPF" + formats);
         line("c=IN IP4 0.0.0.0");
         if (section.use == Section.Use.OWN && section.kind == MediaKind.VIDEO) {
@@ -115,11 +120,27 @@ final class OfferBuilder {
             line("a=extmap:" + extension.id() + " " + extension.uri());
         }
         section.formats.forEach(format -> codec(format, section.use == Section.Use.OWN));
+        if (red > 0) {
+            redundancy(red, pair(section.format()).media()).forEach(this::line);
+        }
         if (section.use == Section.Use.REMOTE) {
             track(section);
         } else if (isSimulcast(section)) {
             encodings();
         }
+    }
+
+    /** The payload type of RED in a section; 0: it is not offered there. */
+    private int red(Section section) {
+        boolean offered = section.use == Section.Use.OWN
+                ? own.options().redFromSender() != SenderRed.NEVER
+                : section.use == Section.Use.REMOTE && own.options().redToReceiver();
+        return offered && section.kind == MediaKind.AUDIO ? payloadTypes.red(pair(section.format()).media()) : 0;
+    }
+
+    /** RFC 2198 section 5. */
+    static List<String> redundancy(int red, int opus) {
+        return List.of("a=rtpmap:" + red + " red/48000/2", "a=fmtp:" + red + " " + opus + "/" + opus);
     }
 
     /**
@@ -146,6 +167,9 @@ final class OfferBuilder {
             line("a=rtcp-fb:" + payloadType + " transport-cc");
         }
         if (!video) {
+            if (this.own.options().audioNack()) {
+                line("a=rtcp-fb:" + payloadType + " nack");
+            }
             return;
         }
         line("a=rtcp-fb:" + payloadType + " goog-remb");
@@ -211,6 +235,13 @@ final class OfferBuilder {
         }
         if (section.use == Section.Use.OWN || section.kind == MediaKind.VIDEO) {
             extensions.add(HeaderExtension.TRANSPORT_CC);
+        }
+        boolean receives = section.use == Section.Use.REMOTE;
+        if (own.options().absCaptureTime() && (receives || section.use == Section.Use.OWN)) {
+            extensions.add(HeaderExtension.ABS_CAPTURE_TIME);
+        }
+        if (own.options().playoutDelay().isPresent() && receives && section.kind == MediaKind.VIDEO) {
+            extensions.add(HeaderExtension.PLAYOUT_DELAY);
         }
         if (isSimulcast(section)) {
             extensions.add(HeaderExtension.RTP_STREAM_ID);

@@ -2,6 +2,7 @@ package starling.core.sdp;
 
 import java.util.List;
 import starling.core.media.MediaKind;
+import starling.core.media.MediaOptions;
 
 /**
  * What one client's first offer is made of.
@@ -12,12 +13,20 @@ import starling.core.media.MediaKind;
  * @param videoBitRateKbps what it may send as video at most, kbit/s
  * @param dataChannels whether it gets a section for them
  * @param encodings in which it sends its video, the smallest first; empty without simulcast
+ * @param options further features that it is offered
  */
 public record OwnMedia(List<CodecFormat> formats, boolean receivesAudio, boolean receivesVideo, int videoBitRateKbps,
-        boolean dataChannels, List<OfferedEncoding> encodings) {
+        boolean dataChannels, List<OfferedEncoding> encodings, MediaOptions options) {
     public OwnMedia {
         formats = List.copyOf(formats);
         encodings = List.copyOf(encodings);
+        options = options == null ? MediaOptions.NONE : options; // from an older node, which has offered none
+    }
+
+    /** Without optional features. */
+    public OwnMedia(List<CodecFormat> formats, boolean receivesAudio, boolean receivesVideo, int videoBitRateKbps,
+            boolean dataChannels, List<OfferedEncoding> encodings) {
+        this(formats, receivesAudio, receivesVideo, videoBitRateKbps, dataChannels, encodings, MediaOptions.NONE);
     }
 
     /** Without data channels and simulcast. */
@@ -44,6 +53,6 @@ public record OwnMedia(List<CodecFormat> formats, boolean receivesAudio, boolean
                 ? this
                 : new OwnMedia(formats.stream()
                         .map(format -> format.codec().kind() == MediaKind.VIDEO ? format.startingAt(start) : format)
-                        .toList(), receivesAudio, receivesVideo, videoBitRateKbps, dataChannels, encodings);
+                        .toList(), receivesAudio, receivesVideo, videoBitRateKbps, dataChannels, encodings, options);
     }
 }

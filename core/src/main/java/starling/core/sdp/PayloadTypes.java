@@ -16,7 +16,10 @@ import starling.core.media.MediaKind;
  */
 final class PayloadTypes {
     /** Free ones of the dynamic range, then of the range RFC 3551 leaves unassigned; 64..95 would look like RTCP. */
-    private static final int[][] RANGES = {{98, 108}, {110, 119}, {35, 63}};
+    private static final int[][] RANGES = {{98, 108}, {110, 119}, {35, 61}};
+    /** For RED of the usual Opus, and of the only other one that a connection can have. */
+    private static final int RED = 63;
+    private static final int OTHER_RED = 62;
     /** Of clients that only receive, as long as nobody's odd formats need others. */
     private static final Map<CodecFormat, Pair> STANDARD = Map.copyOf(new PayloadTypes().pairs);
 
@@ -81,6 +84,12 @@ final class PayloadTypes {
         pairs = pairs == STANDARD ? new HashMap<>(pairs) : pairs;
         pairs.put(format, drawn);
         return Optional.of(drawn);
+    }
+
+    /** The payload type of RED for that of Opus; 0 if an older node has given it to a codec. */
+    int red(int opus) {
+        int red = opus == usual(Codec.OPUS).media() ? RED : OTHER_RED;
+        return isGiven(red) ? 0 : red;
     }
 
     private static Pair usual(Codec codec) {

@@ -8,6 +8,7 @@ import starling.core.id.ConnectionId;
 import starling.core.media.Codec;
 import starling.core.media.HeaderExtension;
 import starling.core.media.MediaKind;
+import starling.core.media.MediaOptions;
 import starling.core.media.RtpStream;
 import starling.core.media.SendTrack;
 import starling.core.media.TrackKey;
@@ -22,14 +23,22 @@ final class PlayedSection {
      * The header extensions that it may get. Not the dependency descriptor: its numbers would not go on where a sender of another codec came in
      * between, and clients do without it.
      */
-    static Set<HeaderExtension> wanted(MediaKind kind) {
-        return EnumSet.of(kind == MediaKind.AUDIO ? HeaderExtension.AUDIO_LEVEL : HeaderExtension.TRANSPORT_CC);
+    static Set<HeaderExtension> wanted(MediaKind kind, MediaOptions options) {
+        Set<HeaderExtension> wanted = EnumSet.of(kind == MediaKind.AUDIO ? HeaderExtension.AUDIO_LEVEL : HeaderExtension.TRANSPORT_CC);
+        if (options.absCaptureTime()) {
+            wanted.add(HeaderExtension.ABS_CAPTURE_TIME);
+        }
+        if (kind == MediaKind.VIDEO && options.playoutDelay().isPresent()) {
+            wanted.add(HeaderExtension.PLAYOUT_DELAY);
+        }
+        return wanted;
     }
 
     /** @param extensions that were accepted */
     static List<SendTrack> tracks(OfferedSection section, List<Codec> codecs, Set<HeaderExtension> extensions,
-            ConnectionId player) {
-        return codecs.stream().map(codec -> track(section, codec, extensions, player)).toList();
+            ConnectionId player, MediaOptions options) {
+        return codecs.stream().map(codec -> track(section, codec, extensions, player))
+                .map(track -> track.with(options, section.said.redPayloadType(track.media().payloadType()))).toList();
     }
 
     private static SendTrack track(OfferedSection section, Codec codec, Set<HeaderExtension> extensions,

@@ -41,6 +41,9 @@ final class Section {
     long rtxSsrc;
     /** Own only: the client is to send nothing for a while. */
     boolean paused;
+    /** Own audio only: the client has accepted RED; RED stands before Opus, which makes the client send it. */
+    boolean acceptsRed;
+    boolean prefersRed;
     /**
      * Own only: what it sent before its latest pause, of which an inactive answer says too little. Kept after the pause, as such an answer may
      * come twice.
@@ -58,6 +61,7 @@ final class Section {
     Section(NegotiationState.Use state) {
         this(state.kind().orElse(null), state.mid(), Use.valueOf(state.use()), state.formats(), state.permanent());
         settled = state.settled();
+        acceptsRed = true; // until the next answer shows otherwise
         if (state.track().isPresent()) {
             source = state.track().get().source();
             sourceFormat = state.track().get().format();

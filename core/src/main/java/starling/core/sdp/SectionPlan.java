@@ -123,6 +123,17 @@ final class SectionPlan {
         return changed;
     }
 
+    /** The client is to add redundancy to its audio, or to stop that; true if it must be told. */
+    boolean preferRed(boolean prefers) {
+        boolean changed = false;
+        for (Section section : sections) {
+            boolean now = prefers && section.use == Section.Use.OWN && section.kind == MediaKind.AUDIO;
+            changed |= now != section.prefersRed && section.acceptsRed;
+            section.prefersRed = now;
+        }
+        return changed;
+    }
+
     /** The client does not take this track: not offered again while it stays as it is. */
     void refuse(Section section) {
         refused.put(section.source, section.sourceFormat);

@@ -40,6 +40,7 @@ final class Renegotiation {
     private List<ReceiveTrack> offeredPause = List.of();
     private List<ReceiveTrack> answeredPause = List.of();
     private boolean changed;
+    private boolean lossyUplink;
     /** Of the server, which the client is to be told. */
     private Optional<IceCredentials> next = Optional.empty();
     /** Those of the outstanding offer, if they are others than before. */
@@ -106,6 +107,13 @@ final class Renegotiation {
         schedule(nowNanos);
     }
 
+    /** The client's audio needs redundancy, or no longer does. */
+    void onLossyUplink(boolean lossy, long nowNanos) {
+        lossyUplink = lossy;
+        changed = true;
+        schedule(nowNanos);
+    }
+
     /** An offer that could have stayed unanswered now holds up the next one. */
     private void needAnswer(long nowNanos) {
         if (outstanding) {
@@ -146,7 +154,7 @@ final class Renegotiation {
     Optional<Effect> stay(long nowNanos) {
         Optional<Effect> back = relocation == null ? Optional.empty() : relocation.callBack();
         relocation = null;
-        changed |= !paused.isEmpty();
+        changed = true; // the offer towards the other node has ended pauses and RED
         schedule(nowNanos);
         return back;
     }
@@ -229,6 +237,7 @@ final class Renegotiation {
         if (relocation != null) {
             return Optional.of(offerTowards(relocation.offer(), nowNanos));
         }
+        due |= negotiation.protectAudio(lossyUplink);
         if (next.isPresent()) {
             negotiation.restartIce(next.get());
             offered = next;

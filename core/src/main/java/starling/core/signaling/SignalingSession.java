@@ -288,6 +288,15 @@ public final class SignalingSession extends ClientProtocol implements Movable {
         return List.of();
     }
 
+    /** RED takes a re-offer, which a library that only sends may not know. */
+    @Override
+    public List<Effect> onLossyUplink(boolean lossy, long nowNanos) {
+        if (isAnswered() && (arrival.member().role().receives() || sparing() == Sparing.PAUSE)) {
+            renegotiation.onLossyUplink(lossy, nowNanos);
+        }
+        return List.of();
+    }
+
     /** It stays behind a re-offer that is about to go out. */
     @Override
     public List<Effect> onNotify(String json, long nowNanos) {

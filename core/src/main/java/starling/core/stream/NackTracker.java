@@ -38,6 +38,7 @@ final class NackTracker {
     private final long[] batch = new long[MAX_MISSING];
     private final RoundTrip roundTrip = new RoundTrip(INITIAL_ROUND_TRIP_NANOS);
     private final boolean adaptive;
+    private final boolean urgent;
     private long patienceNanos = REORDER_MILLIS * MILLIS;
     private int size;
     private long nextDeadlineNanos = Long.MAX_VALUE;
@@ -48,6 +49,12 @@ final class NackTracker {
 
     /** @param adaptive retransmissions can be told from late packets, because they come as RTX */
     NackTracker(boolean adaptive) {
+        this(adaptive, false);
+    }
+
+    /** @param urgent asks several times per round trip, as audio cannot wait until a lost request is noticed */
+    NackTracker(boolean adaptive, boolean urgent) {
+        this.urgent = urgent;
         this.adaptive = adaptive;
     }
 
@@ -88,6 +95,12 @@ final class NackTracker {
         if (size == 0) {
             nextDeadlineNanos = Long.MAX_VALUE;
         }
+    }
+
+    /** Whether a packet that arrives now is probably a retransmission: it was first requested about a round trip ago. */
+    boolean isAnswer(long seq, long nowNanos) {
+        int index = Arrays.binarySearch(seqs, 0, size, seq);
+        return index >= 0 && tries[index] > 0 && nowNanos - missingSince[index] - patienceNanos >= roundTrip.nanos() / 2;
     }
 
     /** A key frame began at {@code seq}: giving up what is older needs no new one. */
@@ -183,7 +196,7 @@ final class NackTracker {
     }
 
     private long intervalNanos() {
-        long interval = roundTrip.nanos() + roundTrip.nanos() / 4 + 5 * MILLIS;
+        long interval = (urgent ? 0 : roundTrip.nanos()) + roundTrip.nanos() / 4 + 5 * MILLIS;
         return Math.max(MIN_INTERVAL_NANOS, Math.min(MAX_INTERVAL_NANOS, interval));
     }
 

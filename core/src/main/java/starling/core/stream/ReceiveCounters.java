@@ -7,6 +7,7 @@ public final class ReceiveCounters {
     long rtxPackets;
     long rtxBytes;
     long recovered;
+    long retransmitted;
     long duplicates;
     long tooOld;
     long malformed;
@@ -38,6 +39,11 @@ public final class ReceiveCounters {
     /** Original packets that came as RTX and were missing. */
     public long recovered() {
         return recovered;
+    }
+
+    /** Audio packets that came on request, on the media SSRC. They are not among {@link #packets}. */
+    public long retransmitted() {
+        return retransmitted;
     }
 
     public long duplicates() {

@@ -52,8 +52,11 @@ public final class ReceiveStream {
     private long firstSeq = -1;
 
     private long highestReceived;
+    /** Of the highest packet with media. */
+    private long newestTimestamp;
     private long expectedBefore;
     private long receivedBefore;
+    private int leastFraction;
     private boolean senderReported;
     private long senderReportNtp;
     private long senderReportRtp;
@@ -63,7 +66,7 @@ public final class ReceiveStream {
     public ReceiveStream(ReceiveTrack track, long ssrc) {
         this.track = track;
         this.ssrc = ssrc;
-        this.nacks = new NackTracker(track.rtx().exists());
+        this.nacks = new NackTracker(track.rtx().exists(), track.kind() == MediaKind.AUDIO);
         this.jitter = new Jitter(track.codec().clockRate());
         this.frameOrder = track.codec() == Codec.H264 || track.codec() == Codec.H265 ? new FrameOrder() : null;
     }
@@ -113,7 +116,12 @@ public final class ReceiveStream {
         if (firstSeq < 0) {
             firstSeq = seq;
         }
-        counters.packets++;
+        // Audio has no RTX. Its retransmissions must not hide the loss from the sender and the operator.
+        if (seq < highest && track.kind() == MediaKind.AUDIO && nacks.isAnswer(seq, nowNanos)) {
+            counters.retransmitted++;
+        } else {
+            counters.packets++;
+        }
         counters.bytes += p.length;
         if (seq > highestReceived) {
             highestReceived = seq;
@@ -146,6 +154,35 @@ public final class ReceiveStream {
         return accept(p, seq, highest, true, nowNanos);
     }
 
+    /** Whether a packet of the media SSRC is newer than all before. */
+    public boolean isNewest(PacketBuffer p) {
+        return nearest(p) > window.highest();
+    }
+
+    /** Whether the packet that was sent so many before this one is missing. Those before the stream's first packet are not. */
+    public boolean lacksBefore(PacketBuffer p, int back) {
+        long seq = nearest(p) - back;
+        return firstSeq >= 0 && seq > firstSeq && window.lacks(seq);
+    }
+
+    private long nearest(PacketBuffer p) {
+        return window.highest() + (short) (RtpHeader.sequenceNumber(p.bytes, p.offset) - window.highest());
+    }
+
+    /**
+     * A missing packet, made from a redundant block of a later one. It still counts as lost.
+     *
+     * @return as {@link #onRtp}
+     */
+    public long onRedundant(PacketBuffer p, long nowNanos) {
+        // The number is inferred. If it was that of lost padding, the block repeats a packet that has arrived.
+        if (isNewest(p) && (int) (RtpHeader.timestamp(p.bytes, p.offset) - newestTimestamp) <= 0) {
+            return DUPLICATE;
+        }
+        long highest = window.highest();
+        return accept(p, unwrapper.unwrap(RtpHeader.sequenceNumber(p.bytes, p.offset)), highest, false, nowNanos);
+    }
+
     private long accept(PacketBuffer p, long seq, long highest, boolean retransmitted, long nowNanos) {
         int state = window.add(seq);
         if (state == SequenceWindow.TOO_OLD) {
@@ -173,6 +210,9 @@ public final class ReceiveStream {
             counters.paddingPackets++;
             p.length = 0;
             return seq;
+        }
+        if (seq > highest) {
+            newestTimestamp = RtpHeader.timestamp(p.bytes, p.offset);
         }
         p.keyFrame = track.kind() == MediaKind.VIDEO
                 && KeyFrames.isKeyFrame(track.codec(), p.bytes, RtpHeader.payloadOffset(p.bytes, p.offset), payload);
@@ -226,6 +266,11 @@ public final class ReceiveStream {
         return firstSeq >= 0;
     }
 
+    /** Reports claim at least this loss from now on, which makes an Opus encoder add in-band FEC. */
+    public void reportAtLeast(int lossPercent) {
+        leastFraction = (lossPercent << 8) / 100;
+    }
+
     /** Writes a report block (RFC 3550 6.4.1) about the time since the last one; 0 bytes if nothing was received yet. */
     public int writeReceiverReportBlock(byte[] b, int off, long nowNanos) {
         if (firstSeq < 0) {
@@ -239,7 +284,7 @@ public final class ReceiveStream {
         int fraction = expectedNow <= 0 || lostNow <= 0 ? 0 : (int) Math.min(255, (lostNow << 8) / expectedNow);
         long lastReport = senderReported ? NtpTime.middle(senderReportNtp) : 0;
         long delay = senderReported ? NtpTime.toUnits(nowNanos - senderReportAt) : 0;
-        return ReportBlock.write(b, off, ssrc, fraction, packetsLost(), highestReceived - FIRST_CYCLE, jitter.value(),
+        return ReportBlock.write(b, off, ssrc, Math.max(fraction, leastFraction), packetsLost(), highestReceived - FIRST_CYCLE, jitter.value(),
                 lastReport, delay);
     }
 

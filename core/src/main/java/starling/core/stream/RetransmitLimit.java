@@ -44,10 +44,15 @@ final class RetransmitLimit {
         sentAt[slot] = nowNanos;
     }
 
+    /** Whether the packet was sent late or again before. */
+    boolean remembers(int number) {
+        return numbers.length > 0 && numbers[number & REMEMBERED - 1] == number;
+    }
+
     boolean admit(int number, long roundTripNanos, long nowNanos) {
         int slot = number & REMEMBERED - 1;
         long pause = Math.max(MIN_NANOS, Math.min(MAX_NANOS, roundTripNanos));
-        if (credit == 0 || numbers.length > 0 && numbers[slot] == number && nowNanos - sentAt[slot] < pause) {
+        if (credit == 0 || remembers(number) && nowNanos - sentAt[slot] < pause) {
             return false;
         }
         credit--;

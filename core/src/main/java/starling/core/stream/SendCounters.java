@@ -12,8 +12,15 @@ public final class SendCounters {
     /** At the last receiver report: the numbers used, and how many of them were never sent. */
     long reportedNumbers;
     long neverSent;
+    /** Audio packets that were sent again. Without RTX the receiver reports them as received, which would hide its loss. */
+    long repaired;
+    long reportedRepaired;
+    private long takenPackets;
+    private long takenLosses;
+    /** The first report after a move includes the losses on the nodes before. */
+    private boolean resumed;
     int fractionLost;
-    int remoteLost;
+    private int remoteLost;
     long remoteJitter;
 
     SendCounters() {}
@@ -62,7 +69,33 @@ public final class SendCounters {
      * too, of which receivers cannot tell whose they are.
      */
     public int remoteLost() {
-        return remoteLost;
+        return remoteLost + (int) repaired;
+    }
+
+    /** The packets so far were sent by another node. */
+    void resume() {
+        takenPackets = packets;
+        resumed = true;
+    }
+
+    void onReportedLosses(int lost) {
+        takenLosses += resumed ? lost : 0;
+        resumed = false;
+        remoteLost = lost;
+    }
+
+    /** Returns the growth of {@link #packets} since the last call. */
+    public long takeNewPackets() {
+        long grown = packets - takenPackets;
+        takenPackets = packets;
+        return grown;
+    }
+
+    /** Returns the growth of {@link #remoteLost} since the last call. A report can lower that, which later losses first make up for. */
+    public long takeNewLosses() {
+        long grown = Math.max(0, remoteLost() - takenLosses);
+        takenLosses += grown;
+        return grown;
     }
 
     /** Interarrival jitter in units of the RTP clock, from the last receiver report. */

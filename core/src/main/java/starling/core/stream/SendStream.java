@@ -51,6 +51,8 @@ public final class SendStream {
      */
     private long ownFrom;
     private int rtxSequence;
+    /** Whether the latest {@link #onNack} was the first for its packet. */
+    private boolean firstRequest;
 
     private boolean waited;
     private long waitingSince;
@@ -78,6 +80,7 @@ public final class SendStream {
         pictureIds = state.pictureIds();
         counters.packets = state.packets();
         counters.octets = state.octets();
+        counters.resume();
         counters.reportedNumbers = state.nextSequence() - state.firstSequence();
         counters.neverSent = counters.reportedNumbers - state.packets();
     }
@@ -269,6 +272,11 @@ public final class SendStream {
         waited = false;
     }
 
+    /** The source's number behind the newest packet so far. Requires that one was sent. */
+    public long nextSourceSequence() {
+        return sequence.highest() + 1;
+    }
+
     /** The low 16 bits of the newest outgoing number. */
     public int newestSequence() {
         return (int) (sequence.firstOutgoing() + sequence.used() - 1) & 0xFFFF;
@@ -292,6 +300,7 @@ public final class SendStream {
             counters.nacksUnknown++;
             return -1;
         }
+        firstRequest = !limit.remembers(outgoingSeq & 0xFFFF);
         if (!limit.admit(outgoingSeq & 0xFFFF, reports.roundTripNanos(), nowNanos)) {
             counters.nacksSuppressed++;
             return -1;
@@ -332,6 +341,7 @@ public final class SendStream {
         int length = copy(stored, outgoing, out, outOff);
         counters.retransmittedPackets++;
         counters.retransmittedOctets += length;
+        counters.repaired += firstRequest && !video ? 1 : 0;
         return length;
     }
 
@@ -365,8 +375,10 @@ public final class SendStream {
         long numbers = sequence.used();
         long neverSent = numbers - counters.packets;
         long neverSentShare = 256 * (neverSent - counters.neverSent) / Math.max(1, numbers - counters.reportedNumbers);
-        counters.fractionLost = (int) Math.max(0, ReportBlock.fractionLost(b, blockOff) - neverSentShare);
-        counters.remoteLost = (int) (ReportBlock.cumulativeLost(b, blockOff) - neverSent);
+        long repairedShare = 256 * (counters.repaired - counters.reportedRepaired) / Math.max(1, numbers - counters.reportedNumbers);
+        counters.fractionLost = (int) Math.min(255, Math.max(0, ReportBlock.fractionLost(b, blockOff) - neverSentShare) + repairedShare);
+        counters.reportedRepaired = counters.repaired;
+        counters.onReportedLosses((int) (ReportBlock.cumulativeLost(b, blockOff) - neverSent));
         counters.reportedNumbers = numbers;
         counters.neverSent = neverSent;
         counters.remoteJitter = ReportBlock.jitter(b, blockOff);

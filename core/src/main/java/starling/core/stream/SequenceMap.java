@@ -35,6 +35,11 @@ final class SequenceMap {
         return highest;
     }
 
+    /** The highest source number so far. */
+    long highest() {
+        return highest;
+    }
+
     boolean started() {
         return count > 0;
     }

@@ -32,6 +32,11 @@ final class SequenceWindow {
         return NEW;
     }
 
+    /** Whether {@link #add} would find the number new. */
+    boolean lacks(long seq) {
+        return seq > highest || seq > highest - SIZE && (words[(int) (seq & MASK) >>> 6] & 1L << seq) == 0;
+    }
+
     long highest() {
         return highest;
     }

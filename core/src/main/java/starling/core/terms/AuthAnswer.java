@@ -71,6 +71,9 @@ public record AuthAnswer(AuthVerdict verdict, String problem, List<String> ignor
                     : failed("allowed is false and reason is missing or no text");
         }
         Overrides overrides = overrides(answer);
+        if (overrides.media().playoutDelay().isPresent()) {
+            object.get().remove(PlayoutDelayReader.KEYS); // else they are listed as ignored
+        }
         return answer.problem().map(AuthAnswer::failed)
                 .orElseGet(() -> new AuthAnswer(new AuthVerdict.Allowed(overrides), "",
                         IgnoredItems.of(object.get(), KNOWN, OFF_ANYWAY)));
@@ -128,7 +131,7 @@ public record AuthAnswer(AuthVerdict verdict, String problem, List<String> ignor
         VideoParameters parameters = VideoParameters.read(answer, "video_")
                 .or(video.map(fields -> VideoParameters.read(fields, "")).orElse(VideoParameters.NONE));
         return new MediaOverrides(isOn(answer, "audio"), opus, audioBitRate, isOn(answer, "video"), codec, parameters,
-                videoBitRate);
+                videoBitRate, PlayoutDelayReader.read(answer));
     }
 
     /** Those that do not exist here are left out: an answer made for a newer server lets the client in all the same. */

@@ -1,6 +1,7 @@
 package starling.core.terms;
 
 import starling.core.media.Codec;
+import starling.core.media.MediaOptions;
 import starling.core.media.WantedEncodings;
 import starling.core.member.SimulcastTerms;
 import starling.core.member.SpotlightSettings;
@@ -16,11 +17,13 @@ import starling.core.member.SpotlightSettings;
  * @param simulcastEncoding the largest of others' simulcast encodings that they get, or {@link WantedEncodings#NONE}
  * @param sharesVideoBitRate whether all who send video in a channel share the bit rate
  * @param spotlight of sessions that have one
+ * @param options what they are offered
+ * @param playoutDelay whether the auth webhook may add that to the options
  */
 public record ClientDefaults(int audioBitRate, Codec videoCodec, int videoBitRate, int videoStartBitRate,
         boolean dataChannelSignaling, boolean ignoreDisconnectWebSocket, int simulcastEncoding,
-        boolean sharesVideoBitRate, SpotlightSettings spotlight) {
+        boolean sharesVideoBitRate, SpotlightSettings spotlight, MediaOptions options, boolean playoutDelay) {
     /** The defaults of {@code sora.conf}. */
     public static final ClientDefaults STANDARD = new ClientDefaults(0, Codec.VP9, 500, 600, false, false,
-            SimulcastTerms.STANDARD.wanted(), true, SpotlightSettings.STANDARD);
+            SimulcastTerms.STANDARD.wanted(), true, SpotlightSettings.STANDARD, MediaOptions.STANDARD, true);
 }

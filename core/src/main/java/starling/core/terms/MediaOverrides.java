@@ -2,6 +2,7 @@ package starling.core.terms;
 
 import java.util.Optional;
 import starling.core.media.Codec;
+import starling.core.media.PlayoutDelay;
 import starling.core.member.MediaTerms;
 import starling.core.member.VideoParameters;
 import starling.core.sdp.OpusParameters;
@@ -14,9 +15,9 @@ import starling.core.sdp.OpusParameters;
  */
 record MediaOverrides(Optional<Boolean> audio, Optional<OpusParameters> opus, Optional<Integer> audioBitRate,
         Optional<Boolean> video, Optional<Codec> videoCodec, VideoParameters videoParameters,
-        Optional<Integer> videoBitRate) {
+        Optional<Integer> videoBitRate, Optional<PlayoutDelay> playoutDelay) {
     static final MediaOverrides NONE = new MediaOverrides(Optional.empty(), Optional.empty(), Optional.empty(),
-            Optional.empty(), Optional.empty(), VideoParameters.NONE, Optional.empty());
+            Optional.empty(), Optional.empty(), VideoParameters.NONE, Optional.empty(), Optional.empty());
 
     /** What becomes of what the client asked for. */
     MediaTerms applyTo(MediaTerms asked) {

@@ -44,7 +44,8 @@ public record Terms(ConnectRequest request, Overrides overrides) {
         List<OfferedEncoding> encodings = encodings(member, settings).map(SimulcastEncodings::offered)
                 .orElse(List.of());
         return new OwnMedia(member.formats(), receives && member.audio(), receives && member.video(),
-                request.media().videoBitRate(), member.capabilities().dataChannelSignaling(), encodings);
+                request.media().videoBitRate(), member.capabilities().dataChannelSignaling(), encodings,
+                settings.defaults().options().with(overrides.media().playoutDelay().filter(delay -> settings.defaults().playoutDelay())));
     }
 
     /** What the client may say to others and hear of them; empty if that is nothing. These channels come with those for signaling only. */

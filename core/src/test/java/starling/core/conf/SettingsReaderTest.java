@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import starling.core.media.Codec;
+import starling.core.media.MediaOptions;
 import starling.core.media.WantedEncodings;
 import starling.core.member.MemberNames;
 import starling.core.member.SpotlightSettings;
@@ -495,7 +496,7 @@ class SettingsReaderTest {
         LoadedSettings loaded = SettingsReader.read(text.replace("PREFIX", prefix), "1");
 
         assertEquals(new ClientDefaults(64, Codec.AV1, 900, 600, true, true, 2, false,
-                new SpotlightSettings(3, 2, WantedEncodings.NONE, Duration.ofMillis(500))),
+                new SpotlightSettings(3, 2, WantedEncodings.NONE, Duration.ofMillis(500)), MediaOptions.STANDARD, true),
                 loaded.settings().signaling().defaults());
         assertFalse(loaded.settings().signaling().closeMessage());
         assertTrue(loaded.settings().signaling().messaging());

@@ -36,7 +36,7 @@ class ParameterSupplyTest {
     private static ParameterSupply supply(Codec codec, String payload) {
         return new ParameterSupply(new ReceiveTrack("0", codec, new RtpStream(PT, 7), RtpStream.NONE,
                 new RtcpFeedback(true, false, false), 0, 0, List.of(),
-                new ParameterSets(HexFormat.of().parseHex(payload))));
+                new ParameterSets(HexFormat.of().parseHex(payload)), 0));
     }
 
     /** As the way in does it; notes number, time and payload of what is forwarded. */

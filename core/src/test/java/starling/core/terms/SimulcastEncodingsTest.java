@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import starling.core.media.Codec;
+import starling.core.media.MediaOptions;
 import starling.core.member.ConnectRules;
 import starling.core.member.SimulcastTerms;
 import starling.core.member.SpotlightSettings;
@@ -80,7 +81,7 @@ class SimulcastEncodingsTest {
             String unfocused, boolean sent) {
         ClientDefaults defaults = new ClientDefaults(0, Codec.VP9, 500, 600, false, false, 2, true,
                 new SpotlightSettings(1, SimulcastTerms.wanted(focused), SimulcastTerms.wanted(unfocused),
-                        Duration.ZERO));
+                        Duration.ZERO), MediaOptions.STANDARD, true);
         SignalingSettings settings = new SignalingSettings("1", defaults, ConnectRules.STANDARD, true, false, true,
                 true, KeepAliveSettings.STANDARD, SignalingLimits.STANDARD);
 

@@ -23,8 +23,8 @@ public enum ConnectionCounter {
     RECEIVED_RTP_BYTE_SIZE(Group.RTP, "total_received_rtp_byte_size"), //
     RECEIVED_RTP_PADDING(Group.RTP, "total_received_rtp_padding"), //
     RECEIVED_RTP_PADDING_SIZE(Group.RTP, "total_received_rtp_padding_size"), //
-    /** Never offered, so never received, as the two that follow. */
     RECEIVED_RTP_RED(Group.RTP, "total_received_rtp_red"), //
+    /** Never offered, so never received, as the next one. */
     RECEIVED_RTP_RED_RTX(Group.RTP, "total_received_rtp_red_rtx"), //
     RECEIVED_RTP_RED_ULPFEC(Group.RTP, "total_received_rtp_red_ulpfec"), //
     RECEIVED_RTP_RTX(Group.RTP, "total_received_rtp_rtx"), //
@@ -63,6 +63,7 @@ public enum ConnectionCounter {
     SENT_RTCP_SR(Group.RTP, "total_sent_rtcp_sr"), //
     SENT_RTCP_UNKNOWN(Group.RTP, "total_sent_rtcp_unknown"), //
     SENT_RTCP_XR(Group.RTP, "total_sent_rtcp_xr"), //
+    HDREXT_ABS_CAPTURE_TIME(Group.RTP_HDREXT, "total_received_rtp_hdrext_abs_capture_time"), //
     HDREXT_ABS_SEND_TIME(Group.RTP_HDREXT, "total_received_rtp_hdrext_abs_send_time"), //
     HDREXT_AUDIO_LEVEL(Group.RTP_HDREXT, "total_received_rtp_hdrext_audio_level"), //
     HDREXT_AV1_RTP_SEPC(Group.RTP_HDREXT, "total_received_rtp_hdrext_av1_rtp_sepc"), //
@@ -150,6 +151,17 @@ public enum ConnectionCounter {
     SPOTLIGHT_UNFOCUS_AUDIO_OUT_PACKET(Group.SPOTLIGHT, "total_spotlight_unfocus_audio_out_packet"), //
     /** Those that the others got while it did not have the focus. */
     SPOTLIGHT_UNFOCUS_AUDIO_PUBLISH(Group.SPOTLIGHT, "total_spotlight_unfocus_audio_publish"), //
+    /** The client's audio packets that were lost at the first attempt, and how many of them the node has recovered. */
+    AUDIO_UPLINK_LOST(Group.AUDIO_REPAIR, "total_uplink_lost"), //
+    AUDIO_UPLINK_RECOVERED_BY_NACK(Group.AUDIO_REPAIR, "total_uplink_recovered_by_nack"), //
+    AUDIO_UPLINK_RECOVERED_BY_RED(Group.AUDIO_REPAIR, "total_uplink_recovered_by_red"), //
+    /** Audio packets to the client that were lost at the first attempt, and what the node has sent to repair them. */
+    AUDIO_DOWNLINK_LOST(Group.AUDIO_REPAIR, "total_downlink_lost"), //
+    AUDIO_DOWNLINK_RETRANSMITTED(Group.AUDIO_REPAIR, "total_downlink_retransmitted"), //
+    AUDIO_DOWNLINK_RED_PACKETS(Group.AUDIO_REPAIR, "total_downlink_red_packets"), //
+    AUDIO_DOWNLINK_RED_BYTES(Group.AUDIO_REPAIR, "total_downlink_red_byte_size"), //
+    /** How many earlier packets each packet repeats now. */
+    AUDIO_DOWNLINK_RED_DEPTH(Group.AUDIO_REPAIR, "downlink_red_depth"), //
     /** What the line to the client carries; 0 = unknown, as with the two that follow. */
     ESTIMATE_KBPS(Group.DOWNLINK, "estimate_kbps"), //
     /** What is chosen to go over it. */
@@ -181,6 +193,8 @@ public enum ConnectionCounter {
         SIMULCAST_AUTO,
         /** The client's sound in a channel with spotlight. */
         SPOTLIGHT,
+        /** Lost and repaired audio; our own names. */
+        AUDIO_REPAIR,
         /** The line to the client, as it is now; our own names. */
         DOWNLINK;
 

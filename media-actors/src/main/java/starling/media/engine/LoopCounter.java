@@ -42,6 +42,8 @@ public enum LoopCounter {
     RTP_WITHHELD("RTP packets of senders who are muted or may not send them, dropped"), //
     RTX_RECEIVED("packets recovered by RTX"), //
     RTX_SENT("packets sent again on request"), //
+    AUDIO_RECOVERED("lost audio packets of senders that were recovered by NACK or RED"), //
+    AUDIO_RED_SENT_BYTES("bytes of redundant audio sent to receivers that lose packets"), //
     SENT_PACKETS_EVICTED("times a source's sent packets were forgotten early because the node's memory for them was"
             + " used up"), //
     PICTURES_FORGOTTEN(

@@ -59,6 +59,9 @@ public interface MediaEvents {
     /** The client is to pause these tracks of its own, and no others: see {@link MediaNode#spareUntaken}. */
     default void untaken(List<ReceiveTrack> tracks) {}
 
+    /** The client's uplink loses so much audio that it should add redundancy, or no longer does. */
+    default void lossyUplink(boolean lossy) {}
+
     /** Nothing comes from the sender that a WHEP player is shown. Repeated until that sender is {@linkplain MediaNode#probe probed}. */
     default void senderStalled(ConnectionId sender) {}
 

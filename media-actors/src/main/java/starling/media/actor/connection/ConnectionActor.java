@@ -120,6 +120,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
                 .on(ConnectionMedia.DataChannelsClosed.class, ConnectionActor::onDataChannelsClosed)
                 .on(ConnectionMedia.MessagesUnread.class, ConnectionActor::onMessagesUnread)
                 .on(ConnectionMedia.Untaken.class, ConnectionActor::onUntaken)
+                .on(ConnectionMedia.LossyUplink.class, ConnectionActor::onLossyUplink)
                 .on(ConnectionEffects.Called.class, ConnectionActor::onCalled)
                 .on(ConnectionCommand.PeersChanged.class, ConnectionActor::onPeersChanged)
                 .on(StreamChange.class, ConnectionActor::onStreamChange)
@@ -238,6 +239,10 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
             reporter.unread(message.label());
         }
         return run(protocol.onMessagesUnread(message.label(), now()));
+    }
+
+    private Behavior<ConnectionCommand> onLossyUplink(ConnectionMedia.LossyUplink message) {
+        return run(protocol.onLossyUplink(message.lossy(), now()));
     }
 
     private Behavior<ConnectionCommand> onUntaken(ConnectionMedia.Untaken message) {

@@ -75,6 +75,8 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
 
     record Untaken(List<ReceiveTrack> tracks) implements ConnectionCommand {}
 
+    record LossyUplink(boolean lossy) implements ConnectionCommand {}
+
     record Ended(MediaCloseReason reason) implements ConnectionCommand {}
 
     private final MediaNode media;
@@ -352,6 +354,11 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
     @Override
     public void untaken(List<ReceiveTrack> tracks) {
         owner.tell(new Untaken(tracks));
+    }
+
+    @Override
+    public void lossyUplink(boolean lossy) {
+        owner.tell(new LossyUplink(lossy));
     }
 
     @Override

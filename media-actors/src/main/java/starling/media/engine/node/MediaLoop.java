@@ -26,6 +26,7 @@ import starling.media.engine.messaging.LoopMessages;
 import starling.media.engine.relay.RelayLoop;
 import starling.media.engine.relay.RelayNode;
 import starling.media.engine.route.LoopExchange;
+import starling.media.engine.route.ReceiverFeedback;
 import starling.media.engine.route.SourceTable;
 import starling.media.engine.session.SessionTable;
 import starling.media.engine.wire.BatchingUdpPort;
@@ -75,7 +76,7 @@ final class MediaLoop implements Runnable {
         this.thread = new Thread(this, "media-loop-" + index);
         this.thread.setPriority(Thread.MAX_PRIORITY);
         this.tools = new LoopTools(index, thread, counters, host.newRandom(), this::wakeUp, nowNanos);
-        this.sources = new SourceTable(tools, host.sentPackets(), host.settings().senders().weakestKbps());
+        this.sources = new SourceTable(tools, host.sentPackets(), new ReceiverFeedback(host.settings().senders().weakestKbps(), host.settings().senders().fecMaxReceivers()));
         this.exchange = new LoopExchange(tools, sources, host, host.settings().loops());
         this.sources.fetchFrom(exchange);
         this.streams = new TcpPort(selector, counters);

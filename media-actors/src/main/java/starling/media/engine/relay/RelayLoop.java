@@ -219,7 +219,7 @@ public final class RelayLoop implements SourceTable.Origin {
         } else if (kind == RelayBody.KEY_FRAME) {
             sink.onKeyFrameWanted(nowNanos);
         } else if (kind == RelayBody.LIMIT) {
-            sink.onLimit(RelayBody.rate(b, body, 0));
+            sink.onFeedback(RelayBody.rate(b, body, 0));
         } else {
             tools.counters().increment(LoopCounter.RELAY_NACK_RECEIVED);
             sink.onNack(nacks.reset(b, body + RelayBody.HANDLE_SIZE, length - RelayBody.HANDLE_SIZE));

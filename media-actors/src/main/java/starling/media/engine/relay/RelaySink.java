@@ -95,8 +95,8 @@ final class RelaySink extends Sink {
         tellState();
     }
 
-    void onLimit(int kbps) {
-        source.onLimit(this, kbps);
+    void onFeedback(int combined) {
+        source.onFeedback(this, combined);
     }
 
     @Override

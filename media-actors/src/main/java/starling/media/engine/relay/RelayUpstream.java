@@ -35,7 +35,7 @@ final class RelayUpstream implements Upstream, TimerWheel.Expiry {
     private long latestNanos;
     private long repeatNanos = FIRST_REPEAT_NANOS;
     private long subscribeNanos;
-    private int limitKbps;
+    private int feedback;
     /** Whether the other node was ever told a limit, so that it has to hear of its end. */
     private boolean limited;
     private long recoveredBefore;
@@ -201,16 +201,16 @@ final class RelayUpstream implements Upstream, TimerWheel.Expiry {
     }
 
     @Override
-    public void onLimit(int kbps, long nowNanos) {
-        limitKbps = kbps;
-        limited |= kbps > 0;
+    public void onFeedback(int combined, long nowNanos) {
+        feedback = combined;
+        limited |= combined > 0;
         tellLimit(link());
     }
 
     private void tellLimit(RelayLink link) {
         if (link != null && limited) {
             link.send(RelayBody.LIMIT, 0, 0,
-                    RelayBody.writeLimit(tools.scratch(), RelayLink.BODY_AT, handle, limitKbps));
+                    RelayBody.writeLimit(tools.scratch(), RelayLink.BODY_AT, handle, feedback));
         }
     }
 

@@ -72,8 +72,8 @@ final class LoopSink extends Sink {
         to.commands().tell(there::onPicturesKept);
     }
 
-    void onLimit(int kbps) {
-        source.onLimit(this, kbps);
+    void onFeedback(int combined) {
+        source.onFeedback(this, combined);
     }
 
     @Override

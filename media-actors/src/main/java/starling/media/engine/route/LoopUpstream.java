@@ -88,8 +88,8 @@ final class LoopUpstream implements Upstream, LoopRing.Addressee {
     }
 
     @Override
-    public void onLimit(int kbps, long nowNanos) {
-        owner.commands().tell(() -> sink.onLimit(kbps));
+    public void onFeedback(int combined, long nowNanos) {
+        owner.commands().tell(() -> sink.onFeedback(combined));
     }
 
     @Override

@@ -14,8 +14,8 @@ public abstract class Receiver {
     /** Takes a copy of the packet. */
     protected abstract void forward(PacketBuffer packet, long nowNanos);
 
-    /** What its line carries of the source, kbit/s; 0 = enough. */
-    protected abstract int limitKbps();
+    /** What it asks of the sender, see {@link ReceiverFeedback}. */
+    protected abstract int feedback();
 
     /** The packet's number carries no media. */
     protected abstract void skip(PacketBuffer packet);

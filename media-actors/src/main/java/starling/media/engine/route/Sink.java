@@ -10,8 +10,8 @@ import starling.media.engine.loop.LoopTools;
  * clients of that loop are {@link Receiver}s instead.
  */
 public abstract class Sink {
-    /** What {@link Source#onLimit(Sink, int)} was told last. */
-    int limitKbps;
+    /** What {@link Source#onFeedback(Sink, int)} was told last. */
+    int feedback;
     /** Null: it had no past to catch up with. */
     private @Nullable LateSink late;
     /** The newest packet of the source when it came, which it has not got; -1: there was none. */

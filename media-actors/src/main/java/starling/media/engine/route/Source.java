@@ -2,6 +2,7 @@ package starling.media.engine.route;
 
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
+import starling.core.audio.RedBlocks;
 import starling.core.buffer.PacketBuffer;
 import starling.core.media.MediaKind;
 import starling.core.media.SentEncodings;
@@ -27,8 +28,7 @@ public final class Source {
     private final TrackNews news;
     private final LoopTools tools;
     private final DutyCycle cycle;
-    private final SentPacketsMemory memory;
-    private final int weakestKbps;
+    private final ReceiverFeedback combiner;
     /** Null for sound. */
     private final KeyFrameSupply keyFrames;
     private final PacketBuffer[] batch = new PacketBuffer[BATCH];
@@ -37,9 +37,9 @@ public final class Source {
     private int passedOn;
     /** Means nothing: so that the reads of {@link Receiver#touch} are not optimised away. */
     private long touched;
-    /** Whose memory the sent packets take. */
-    private Object sender;
-    private SentPackets store;
+    private final SentPackets store;
+    /** Null until a receiver of this audio needs redundancy. */
+    private @Nullable RedBlocks redBlocks;
     /** Packets without media are kept too: of video, as receivers get old packets, and while a sink asks for what it misses. */
     private boolean keepsEmpty;
 
@@ -53,21 +53,19 @@ public final class Source {
     private long batchNanos = Long.MIN_VALUE;
     private @Nullable Upstream upstream;
     private SenderClock clock;
-    /** What {@link #onLimit} told the upstream last. */
-    private int limitKbps;
+    /** What {@link #onFeedback} told the upstream last. */
+    private int feedback;
 
-    Source(SourceKey key, TrackNews news, LoopTools tools, DutyCycle cycle, SentPacketsMemory memory, int weakestKbps) {
+    Source(SourceKey key, TrackNews news, LoopTools tools, DutyCycle cycle, SentPacketsMemory memory, ReceiverFeedback combiner) {
         this.key = key;
         this.encoding = key.encoding();
         this.news = news;
         this.tools = tools;
         this.cycle = cycle;
-        this.memory = memory;
-        this.weakestKbps = weakestKbps;
+        this.combiner = combiner;
         boolean video = key.kind() == MediaKind.VIDEO;
         this.keepsEmpty = video;
-        this.sender = key.connection();
-        this.store = video ? new SentPackets(tools, memory, sender) : null;
+        this.store = new SentPackets(tools, memory, key.connection());
         this.keyFrames = video ? new KeyFrameSupply(this, tools, store) : null;
         this.generation = tools.random().nextInt(1 << 16);
     }
@@ -78,7 +76,7 @@ public final class Source {
 
     void upstream(@Nullable Upstream from) {
         upstream = from;
-        limitKbps = 0;
+        feedback = 0;
     }
 
     /** It has another upstream than before, which has brought nothing yet. */
@@ -90,7 +88,7 @@ public final class Source {
         if (keyFrames != null) {
             keyFrames.onTimer(nowNanos); // who waits is not asked for while there is no upstream
         }
-        onLimit();
+        onFeedback();
     }
 
     /** Null while it comes from nowhere. */
@@ -105,10 +103,7 @@ public final class Source {
 
     /** Whose it is from now on, when the memory for sent packets is used up: see {@link SentPackets}. */
     void sender(Object address) {
-        sender = address;
-        if (store != null) {
-            store.sender(address);
-        }
+        store.sender(address);
     }
 
     /** Whether anybody receives it, here or elsewhere. */
@@ -133,45 +128,27 @@ public final class Source {
         if (first && upstream != null) {
             upstream.onWatched(tools.nowNanos());
         }
-        onLimit();
+        onFeedback();
     }
 
-    /** A receiver's line carries more or less than before, or receivers came or went. */
-    public void onLimit() {
-        boolean alone = receivers.length + Arrays.stream(sinks).filter(Sink::hasLine).count() == 1;
-        int least = alone || weakestKbps > 0 ? leastKbps() : 0;
-        int kbps = alone || least == 0 ? least : Math.max(least, weakestKbps);
-        if (kbps != limitKbps && upstream != null) {
-            limitKbps = kbps;
-            upstream.onLimit(kbps, tools.nowNanos());
+    /** A receiver's {@link Receiver#feedback} has changed, or receivers came or went. */
+    public void onFeedback() {
+        int combined = combiner.combine(key.kind(), receivers, sinks);
+        if (combined != feedback && upstream != null) {
+            feedback = combined;
+            upstream.onFeedback(combined, tools.nowNanos());
         }
     }
 
-    /**
-     * The lines of the receivers behind a sink carry so much.
-     *
-     * @param kbps 0 = enough, or they do not count
-     */
-    public void onLimit(Sink sink, int kbps) {
-        sink.limitKbps = kbps;
-        onLimit();
-    }
-
-    /** What everybody's line carries; 0 = enough. */
-    private int leastKbps() {
-        int least = Integer.MAX_VALUE;
-        for (Receiver receiver : receivers) {
-            least = receiver.limitKbps() > 0 ? Math.min(least, receiver.limitKbps()) : least;
-        }
-        for (Sink sink : sinks) {
-            least = sink.limitKbps > 0 ? Math.min(least, sink.limitKbps) : least;
-        }
-        return least == Integer.MAX_VALUE ? 0 : least;
+    /** The same for the receivers behind a sink. */
+    public void onFeedback(Sink sink, int combined) {
+        sink.feedback = combined;
+        onFeedback();
     }
 
     public void remove(Receiver receiver) {
         receivers = Arrays.stream(receivers).filter(r -> r != receiver).toArray(Receiver[]::new);
-        onLimit();
+        onFeedback();
     }
 
     public void add(Sink sink) {
@@ -183,10 +160,7 @@ public final class Source {
         boolean first = !hasReceivers();
         sinks = Arrays.copyOf(sinks, sinks.length + 1);
         sinks[sinks.length - 1] = sink;
-        if (sink.asksAgain()) {
-            keepsEmpty = true;
-            store = store == null ? new SentPackets(tools, memory, sender) : store;
-        }
+        keepsEmpty |= sink.asksAgain();
         sink.comesAfter(passedOn == batched ? highestSequence : -1); // what is collected it gets
         if (after >= 0 && Math.abs(highestSequence - after) <= NEAR_PACKETS) {
             handOver(sink, after);
@@ -222,7 +196,7 @@ public final class Source {
         sinks = Arrays.stream(sinks).filter(s -> s != sink).toArray(Sink[]::new);
         sink.goOn();
         keepsEmpty = keyFrames != null || Arrays.stream(sinks).anyMatch(Sink::asksAgain);
-        onLimit();
+        onFeedback();
     }
 
     /** A receiver will take packets from {@link #stored} for a while instead of at once. */
@@ -346,6 +320,9 @@ public final class Source {
         int n = batched;
         batched = 0;
         passedOn = 0;
+        if (keyFrames == null) {
+            keep(n, nowNanos); // first, as redundancy for a packet repeats those before it
+        }
         Receiver[] all = receivers;
         for (int from = 0; from < all.length; from += AT_ONCE) {
             int to = Math.min(from + AT_ONCE, all.length);
@@ -360,14 +337,29 @@ public final class Source {
                 }
             }
         }
-        for (int i = 0; i < n; i++) {
-            PacketBuffer done = batch[i];
-            batch[i] = null;
-            if (store != null && (keepsEmpty || !done.isEmpty())) {
-                store.put(done, nowNanos);
-            }
-            tools.packets().give(done);
+        if (keyFrames != null) {
+            keep(n, nowNanos);
         }
+        for (int i = 0; i < n; i++) {
+            tools.packets().give(batch[i]);
+            batch[i] = null;
+        }
+    }
+
+    private void keep(int n, long nowNanos) {
+        for (int i = 0; i < n; i++) {
+            if (keepsEmpty || !batch[i].isEmpty()) {
+                store.put(batch[i], nowNanos);
+            }
+        }
+    }
+
+    /** The redundancy of this audio, shared by all receivers that need some. */
+    public RedBlocks redBlocks() {
+        if (redBlocks == null) {
+            redBlocks = new RedBlocks(store::get);
+        }
+        return redBlocks;
     }
 
     /** Gives the sinks what was collected, before any receiver here gets it: they have the longer way. */
@@ -408,9 +400,7 @@ public final class Source {
 
     /** Once a second. */
     void tidy(long nowNanos) {
-        if (store != null) {
-            store.tidy(nowNanos);
-        }
+        store.tidy(nowNanos);
         if (keyFrames != null) {
             keyFrames.tidy(nowNanos);
         }
@@ -418,7 +408,7 @@ public final class Source {
 
     /** A copy of a packet sent before, valid until the next call on this loop, or null; empty for a number that was left out. */
     public @Nullable PacketBuffer stored(long sequence) {
-        return store == null ? null : store.get(sequence);
+        return store.get(sequence);
     }
 
     /**
@@ -501,9 +491,7 @@ public final class Source {
     public void renumber(long nowNanos) {
         flush(nowNanos);
         clock = null;
-        if (store != null) {
-            store.clear();
-        }
+        store.clear();
         highestSequence = -1;
         seam = null;
         generation = generation + 1 & 0xFFFF;
@@ -520,8 +508,6 @@ public final class Source {
             keyFrames.close();
         }
         flush(nowNanos);
-        if (store != null) {
-            store.close();
-        }
+        store.close();
     }
 }

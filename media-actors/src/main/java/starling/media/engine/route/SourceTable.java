@@ -22,7 +22,7 @@ public final class SourceTable {
     private final StoreSpace space = new StoreSpace();
     private final SentPacketsMemory memory;
     private final DutyCycle cycle;
-    private final int weakestKbps;
+    private final ReceiverFeedback feedback;
     private final Map<SourceKey, Source> sources = new HashMap<>();
     private final Map<TrackKey, TrackNews> news = new HashMap<>();
     private final List<Origin> origins = new ArrayList<>(2);
@@ -34,15 +34,12 @@ public final class SourceTable {
         Upstream fetch(Source source);
     }
 
-    /**
-     * @param sentPackets memory for the sent packets of all sources of the node, in bytes
-     * @param weakestKbps see {@link starling.core.settings.SenderLimits}
-     */
-    public SourceTable(LoopTools tools, SharedBudget sentPackets, int weakestKbps) {
+    /** @param sentPackets memory for the sent packets of all sources of the node, in bytes */
+    public SourceTable(LoopTools tools, SharedBudget sentPackets, ReceiverFeedback feedback) {
         this.tools = tools;
         this.memory = new SentPacketsMemory(sentPackets, space);
         this.cycle = new DutyCycle(tools);
-        this.weakestKbps = weakestKbps;
+        this.feedback = feedback;
     }
 
     /** Before the loop runs. */
@@ -149,7 +146,7 @@ public final class SourceTable {
 
     private Source open(SourceKey key) {
         TrackNews ofTrack = news.computeIfAbsent(key.track(), track -> new TrackNews());
-        Source source = new Source(key, ofTrack, tools, cycle, memory, weakestKbps);
+        Source source = new Source(key, ofTrack, tools, cycle, memory, feedback);
         ofTrack.add(source);
         return source;
     }

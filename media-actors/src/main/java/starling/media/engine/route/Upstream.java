@@ -7,8 +7,8 @@ public interface Upstream {
     /** Nobody waits for one any longer, though none came. */
     default void onKeyFrameGivenUp(long nowNanos) {}
 
-    /** The receivers' lines carry so much of the source, as far as they count, kbit/s; 0 = enough. */
-    default void onLimit(int kbps, long nowNanos) {}
+    /** What the receivers ask of the sender, see {@link ReceiverFeedback}. */
+    default void onFeedback(int combined, long nowNanos) {}
 
     /** Somebody receives the source, which nobody did before. */
     default void onWatched(long nowNanos) {}

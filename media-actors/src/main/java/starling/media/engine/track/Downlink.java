@@ -194,7 +194,7 @@ final class Downlink {
         reviewedBps = estimator.targetBps();
         reviewedNanos = nowNanos;
         reviewNanos = shares.isEmpty() ? Long.MAX_VALUE : nowNanos + REVIEW_NANOS;
-        allocation.allocate(shares, reviewedBps / 1_000, 0, isTooMuch(nowNanos), nowNanos);
+        allocation.allocate(shares, reviewedBps / 1_000, tracks.redundancyKbps(), isTooMuch(nowNanos), nowNanos);
         limit(nowNanos);
         pacer.rate(limited ? reviewedBps : 0);
         repeats.rate(limited ? reviewedBps : 0);

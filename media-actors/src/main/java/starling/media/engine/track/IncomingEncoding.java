@@ -13,6 +13,7 @@ import starling.media.engine.ConnectionCounter;
 import starling.media.engine.LoopCounter;
 import starling.media.engine.MediaState;
 import starling.media.engine.loop.LoopTools;
+import starling.media.engine.route.ReceiverFeedback;
 import starling.media.engine.route.SenderClock;
 import starling.media.engine.route.Source;
 import starling.media.engine.route.SourceTable;
@@ -35,12 +36,15 @@ final class IncomingEncoding implements Upstream {
     private final IncomingTrack track;
     private final SourceKey key;
     private final SourceTable sources;
+    private final SessionTools session;
     private final LoopTools tools;
     private final ConnectionCounters counters;
     /** Null for video. */
     private final Voice voice;
     private Source source;
     private ReceiveStream stream;
+    /** Null for video, and until the first packet. */
+    private @Nullable AudioUplink audio;
     /** Null unless the sender has told parameter sets in its description. */
     private @Nullable ParameterSupply parameters;
     private long ssrc = -1;
@@ -57,12 +61,14 @@ final class IncomingEncoding implements Upstream {
     private boolean resumes;
     /** Lower numbers are of the time in which it was withheld; -1: that of the next packet. */
     private long passedFrom;
+    private int fecPercent;
 
     IncomingEncoding(IncomingTrack track, SourceKey key, SourceTable sources, SessionTools session) {
         this.track = track;
         this.voice = track.voice();
         this.key = key;
         this.sources = sources;
+        this.session = session;
         this.tools = session.loop();
         this.counters = session.counters();
     }
@@ -83,11 +89,21 @@ final class IncomingEncoding implements Upstream {
             ssrc = known.ssrc();
             rtxSsrc = state.rtxSsrc();
             latestNanos = nowNanos;
-            stream = new ReceiveStream(track.track(), known, nowNanos);
+            begin(new ReceiveStream(track.track(), known, nowNanos));
         });
         source = state.stream().isPresent() && track.isVideo()
                 ? sources.resume(key, this, sender, state.stream().get().highest())
                 : sources.publish(key, this, sender);
+    }
+
+    private void begin(ReceiveStream first) {
+        stream = first;
+        audio = track.isVideo() ? null : new AudioUplink(session, first, this::forward);
+    }
+
+    @Nullable
+    AudioUplink audio() {
+        return audio;
     }
 
     MediaState.Encoding state() {
@@ -131,14 +147,21 @@ final class IncomingEncoding implements Upstream {
     /** Takes a decrypted packet; true if the buffer is kept. */
     boolean onRtp(PacketBuffer packet, long nowNanos) {
         long packetSsrc = RtpHeader.ssrc(packet.bytes, packet.offset);
-        if (RtpHeader.payloadType(packet.bytes, packet.offset) != track.track().media().payloadType()) {
+        int payloadType = RtpHeader.payloadType(packet.bytes, packet.offset);
+        if (payloadType == track.track().rtx().payloadType()) {
             return onRtx(packet, packetSsrc, nowNanos);
         }
-        if ((packetSsrc != ssrc || resumes) && !adopt(packetSsrc, nowNanos)) {
+        // A retransmission from the time of a mute must not be the packet that ends it.
+        boolean begins = packetSsrc != ssrc || resumes && stream.isNewest(packet);
+        if (begins && !adopt(packetSsrc, nowNanos)) {
             return drop(LoopCounter.RTP_UNKNOWN_STREAM);
         }
         latestNanos = nowNanos;
-        return forward(packet, stream.onRtp(packet, nowNanos), nowNanos);
+        if (audio == null) {
+            return forward(packet, stream.onRtp(packet, nowNanos), nowNanos);
+        }
+        int opus = track.track().media().payloadType();
+        return payloadType == opus ? audio.onPlain(packet, nowNanos) : audio.onRed(packet, opus, nowNanos);
     }
 
     private boolean onRtx(PacketBuffer packet, long packetSsrc, long nowNanos) {
@@ -240,11 +263,12 @@ final class IncomingEncoding implements Upstream {
             ssrc = packetSsrc;
             rtxSsrc = track.track().rtx().ssrc();
         }
+        flush(nowNanos);
         passedFrom = resumes ? -1 : 0;
         withheld &= !resumes;
         resumes = false;
         boolean restarted = stream != null;
-        stream = new ReceiveStream(track.track(), packetSsrc);
+        begin(new ReceiveStream(track.track(), packetSsrc));
         boolean told = track.track().parameterSets().exist() && !track.isSimulcast();
         parameters = told ? new ParameterSupply(track.track()) : null;
         reported = false;
@@ -256,6 +280,12 @@ final class IncomingEncoding implements Upstream {
             source.restart(nowNanos);
         }
         return true;
+    }
+
+    private void flush(long nowNanos) {
+        if (audio != null) {
+            audio.flush(nowNanos);
+        }
     }
 
     /** A sender report about the present stream. */
@@ -289,8 +319,17 @@ final class IncomingEncoding implements Upstream {
     }
 
     @Override
-    public void onLimit(int kbps, long nowNanos) {
-        track.onLimit(kbps, nowNanos);
+    public void onFeedback(int combined, long nowNanos) {
+        if (track.isVideo()) {
+            track.onLimit(combined, nowNanos);
+        } else {
+            fecPercent = combined == ReceiverFeedback.NO_FEC ? 0 : combined;
+        }
+    }
+
+    /** The loss of receivers that only the sender's in-band FEC can repair. */
+    int fecPercent() {
+        return fecPercent;
     }
 
     @Override
@@ -299,6 +338,7 @@ final class IncomingEncoding implements Upstream {
     }
 
     void close() {
+        flush(tools.nowNanos());
         sources.unpublish(source, this);
     }
 }

@@ -146,7 +146,8 @@ final class IncomingTrack {
     }
 
     boolean takes(int payloadType) {
-        return payloadType == track.media().payloadType() || payloadType == track.rtx().payloadType();
+        return payloadType == track.media().payloadType() || payloadType == track.rtx().payloadType()
+                || payloadType > 0 && payloadType == track.redPayloadType();
     }
 
     /** Takes a decrypted packet; true if the buffer is kept. */
@@ -217,7 +218,7 @@ final class IncomingTrack {
 
     /** Its receivers' lines carry no more; with simulcast they get a smaller encoding instead. */
     void onLimit(int kbps, long nowNanos) {
-        if (flow == null && isVideo() && kbps != limitKbps) {
+        if (flow == null && kbps != limitKbps) {
             limitKbps = kbps;
             feedback.onNeeds(nowNanos);
         }

@@ -26,6 +26,7 @@ final class IncomingTracks {
     private IncomingEncoding[] encodings = {};
     /** A bit for each. */
     private int pausedKinds;
+    private boolean wantsRed;
 
     /** @param offered whether the client has offered, in place of the server */
     IncomingTracks(SessionTools session, SourceTable sources, SpeechTable speech, boolean offered,
@@ -78,6 +79,23 @@ final class IncomingTracks {
         boolean changed = now != pausedKinds;
         pausedKinds = now;
         return changed;
+    }
+
+    /** Measures the loss of the audio, and asks the sender for the redundancy and FEC that it and its receivers need. */
+    void onSecond() {
+        boolean red = false;
+        for (IncomingEncoding in : encodings) {
+            AudioUplink audio = in.audio();
+            if (audio != null) {
+                audio.onSecond();
+                in.stream().reportAtLeast(in.fecPercent());
+                red |= audio.wantsRed();
+            }
+        }
+        if (red != wantsRed) {
+            wantsRed = red;
+            session.events().lossyUplink(red);
+        }
     }
 
     List<ReceiveTrack> paused() {

@@ -17,6 +17,7 @@ import starling.media.engine.MediaState;
 import starling.media.engine.ReceivedVideo;
 import starling.media.engine.loop.LoopTools;
 import starling.media.engine.route.Receiver;
+import starling.media.engine.route.ReceiverFeedback;
 import starling.media.engine.route.SenderClock;
 import starling.media.engine.route.Source;
 import starling.media.engine.route.SourceTable;
@@ -56,7 +57,7 @@ final class OutgoingTrack extends Receiver {
     private int asked = NONE;
     private int wanted = NONE;
     private SentEncodings sent = SentEncodings.UNKNOWN;
-    private int limitKbps;
+    private int feedback;
     /** When to ask for a key frame of the target. */
     private long askNanos = Long.MAX_VALUE;
     /** What the receiver got last, and whether its own wish or line changes that. */
@@ -165,7 +166,7 @@ final class OutgoingTrack extends Receiver {
     /** Its share of the receiver's line may be another one than before. */
     void review(long nowNanos) {
         if (share != null) {
-            limit(share.limitKbps());
+            feedback(share.limitKbps());
         }
         int possible = possible();
         if (possible == NONE && wanted != NONE) {
@@ -191,22 +192,22 @@ final class OutgoingTrack extends Receiver {
         }
     }
 
-    /** @param kbps that the line carries of it; 0 = enough */
-    private void limit(int kbps) {
-        boolean changed = Math.abs(kbps - limitKbps) * 20 > limitKbps;
+    /** Sets what the receiver asks of the sender, see {@link ReceiverFeedback}. Changes below 5 % are not passed on. */
+    void feedback(int value) {
+        boolean changed = Math.abs(value - feedback) * 20 > feedback;
         if (changed) {
-            limitKbps = kbps;
+            feedback = value;
         }
         for (int i = 0; changed && i < sources.length; i++) {
             if (sources[i] != null) {
-                sources[i].onLimit();
+                sources[i].onFeedback();
             }
         }
     }
 
     @Override
-    protected int limitKbps() {
-        return limitKbps;
+    protected int feedback() {
+        return feedback;
     }
 
     boolean isWanted() {

@@ -30,6 +30,7 @@ final class OutgoingTracks {
     /** Null until it receives video. */
     private Downlink line;
     private OutgoingTrack[] all = NONE;
+    private final AudioDownlink audio;
 
     /**
      * @param wanted which encoding of a track the client is to get, see {@link MediaOrders#wanted}
@@ -41,6 +42,7 @@ final class OutgoingTracks {
         this.sources = sources;
         this.wanted = wanted;
         this.priority = priority;
+        this.audio = new AudioDownlink(session);
     }
 
     OutgoingTrack[] all() {
@@ -50,6 +52,15 @@ final class OutgoingTracks {
     /** Null while it receives no video. */
     Downlink line() {
         return line;
+    }
+
+    void onSecond(long nowNanos) {
+        audio.onSecond(all, line != null && line.estimator().isQueueing(nowNanos));
+    }
+
+    /** What redundant audio takes of the downlink. */
+    int redundancyKbps() {
+        return audio.redundancyKbps();
     }
 
     /** @param before how far another node has come with them */

@@ -247,6 +247,8 @@ final class SessionRtcp {
     void onTimer(long nowNanos) {
         if (nowNanos >= reportNanos) {
             reportNanos = nowNanos + REPORT_NANOS;
+            incoming.onSecond();
+            outgoing.onSecond(nowNanos);
             report(nowNanos);
             watch.look(videoLimitKbps, nowNanos);
         }
@@ -271,6 +273,10 @@ final class SessionRtcp {
                 tools.counters().increment(LoopCounter.NACK_SENT);
                 outbound.sendRtcp(length);
             }
+        }
+        AudioUplink audio = in.audio();
+        if (audio != null) {
+            audio.release(nowNanos);
         }
         if (in.stream().pollKeyFrameRequest()) {
             in.source().requestKeyFrame(nowNanos);
@@ -323,6 +329,10 @@ final class SessionRtcp {
         for (IncomingEncoding in : incoming.encodings()) {
             if (in.stream() != null) {
                 deadline = Math.min(deadline, in.stream().nextNackDeadlineNanos());
+            }
+            AudioUplink audio = in.audio();
+            if (audio != null) {
+                deadline = Math.min(deadline, audio.nextDeadlineNanos());
             }
         }
         if (usesTransportCc) {

@@ -2,10 +2,15 @@ package starling.media.engine.track;
 
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import starling.core.audio.RedSender;
+import starling.core.audio.RedundancyControl;
 import starling.core.buffer.PacketBuffer;
 import starling.core.media.HeaderExtension;
+import starling.core.media.MediaKind;
+import starling.core.media.PlayoutDelay;
 import starling.core.media.SendTrack;
 import starling.core.pacing.HeldPictures;
+import starling.core.rtp.RtpExtensionWriter;
 import starling.core.rtp.RtpHeader;
 import starling.core.rtp.TransportNumber;
 import starling.core.srtp.SrtpSendContext;
@@ -45,6 +50,10 @@ final class TrackSender {
     private Latecomer latecomer;
     /** Whether packets leave as they come: both are null. */
     private boolean direct = true;
+    /** Null until audio of the present source needs redundancy. */
+    private @Nullable RedSender red;
+    /** The data of that header extension; -1: none. */
+    private int playoutDelay;
 
     /** @param before what another node has sent of it; empty: it begins */
     TrackSender(SessionTools session, SendTrack track, @Nullable Downlink line, Optional<SendState> before) {
@@ -60,6 +69,7 @@ final class TrackSender {
 
     private void take(SendTrack track, @Nullable Downlink ofReceiver) {
         line = ofReceiver;
+        playoutDelay = track.playoutDelay().map(PlayoutDelay::encoded).orElse(-1);
         numbered = line != null && track.rtx().exists()
                 && (track.extensionBits() & HeaderExtension.TRANSPORT_CC.bit()) != 0;
         rtxSrtp = track.rtx().exists() ? out.context(track.rtx().ssrc()) : null;
@@ -79,6 +89,14 @@ final class TrackSender {
     void source(Source from) {
         giveUpHeld();
         source = from;
+        red = null;
+    }
+
+    /** Lets the audio of the present source have as much redundancy as the control says. */
+    void addRedundancy(RedundancyControl control) {
+        if (red == null && source != null && control.depth() > 0) {
+            red = new RedSender(control, source.redBlocks(), stream.track().redPayloadType(), stream.nextSourceSequence());
+        }
     }
 
     /**
@@ -186,9 +204,21 @@ final class TrackSender {
     private boolean sendNow(PacketBuffer packet, long nowNanos) {
         int length = stream.rewrite(packet, tools.scratch(), PacketBuffer.HEADROOM);
         if (length > 0) {
-            send(srtp, length, 0, nowNanos);
+            length = red == null ? length : red.wrap(packet, tools.scratch(), PacketBuffer.HEADROOM, length, nowNanos);
+            send(srtp, withPlayoutDelay(length), 0, nowNanos);
         }
         return length > 0;
+    }
+
+    /** In every packet, so that neither loss nor a move hides it from the receiver. */
+    private int withPlayoutDelay(int length) {
+        if (playoutDelay < 0) {
+            return length;
+        }
+        int moved = PacketBuffer.HEADROOM + RtpExtensionWriter.PREPENDED;
+        System.arraycopy(tools.scratch(), PacketBuffer.HEADROOM, tools.scratch(), moved, length);
+        RtpExtensionWriter.prepend(tools.scratch(), moved, HeaderExtension.PLAYOUT_DELAY.id(), playoutDelay, PlayoutDelay.SIZE);
+        return length + RtpExtensionWriter.PREPENDED;
     }
 
     /** Whether pictures are to wait here when the line is busy. */
@@ -324,7 +354,8 @@ final class TrackSender {
 
     /** The receiver misses one of our packets. */
     void onNack(int outgoingSequence, long nowNanos) {
-        if (held != null && !line.repeats().admits(nowNanos)) {
+        boolean audio = stream.track().codec().kind() == MediaKind.AUDIO;
+        if (audio && !stream.track().nack() || held != null && !line.repeats().admits(nowNanos)) {
             return;
         }
         long sequence = source == null ? -1 : stream.onNack(outgoingSequence, nowNanos);
@@ -335,9 +366,14 @@ final class TrackSender {
         int length = rtxSrtp != null
                 ? stream.rewriteRtx(stored, tools.scratch(), PacketBuffer.HEADROOM)
                 : stream.rewriteAgain(stored, tools.scratch(), PacketBuffer.HEADROOM);
+        if (length > 0 && red != null) {
+            length = red.wrapAgain(stored, tools.scratch(), PacketBuffer.HEADROOM, length);
+        }
         if (length <= 0) {
             return;
         }
+        length = withPlayoutDelay(length);
+        session.counters().add(ConnectionCounter.AUDIO_DOWNLINK_RETRANSMITTED, audio ? 1 : 0);
         if (held != null) {
             line.repeats().onSent(length, nowNanos);
         }

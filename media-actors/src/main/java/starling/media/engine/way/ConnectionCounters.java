@@ -202,6 +202,8 @@ public final class ConnectionCounters {
                 case DEPENDENCY_DESCRIPTOR -> ConnectionCounter.HDREXT_AV1_RTP_SEPC;
                 case RTP_STREAM_ID -> ConnectionCounter.HDREXT_SDES_RTP_STREAM_ID;
                 case REPAIRED_RTP_STREAM_ID -> ConnectionCounter.HDREXT_SDES_REPAIRED_RTP_STREAM_ID;
+                case ABS_CAPTURE_TIME -> ConnectionCounter.HDREXT_ABS_CAPTURE_TIME;
+                case PLAYOUT_DELAY -> ConnectionCounter.HDREXT_PLAYOUT_DELAY;
             };
         }
         return byId;

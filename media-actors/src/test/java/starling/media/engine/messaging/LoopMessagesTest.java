@@ -46,7 +46,7 @@ class LoopMessagesTest {
     }
 
     private MessageSender sender(int kilobitsPerSecond, int messagesPerSecond) {
-        SenderLimits limits = new SenderLimits(kilobitsPerSecond, messagesPerSecond, true, true, 0, false);
+        SenderLimits limits = new SenderLimits(kilobitsPerSecond, messagesPerSecond, true, true, 0, false, 8);
         return loop.sender(client, new BundleId("sender"), limits, () -> refused++);
     }
 
@@ -262,7 +262,7 @@ class LoopMessagesTest {
     void shouldExpandLittleOfWhatTakesLong() {
         LoopMessages slow = slow();
         MessageSender sender = slow.sender(client, new BundleId("sender"),
-                new SenderLimits(1_000, 1_000, true, true, 0, false), () -> refused++);
+                new SenderLimits(1_000, 1_000, true, true, 0, false, 8), () -> refused++);
 
         slow.send(sender, CHAT, true, nothing(4_000));
         slow.send(sender, CHAT, true, nothing(4_000));
@@ -278,7 +278,7 @@ class LoopMessagesTest {
     void shouldLetMediaNotWaitForWhatTakesLong() {
         LoopMessages slow = slow();
         Reader reader = new Reader(slow, MessageForm.PLAIN);
-        SenderLimits limits = new SenderLimits(100_000, 1_000, true, true, 0, false);
+        SenderLimits limits = new SenderLimits(100_000, 1_000, true, true, 0, false, 8);
         MessageSender hostile = slow.sender(client, new BundleId("hostile"), limits, () -> refused++);
 
         slow.send(hostile, CHAT, true, nothing(4_000));
@@ -331,7 +331,7 @@ class LoopMessagesTest {
             messages = loop(tools, shared);
             reader = new Reader(messages, MessageForm.PLAIN);
             sender = messages.sender(ConnectionId.random(random, number), new BundleId("sender"),
-                    new SenderLimits(1_000_000, 1_000_000, true, true, 0, false), () -> refused++);
+                    new SenderLimits(1_000_000, 1_000_000, true, true, 0, false, 8), () -> refused++);
         }
 
         @Override

@@ -354,7 +354,7 @@ class MessagingTest {
 
     @Test
     void shouldCountWhatSomebodySaysBeyondHisLimit() {
-        node.senders = new SenderLimits(1_000, 10, true, true, 0, false);
+        node.senders = new SenderLimits(1_000, 10, true, true, 0, false, 8);
         MessagingClient sender = join(CHAT);
         MessagingClient reader = join(CHAT);
 

@@ -69,7 +69,7 @@ class MovedSimulcastTest extends MovingRoom {
 
     private void estimate(boolean lines) {
         for (MovingNode each : List.of(a, b)) {
-            each.node.senders = new SenderLimits(10_000_000, 1_000_000, true, lines, 0, false);
+            each.node.senders = new SenderLimits(10_000_000, 1_000_000, true, lines, 0, false, 8);
         }
         moving = traveller(a);
     }

@@ -39,7 +39,7 @@ class OfferedParametersTest {
         ReceiveTrack track = Tracks.sent(Codec.H264);
         sender.negotiate(
                 List.of(new ReceiveTrack(track.mid(), track.codec(), track.media(), track.rtx(), track.feedback(), 0,
-                        track.extensionBits(), List.of(), new ParameterSets(HexFormat.of().parseHex(SETS)))),
+                        track.extensionBits(), List.of(), new ParameterSets(HexFormat.of().parseHex(SETS)), 0)),
                 List.of());
     }
 

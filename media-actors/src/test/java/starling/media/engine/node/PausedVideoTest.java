@@ -41,7 +41,7 @@ class PausedVideoTest {
     }
 
     private void join(boolean pausable) {
-        node.senders = new SenderLimits(60_000, 10_000, true, true, 0, pausable);
+        node.senders = new SenderLimits(60_000, 10_000, true, true, 0, pausable, 8);
         first = node.join(false).sends(Codec.VP8);
         second = node.join(false).sends(Codec.VP8);
         receiver = node.join(false);
@@ -105,7 +105,7 @@ class PausedVideoTest {
     /** Others watch both on good lines, so neither sender gives way. */
     @Test
     void shouldShowOnePictureWellWhereTwoDoNotFit() {
-        node.senders = new SenderLimits(60_000, 10_000, true, true, 0, true);
+        node.senders = new SenderLimits(60_000, 10_000, true, true, 0, true, 8);
         StampedCall call = new StampedCall(node, 700);
         second = node.join(false).sends(Codec.VP8);
         SendTrack one = Tracks.numbered(call.client.id, Codec.VP8, 1_000);

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -50,7 +51,7 @@ class PlayerTest {
     private void plays(ConnectionId source, Codec codec) {
         SendTrack track = new SendTrack(new TrackKey(source, MediaKind.VIDEO), "1", codec,
                 new RtpStream(codec == Codec.H264 ? H264_PT : Tracks.VIDEO_PT, SSRC),
-                new RtpStream(Tracks.RTX_PT, SSRC + 1), true, 0, player.id.value());
+                new RtpStream(Tracks.RTX_PT, SSRC + 1), true, 0, player.id.value(), 0, Optional.empty());
         player.negotiate(List.of(), List.of(track));
     }
 

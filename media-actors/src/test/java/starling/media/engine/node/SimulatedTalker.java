@@ -18,7 +18,7 @@ import starling.media.engine.messaging.MessageSender;
 
 /** Somebody on a simulated node who says and hears something under one label, without a transport of his own. */
 final class SimulatedTalker implements MessageReader {
-    private static final SenderLimits LIMITS = new SenderLimits(10_000_000, 1_000_000, true, true, 0, false);
+    private static final SenderLimits LIMITS = new SenderLimits(10_000_000, 1_000_000, true, true, 0, false, 8);
 
     /** What came, in its order. */
     final List<byte[]> taken = new ArrayList<>();

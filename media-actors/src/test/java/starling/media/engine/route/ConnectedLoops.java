@@ -32,7 +32,7 @@ final class ConnectedLoops {
         for (int i = 0; i < loops; i++) {
             LoopTools lent = new LoopTools(i, Thread.currentThread(), new LoopCounters(), () -> {}, 1);
             tools.add(lent);
-            tables.add(new SourceTable(lent, sentPackets, weakestKbps));
+            tables.add(new SourceTable(lent, sentPackets, new ReceiverFeedback(weakestKbps, 8)));
             exchanges.add(new LoopExchange(lent, tables.get(i), homes::get, loops));
             tables.get(i).fetchFrom(exchanges.get(i));
         }

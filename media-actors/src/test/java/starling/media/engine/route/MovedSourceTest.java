@@ -68,7 +68,7 @@ class MovedSourceTest {
     @Test
     void shouldTellTheNextUpstreamWhatTheLinesCarry() {
         source.add(taken);
-        source.onLimit(taken, 300);
+        source.onFeedback(taken, 300);
         List<Integer> told = new ArrayList<>();
 
         move(new Upstream() {
@@ -76,7 +76,7 @@ class MovedSourceTest {
             public void requestKeyFrame(long nowNanos) {}
 
             @Override
-            public void onLimit(int kbps, long nowNanos) {
+            public void onFeedback(int kbps, long nowNanos) {
                 told.add(kbps);
             }
         }, 1_000);

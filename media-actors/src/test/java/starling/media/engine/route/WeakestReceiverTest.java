@@ -22,7 +22,7 @@ class WeakestReceiverTest {
         }
 
         @Override
-        public void onLimit(int kbps, long nowNanos) {
+        public void onFeedback(int kbps, long nowNanos) {
             told.add(kbps);
         }
     }
@@ -36,7 +36,7 @@ class WeakestReceiverTest {
         }
 
         @Override
-        protected int limitKbps() {
+        protected int feedback() {
             return kbps;
         }
 
@@ -75,7 +75,7 @@ class WeakestReceiverTest {
 
     private void carries(int loop, Line line, int kbps) {
         line.kbps = kbps;
-        loops.sources(loop).subscribe(source.key()).onLimit();
+        loops.sources(loop).subscribe(source.key()).onFeedback();
         loops.turn();
     }
 

@@ -36,7 +36,7 @@ import starling.media.engine.way.SessionTools;
 public final class WanderingClient implements ClientChannels.Output, SessionTools.Session {
     private static final ChannelOffer CHAT = ChannelOffer.reliable("#chat");
     private static final List<ChannelOffer> OFFERS = List.of(ChannelOffer.reliable("signaling"), CHAT);
-    private static final SenderLimits LIMITS = new SenderLimits(10_000_000, 1_000_000, true, true, 0, false);
+    private static final SenderLimits LIMITS = new SenderLimits(10_000_000, 1_000_000, true, true, 0, false, 8);
 
     /** What came under the label, and by signaling. */
     public final List<String> heard = new ArrayList<>();
