@@ -14,17 +14,19 @@ import java.nio.channels.Selector;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import starling.load.media.Bottleneck;
 
 /**
- * A UDP relay between clients and the TURN ports of nodes that loses and delays packets in one direction. Which packets
+ * A UDP relay between clients and the TURN ports of nodes that loses and delays packets in one direction or both. Which packets
  * it loses follows from the seed and their order alone. In each direction its clients share one line, which carries as
  * much as comes until {@link #carry} says otherwise. Every client address gets a socket of its own towards the node.
  */
@@ -37,8 +39,27 @@ final class LossyRelay implements AutoCloseable {
         DOWN
     }
 
-    /** What is done to the packets of one direction. */
-    record Impairment(Direction direction, double loss, long delayNanos) {}
+    /**
+     * What is done to the packets of some directions.
+     *
+     * @param loss the share of packets that get lost, whatever the burst
+     * @param burst how many media packets in a row get lost at a time; RTCP, padding and all else get lost one by one
+     * @param jitterNanos each packet is delayed by a random time up to this on top, so that later ones can overtake it
+     */
+    record Impairment(Set<Direction> directions, double loss, int burst, long delayNanos, long jitterNanos) {
+        Impairment(Direction direction, double loss, long delayNanos) {
+            this(Set.of(direction), loss, 1, delayNanos, 0);
+        }
+
+        /** @param delayNanos each way */
+        static Impairment bothWays(double loss, int burst, long delayNanos) {
+            return new Impairment(Set.of(Direction.values()), loss, burst, delayNanos, 0);
+        }
+
+        Impairment withJitter(long nanos) {
+            return new Impairment(directions, loss, burst, delayNanos, nanos);
+        }
+    }
 
     private record Delayed(long dueNanos, long order, DatagramChannel through, InetSocketAddress to,
             byte[] packet) implements Comparable<Delayed> {
@@ -64,13 +85,12 @@ final class LossyRelay implements AutoCloseable {
     private static final long TURN_MILLIS = 2;
     /** Holds what comes while this machine is busy with something else. */
     private static final int RECEIVE_BUFFER = 4 << 20;
-    private static final int RTP_SSRC = 8;
-    private static final int CHANNEL_DATA_HEADER = 4;
 
     private final Impairment impairment;
     private final Random random;
     private final Map<Direction, Bottleneck> lines = Map.of(Direction.UP, new Bottleneck(0, QUEUE), Direction.DOWN,
             new Bottleneck(0, QUEUE));
+    private final Map<Direction, Integer> restOfBurst = new EnumMap<>(Direction.class);
     private final Selector selector = Selector.open();
     private final Map<String, String> addresses = new LinkedHashMap<>();
     private final Map<InetSocketAddress, Flow> flows = new HashMap<>();
@@ -122,7 +142,12 @@ final class LossyRelay implements AutoCloseable {
         lossless = true;
     }
 
-    /** How many RTP packets of a stream were lost here, seen where they travel as TURN channel data. */
+    /** Ends {@link #loseNoMore}. */
+    void loseAgain() {
+        lossless = false;
+    }
+
+    /** How many RTP packets of a stream were lost here. */
     int lost(long ssrc) {
         return lostBySsrc.getOrDefault(ssrc, 0);
     }
@@ -188,16 +213,35 @@ final class LossyRelay implements AutoCloseable {
     }
 
     private void pass(Arrived one, long atNanos) {
-        boolean impaired = one.direction() == impairment.direction();
-        long passed = impaired && !lossless && random.nextDouble() < impairment.loss()
+        boolean impaired = impairment.directions().contains(one.direction());
+        long passed = impaired && !lossless && loses(one)
                 ? Bottleneck.NEVER
                 : lines.get(one.direction()).pass(one.packet().length, atNanos);
         if (passed == Bottleneck.NEVER) {
-            countLost(one.packet());
+            RtpInDatagram.ssrc(one.packet()).ifPresent(ssrc -> lostBySsrc.merge(ssrc, 1, Integer::sum));
             return;
         }
-        long due = impaired ? passed + impairment.delayNanos() : passed;
+        long due = impaired ? passed + impairment.delayNanos() + jitter() : passed;
         delayed.add(new Delayed(due, order++, one.through(), one.to(), one.packet()));
+    }
+
+    private boolean loses(Arrived one) {
+        double loss = impairment.loss();
+        if (!RtpInDatagram.isMedia(one.packet())) {
+            return random.nextDouble() < loss;
+        }
+        int burst = impairment.burst();
+        int rest = restOfBurst.getOrDefault(one.direction(), 0);
+        // Bursts that begin with probability p lose p * burst packets for every 1 - p that pass.
+        if (rest == 0 && random.nextDouble() < loss / (burst - loss * (burst - 1))) {
+            rest = burst;
+        }
+        restOfBurst.put(one.direction(), Math.max(0, rest - 1));
+        return rest > 0;
+    }
+
+    private long jitter() {
+        return impairment.jitterNanos() == 0 ? 0 : random.nextLong(impairment.jitterNanos());
     }
 
     private void sendDue() throws IOException {
@@ -206,17 +250,6 @@ final class LossyRelay implements AutoCloseable {
             Delayed due = delayed.poll();
             due.through().send(ByteBuffer.wrap(due.packet()), due.to());
         }
-    }
-
-    // RFC 8656 12.4: channel data begins with 0x4000-0x4FFF. RFC 5761 4: 192-223 in the second byte is RTCP.
-    private void countLost(byte[] packet) {
-        int rtp = CHANNEL_DATA_HEADER;
-        if (packet.length < rtp + RTP_SSRC + 4 || (packet[0] & 0xF0) != 0x40 || (packet[rtp] & 0xC0) != 0x80
-                || (packet[rtp + 1] & 0xE0) == 0xC0) {
-            return;
-        }
-        long ssrc = Integer.toUnsignedLong(ByteBuffer.wrap(packet).getInt(rtp + RTP_SSRC));
-        lostBySsrc.merge(ssrc, 1, Integer::sum);
     }
 
     @Override

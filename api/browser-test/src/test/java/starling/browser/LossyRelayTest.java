@@ -1,6 +1,7 @@
 package starling.browser;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -45,6 +47,26 @@ class LossyRelayTest {
             assertEquals(PACKETS - impaired.size(), relay.lost(SSRC));
             assertTrue(impaired.size() > PACKETS * 0.85 && impaired.size() < PACKETS * 0.95, impaired::toString);
             assertTrue(!up || tookUp >= DELAY.toNanos(), () -> "took " + tookUp);
+        }
+    }
+
+    @Test
+    void shouldLoseBurstsAndReorderInBothDirections() throws Exception {
+        InetAddress loopback = InetAddress.getLoopbackAddress();
+        try (DatagramSocket node = new DatagramSocket(0, loopback);
+                DatagramSocket client = new DatagramSocket(0, loopback);
+                LossyRelay relay = new LossyRelay(List.of((InetSocketAddress) node.getLocalSocketAddress()),
+                        LossyRelay.Impairment.bothWays(0.2, 3, 0).withJitter(DELAY.toNanos()), 7)) {
+            List<Integer> up = exchange(relay, client, front(relay), node);
+            List<Integer> down = exchange(relay, node, lastSource, client);
+
+            for (List<Integer> arrived : List.of(up, down)) {
+                List<Integer> sorted = arrived.stream().sorted().toList();
+                assertNotEquals(sorted, arrived);
+                assertTrue(IntStream.range(1, sorted.size()).allMatch(i -> (sorted.get(i) - sorted.get(i - 1) - 1) % 3 == 0),
+                        sorted::toString);
+                assertEquals(0.2, 1 - (double) arrived.size() / PACKETS, 0.1);
+            }
         }
     }
 

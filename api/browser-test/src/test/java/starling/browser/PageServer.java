@@ -21,8 +21,8 @@ final class PageServer implements AutoCloseable {
             NPM + "sora-js-sdk-2024/dist/sora.mjs");
     private static final Map<String, String> FILES = Map.of("/", "/page/index.html", "/page.js", "/page/page.js",
             "/channels.mjs", "/page/channels.mjs", "/pauses.mjs", "/page/pauses.mjs", "/whip.html", "/page/whip.html",
-            "/whip.mjs", "/page/whip.mjs", SDK,
-            "/devtools/vendor/sora.js");
+            "/whip.mjs", "/page/whip.mjs", "/audio.html", "/page/audio.html", "/audio.mjs", "/page/audio.mjs",
+            SDK, "/devtools/vendor/sora.js");
 
     private final HttpServer server;
     private final Map<String, String> pages = new ConcurrentHashMap<>();

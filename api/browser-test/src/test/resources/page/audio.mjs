@@ -1,0 +1,123 @@
+// Many audio-only calls in one page, each from a sender to a receiver: through a node with sora-js-sdk, or without a server.
+
+import Sora from '/sora.js';
+
+// By name: { sender, receiver }, two RTCPeerConnections.
+const calls = new Map();
+let source = null;
+// For the connection that the SDK makes next: { turn, made }.
+let next = null;
+
+const Native = window.RTCPeerConnection;
+window.RTCPeerConnection = class extends Native {
+  constructor(configuration, ...rest) {
+    // The SDK first makes one without TURN servers, only to tell the node what the browser can do.
+    const call = configuration?.iceServers?.length > 0 ? next : null;
+    super(call?.turn ? throughRelay(configuration, call.turn) : configuration, ...rest);
+    call?.made(this);
+  }
+};
+
+/** turn: { "host:port of the node": "host:port of the relay" } */
+function throughRelay(configuration, turn) {
+  const lead = (urls) => urls.filter((url) => url.endsWith('udp')).map((url) => url.replace(/(?<=^turn:)[^?]+/, (node) => turn[node]));
+  return { ...configuration, iceTransportPolicy: 'relay', iceServers: configuration.iceServers.map((s) => ({ ...s, urls: lead(s.urls) })) };
+}
+
+const pause = (milliseconds) => new Promise((resolve) => { setTimeout(resolve, milliseconds); });
+
+// The jitter buffer runs only for audio that is played.
+function play({ track }) {
+  document.body.append(Object.assign(new Audio(), { srcObject: new MediaStream([track]), autoplay: true }));
+}
+
+/** Loops a WAV file (Base64) as what all senders say. Answers what they really send. */
+async function speak({ wav }) {
+  // A page that has the microphone also gets host candidates with addresses.
+  source = await navigator.mediaDevices.getUserMedia({ audio: { echoCancellation: false, noiseSuppression: false, autoGainControl: false } });
+  const context = new AudioContext({ sampleRate: 48000 });
+  await Promise.race([context.resume(), pause(3000)]);
+  if (context.state !== 'running') {
+    return 'the tone of the fake microphone'; // Firefox runs no AudioContext on a machine without a sound device
+  }
+  const buffer = await context.decodeAudioData(Uint8Array.from(atob(wav), (c) => c.charCodeAt(0)).buffer);
+  const speech = new AudioBufferSourceNode(context, { buffer, loop: true });
+  source = speech.connect(new MediaStreamAudioDestinationNode(context, { channelCount: 1 })).stream;
+  speech.start();
+  return 'speech';
+}
+
+/** Resolves as soon as the SDK has made its RTCPeerConnection, so that the handshakes of many overlap. */
+function join(role, url, channel, turn) {
+  return new Promise((made, failed) => {
+    next = { turn, made };
+    const connection = Sora.connection(url)[role](channel, undefined, { audio: true, video: false });
+    connection.on('track', play);
+    connection.connect(role === 'sendonly' ? source.clone() : undefined).catch(failed);
+  });
+}
+
+async function callThroughNode({ name, url, channel, lossyLeg, turn }) {
+  const sender = await join('sendonly', url, channel, lossyLeg === 'sender' && turn);
+  const receiver = await join('recvonly', url, channel, lossyLeg === 'receiver' && turn);
+  calls.set(name, { sender, receiver });
+}
+
+/** Begins a call without a server. Answers the sender's port on 127.0.0.1, which neither side knows of the other yet. */
+async function offerDirectly({ name }) {
+  const [sender, receiver] = [new Native(), new Native()];
+  calls.set(name, { sender, receiver });
+  receiver.ontrack = play;
+  sender.addTransceiver(source.clone().getAudioTracks()[0], { direction: 'sendonly' });
+  const port = new Promise((resolve) => {
+    sender.onicecandidate = ({ candidate }) => {
+      const found = candidate?.candidate.match(/ 1 udp \d+ 127\.0\.0\.1 (\d+)/i);
+      if (found) {
+        resolve(Number(found[1]));
+      }
+    };
+  });
+  const offer = await sender.createOffer();
+  await sender.setLocalDescription(offer);
+  await receiver.setRemoteDescription(offer);
+  const answer = await receiver.createAnswer();
+  await receiver.setLocalDescription(answer);
+  await sender.setRemoteDescription(answer);
+  return port;
+}
+
+/** The relay is the only candidate that anybody is told, so no packet can go around it. */
+async function connectDirectly({ name, relay }) {
+  await calls.get(name).receiver.addIceCandidate({ candidate: `candidate:1 1 udp 1 ${relay.replace(':', ' ')} typ host`, sdpMLineIndex: 0 });
+}
+
+async function audioStats(connection, type) {
+  const report = await connection.getStats();
+  const found = [...report.values()].find((s) => s.type === type && s.kind === 'audio');
+  return { ...found, codec: report.get(found?.codecId)?.mimeType };
+}
+
+/** By name: { sent, received }. */
+async function stats() {
+  return Object.fromEntries(await Promise.all([...calls].map(async ([name, { sender, receiver }]) => [
+    name, { sent: await audioStats(sender, 'outbound-rtp'), received: await audioStats(receiver, 'inbound-rtp') }])));
+}
+
+async function untilAllHear({ seconds }) {
+  for (const end = performance.now() + seconds * 1000; ; await pause(500)) {
+    const deaf = Object.entries(await stats()).filter(([, { received }]) => !(received.totalSamplesReceived > 0 && received.packetsReceived > 0));
+    if (deaf.length === 0) {
+      return;
+    }
+    if (performance.now() > end) {
+      throw new Error(`no audio after ${seconds} s: ${JSON.stringify(deaf)}`);
+    }
+  }
+}
+
+async function statsAfter({ seconds }) {
+  await pause(seconds * 1000);
+  return stats();
+}
+
+window.audio = { speak, callThroughNode, offerDirectly, connectDirectly, untilAllHear, statsAfter };
