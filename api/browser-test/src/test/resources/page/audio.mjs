@@ -31,20 +31,24 @@ function play({ track }) {
   document.body.append(Object.assign(new Audio(), { srcObject: new MediaStream([track]), autoplay: true }));
 }
 
-/** Loops a WAV file (Base64) as what all senders say. Answers what they really send. */
+/** Loops a WAV file (Base64) as what all senders say. */
 async function speak({ wav }) {
-  // A page that has the microphone also gets host candidates with addresses.
-  source = await navigator.mediaDevices.getUserMedia({ audio: { echoCancellation: false, noiseSuppression: false, autoGainControl: false } });
-  const context = new AudioContext({ sampleRate: 48000 });
-  await Promise.race([context.resume(), pause(3000)]);
-  if (context.state !== 'running') {
-    return 'the tone of the fake microphone'; // Firefox runs no AudioContext on a machine without a sound device
+  // Only a page that has the microphone gets host candidates with addresses.
+  await navigator.mediaDevices.getUserMedia({ audio: { echoCancellation: false, noiseSuppression: false, autoGainControl: false } });
+  const bytes = Uint8Array.from(atob(wav), (c) => c.charCodeAt(0));
+  // Firefox runs no AudioContext on a machine without a sound device.
+  if (navigator.userAgent.includes('Firefox')) {
+    const player = Object.assign(new Audio(URL.createObjectURL(new Blob([bytes], { type: 'audio/wav' }))), { loop: true });
+    document.body.append(player);
+    await new Promise((resolve) => { player.oncanplay = resolve; });
+    source = player.mozCaptureStream();
+    await player.play();
+    return;
   }
-  const buffer = await context.decodeAudioData(Uint8Array.from(atob(wav), (c) => c.charCodeAt(0)).buffer);
-  const speech = new AudioBufferSourceNode(context, { buffer, loop: true });
+  const context = new AudioContext({ sampleRate: 48000 });
+  const speech = new AudioBufferSourceNode(context, { buffer: await context.decodeAudioData(bytes.buffer), loop: true });
   source = speech.connect(new MediaStreamAudioDestinationNode(context, { channelCount: 1 })).stream;
   speech.start();
-  return 'speech';
 }
 
 /** Resolves as soon as the SDK has made its RTCPeerConnection, so that the handshakes of many overlap. */

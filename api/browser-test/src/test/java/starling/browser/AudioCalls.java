@@ -38,15 +38,15 @@ final class AudioCalls implements AutoCloseable {
         page = browser.open(pages.url() + "audio.html");
     }
 
-    /** Gives the senders something to say; answers what that is. */
-    String speak() throws IOException, InterruptedException {
+    /** Gives the senders something to say. */
+    void speak() throws IOException, InterruptedException {
         Path wav = Directories.module().resolve("target/speech.wav");
         // With the noise of a room in the pauses, as a microphone has.
         Process ffmpeg = new ProcessBuilder("ffmpeg", "-nostdin", "-loglevel", "error", "-y", "-f", "lavfi", "-i",
                 "flite=voice=slt:text='" + TEXT + "'", "-af", "aresample=48000,aeval=val(0)+0.002*(random(0)-0.5)", wav.toString())
                 .inheritIO().start();
         assertTrue(ffmpeg.waitFor(1, TimeUnit.MINUTES) && ffmpeg.exitValue() == 0, "needs an ffmpeg with the flite filter, as Debian's");
-        return call("speak", Driver.parameters().put("wav", Files.readAllBytes(wav))).textValue();
+        call("speak", Driver.parameters().put("wav", Files.readAllBytes(wav)));
     }
 
     /** @param channel not used before */

@@ -6,8 +6,8 @@ import java.util.Locale;
 /** What happened in one audio call between two readings of its statistics (audio.mjs). NaN is what the browser does not count. */
 record AudioFigures(JsonNode before, JsonNode after) {
     static final String HEADER = "| case | concealed % | with silent % | buffer ms | kbit/s received | kbit/s sent | packets/s received "
-            + "| played % | packets lost | NACKs of receiver | FEC packets | NACKs to sender | resent by sender | sender's codec "
-            + "| payload bytes |\n" + "|---".repeat(15) + "|";
+            + "| played % | peak dBFS | packets lost | NACKs of receiver | FEC packets | NACKs to sender | resent by sender "
+            + "| sender's codec | payload bytes |\n" + "|---".repeat(16) + "|";
     private static final int SAMPLES_PER_SECOND = 48_000;
 
     double concealedPercent() {
@@ -31,13 +31,14 @@ record AudioFigures(JsonNode before, JsonNode after) {
         return String.format(Locale.ROOT, "%.1f %% (%.0f ms, %.0f kbit/s)", concealedPercent(), bufferMillis(), receivedKbps());
     }
 
-    /** Chromium names Opus as the codec while it sends RED, which shows only in the size of the payload. */
+    /** Chromium names Opus as the codec while it sends RED, which shows only in the size of the payload. Packets include padding. */
     String row(String name) {
         return String.format(Locale.ROOT,
-                "| %s | %.2f | %.2f | %.0f | %.1f | %.1f | %.1f | %.0f | %.0f | %.0f | %.0f | %.0f | %.0f | %s | %.0f |", name,
+                "| %s | %.2f | %.2f | %.0f | %.1f | %.1f | %.1f | %.0f | %.0f | %.0f | %.0f | %.0f | %.0f | %.0f | %s | %.0f |", name,
                 concealedPercent(), 100 * received("concealedSamples") / received("totalSamplesReceived"), bufferMillis(),
                 receivedKbps(), 8 * (sent("bytesSent") + sent("headerBytesSent")) / sent("timestamp"),
-                perSecond("packetsReceived"), playedPercent(), received("packetsLost"), received("nackCount"),
+                perSecond("packetsReceived"), playedPercent(),
+                10 * Math.log10(received("totalAudioEnergy") / received("totalSamplesDuration")), received("packetsLost"), received("nackCount"),
                 received("fecPacketsReceived"), sent("nackCount"), sent("retransmittedPacketsSent"),
                 after.at("/sent/codec").asText(), sent("bytesSent") / sent("packetsSent")).replace("NaN", "-");
     }

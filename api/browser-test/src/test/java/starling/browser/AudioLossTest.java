@@ -54,7 +54,7 @@ class AudioLossTest {
 
     @Test
     void shouldConcealLittleSpeechInChromium() throws Exception {
-        measure(Browser.Kind.CHROMIUM, "without,with,direct", "");
+        measure(Browser.Kind.CHROMIUM, "without,with,direct");
 
         results.getOrDefault(WITH, Map.of()).forEach((link, figures) -> checkBelow(link.name() + ": concealed %",
                 figures.concealedPercent(), link.lossPercent() <= 10 ? 1 : 3));
@@ -69,7 +69,7 @@ class AudioLossTest {
 
     @Test
     void shouldBeNoWorseThanWithoutServerInFirefox() throws Exception {
-        measure(Browser.Kind.FIREFOX, "with,direct", "-50ms");
+        measure(Browser.Kind.FIREFOX, "with,direct");
 
         if (results.containsKey(WITH) && results.containsKey(DIRECT)) {
             for (String leg : List.of("sender", "receiver")) {
@@ -88,8 +88,8 @@ class AudioLossTest {
         checks.add(() -> assertTrue(value < limit, what + " is " + value + ", expected below " + limit));
     }
 
-    private void measure(Browser.Kind kind, String columns, String cases) throws Exception {
-        List<Link> links = links(Pattern.compile(property("cases", cases)));
+    private void measure(Browser.Kind kind, String columns) throws Exception {
+        List<Link> links = links(Pattern.compile(property("cases", "")));
         try (Driver driver = Driver.start(); PageServer pages = PageServer.start()) {
             for (String column : property("columns", columns).split(",", -1)) {
                 assertTrue(List.of(WITHOUT, WITH, DIRECT).contains(column), "column " + column + ": expected without, with or direct");
@@ -117,7 +117,7 @@ class AudioLossTest {
                 List<Link> batch = new ArrayList<>(List.of(CLEAN));
                 batch.addAll(links.subList(first, Math.min(links.size(), first + pairs)));
                 try (AudioCalls calls = new AudioCalls(driver, pages, kind)) {
-                    String title = kind + ", " + column + ", sending " + calls.speak();
+                    calls.speak();
                     for (Link link : batch) {
                         if (node == null) {
                             calls.callDirectly(link);
@@ -125,7 +125,7 @@ class AudioLossTest {
                             calls.callThrough(node.address(), link, link.name() + "." + first);
                         }
                     }
-                    keep(column, title, calls.measure(Integer.parseInt(property("warmup", "15")),
+                    keep(column, kind + ", " + column, calls.measure(Integer.parseInt(property("warmup", "15")),
                             Integer.parseInt(property("seconds", "40"))));
                 }
             }
