@@ -92,7 +92,8 @@ async function offerDirectly({ name }) {
 
 /** The relay is the only candidate that anybody is told, so no packet can go around it. */
 async function connectDirectly({ name, relay }) {
-  await calls.get(name).receiver.addIceCandidate({ candidate: `candidate:1 1 udp 1 ${relay.replace(':', ' ')} typ host`, sdpMLineIndex: 0 });
+  const candidate = `candidate:1 1 udp 1 ${relay.replace(':', ' ')} typ host`;
+  await calls.get(name).receiver.addIceCandidate({ candidate, sdpMLineIndex: 0 });
 }
 
 async function audioStats(connection, type) {
@@ -109,7 +110,8 @@ async function stats() {
 
 async function untilAllHear({ seconds }) {
   for (const end = performance.now() + seconds * 1000; ; await pause(500)) {
-    const deaf = Object.entries(await stats()).filter(([, { received }]) => !(received.totalSamplesReceived > 0 && received.packetsReceived > 0));
+    const deaf = Object.entries(await stats())
+      .filter(([, { received }]) => !received.totalSamplesReceived || !received.packetsReceived);
     if (deaf.length === 0) {
       return;
     }

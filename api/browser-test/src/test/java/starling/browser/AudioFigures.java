@@ -38,8 +38,8 @@ record AudioFigures(JsonNode before, JsonNode after) {
                 concealedPercent(), 100 * received("concealedSamples") / received("totalSamplesReceived"), bufferMillis(),
                 receivedKbps(), 8 * (sent("bytesSent") + sent("headerBytesSent")) / sent("timestamp"),
                 perSecond("packetsReceived"), playedPercent(),
-                10 * Math.log10(received("totalAudioEnergy") / received("totalSamplesDuration")), received("packetsLost"), received("nackCount"),
-                received("fecPacketsReceived"), sent("nackCount"), sent("retransmittedPacketsSent"),
+                10 * Math.log10(received("totalAudioEnergy") / received("totalSamplesDuration")), received("packetsLost"),
+                received("nackCount"), received("fecPacketsReceived"), sent("nackCount"), sent("retransmittedPacketsSent"),
                 after.at("/sent/codec").asText(), sent("bytesSent") / sent("packetsSent")).replace("NaN", "-");
     }
 
