@@ -14,6 +14,9 @@ import starling.core.rtp.RtpHeader;
 public final class RedBlocks {
     /** Covers a burst of three lost packets. */
     public static final int MAX_DEPTH = 3;
+    /** How many sequence numbers back a block may be. */
+    static final int REACH = 16;
+    static final int ALL = (1 << REACH) - 1;
     /** Leaves room for SRTP, TURN and IPv6 within an MTU of 1280 bytes. It also keeps each length within its 10 bits. */
     private static final int MAX_PACKET_BYTES = 1_023;
     private static final int MAX_TIMESTAMP_OFFSET = (1 << 14) - 1;
@@ -26,28 +29,36 @@ public final class RedBlocks {
     private final int[] starts = new int[MAX_DEPTH];
     private long sequence = -1;
     private int generation;
-    private int count;
+    private int collectedFrom;
+    private int collected;
 
     /** @param store returns the source's packet with a sequence number */
     public RedBlocks(LongFunction<@Nullable PacketBuffer> store) {
         this.store = store;
     }
 
-    /** Collects the blocks for a packet and returns their number. If the packet came from the store, this overwrites it. */
-    int collect(PacketBuffer primary) {
-        if (primary.sequence == sequence && primary.generation == generation) {
-            return count;
+    /**
+     * Collects the blocks for a packet. If the packet came from the store, this overwrites it.
+     *
+     * @param allowed a set of the packets before it: bit 0 stands for the previous sequence number
+     * @return those of them that are blocks; padding and lost packets leave gaps
+     */
+    int collect(PacketBuffer primary, int allowed) {
+        if (primary.sequence == sequence && primary.generation == generation && allowed == collectedFrom) {
+            return collected;
         }
         sequence = primary.sequence;
         generation = primary.generation;
+        collectedFrom = allowed;
+        collected = 0;
         long timestamp = RtpHeader.timestamp(primary.bytes, primary.offset);
         boolean padded = RtpHeader.paddingLength(primary.bytes, primary.offset, primary.length) > 0;
         int room = padded ? 0 : MAX_PACKET_BYTES - primary.length - RedReader.PRIMARY_HEADER_SIZE;
         int start = data.length;
-        for (count = 0; count < MAX_DEPTH; count++) {
-            PacketBuffer before = store.apply(sequence - count - 1);
+        for (int back = 0, count = 0; back < REACH && count < MAX_DEPTH; back++) {
+            PacketBuffer before = (allowed >> back & 1) == 0 ? null : store.apply(sequence - back - 1);
             if (before == null || before.isEmpty()) {
-                break;
+                continue;
             }
             int length = RtpHeader.payloadLength(before.bytes, before.offset, before.length);
             int offset = (int) (timestamp - RtpHeader.timestamp(before.bytes, before.offset));
@@ -58,15 +69,16 @@ public final class RedBlocks {
             start -= length;
             System.arraycopy(before.bytes, RtpHeader.payloadOffset(before.bytes, before.offset), data, start, length);
             starts[count] = start;
-            headers[count] = offset << 10 | length;
+            headers[count++] = offset << 10 | length;
+            collected |= 1 << back;
         }
-        return count;
+        return collected;
     }
 
     /**
      * Turns a plain packet into a RED packet with the newest blocks, in place.
      *
-     * @param depth 1 up to what {@link #collect} returned
+     * @param depth 1 up to the number of blocks collected
      * @return the new length
      */
     int wrap(byte[] b, int off, int length, int depth, int redPayloadType) {

@@ -3,18 +3,17 @@ package starling.core.audio;
 import starling.core.buffer.PacketBuffer;
 
 /**
- * Adds redundancy to the packets of one audio source on their way to one receiver. It remembers how many blocks each packet had: a retransmission
+ * Adds redundancy to the packets of one audio source on their way to one receiver. It remembers which blocks each packet had: a retransmission
  * reuses the SRTP index, so it must be the same byte for byte. Not thread safe.
  */
 public final class RedSender {
     /** 2.5 s of audio. */
     private static final int REMEMBERED = 128;
-    private static final int DEPTH_BITS = 2;
 
     private final RedundancyControl control;
     private final RedBlocks blocks;
     private final int payloadType;
-    /** Sequence number and depth of the latest packets. */
+    /** Sequence number and set of blocks of the latest packets. */
     private final long[] sent = new long[REMEMBERED];
     /** Earlier packets stay plain and are never repeated as blocks: they may be from before the subscription. */
     private final long first;
@@ -34,16 +33,20 @@ public final class RedSender {
      */
     public int wrap(PacketBuffer original, byte[] b, int off, int length, long nowNanos) {
         long sequence = original.sequence;
-        if (sequence < first || sent[slot(sequence)] >> DEPTH_BITS >= sequence) {
+        if (sequence < first || sent[slot(sequence)] >>> RedBlocks.REACH >= sequence) {
             return length;
         }
-        int depth = (int) Math.min(control.depthFor(original, nowNanos), sequence - first);
-        depth = depth == 0 ? 0 : Math.min(depth, blocks.collect(original));
-        sent[slot(sequence)] = sequence << DEPTH_BITS | depth;
-        if (depth == 0) {
+        int depth = control.depthFor(original, nowNanos);
+        int set = depth == 0 ? 0 : blocks.collect(original, RedBlocks.ALL);
+        set &= (1 << (int) Math.min(sequence - first, RedBlocks.REACH)) - 1;
+        while (Integer.bitCount(set) > depth) {
+            set -= Integer.highestOneBit(set);
+        }
+        sent[slot(sequence)] = sequence << RedBlocks.REACH | set;
+        if (set == 0) {
             return length;
         }
-        int wrapped = blocks.wrap(b, off, length, depth, payloadType);
+        int wrapped = blocks.wrap(b, off, length, Integer.bitCount(set), payloadType);
         control.onSent(wrapped - length, nowNanos);
         return wrapped;
     }
@@ -59,11 +62,11 @@ public final class RedSender {
             return length;
         }
         long entry = sent[slot(sequence)];
-        int depth = (int) entry & (1 << DEPTH_BITS) - 1;
-        if (entry >> DEPTH_BITS != sequence || depth > 0 && blocks.collect(original) < depth) {
+        int set = (int) entry & RedBlocks.ALL;
+        if (entry >>> RedBlocks.REACH != sequence || blocks.collect(original, set) != set) {
             return 0;
         }
-        return depth == 0 ? length : blocks.wrap(b, off, length, depth, payloadType);
+        return set == 0 ? length : blocks.wrap(b, off, length, Integer.bitCount(set), payloadType);
     }
 
     private static int slot(long sequence) {

@@ -2,6 +2,8 @@ package starling.core.audio;
 
 import org.jspecify.annotations.Nullable;
 import starling.core.buffer.PacketBuffer;
+import starling.core.codec.OpusLength;
+import starling.core.rtp.RtpHeader;
 
 /**
  * Holds the audio packets behind a lost one until its retransmission arrives. A browser lengthens its jitter buffer for packets that are all
@@ -16,6 +18,10 @@ public final class ReorderBuffer {
     private int count;
     /** The sequence number that is due; -1: any. */
     private long next = -1;
+    /** Where the latest audio that went on has ended, and how many numbers were given up since. */
+    private long nextTimestamp = -1;
+    private long missing;
+    private long lostPadding;
     private long maxWaitNanos;
 
     /** @param nanos how long a packet may be held; 0: not at all */
@@ -30,7 +36,7 @@ public final class ReorderBuffer {
      */
     public boolean holds(PacketBuffer packet) {
         if (next < 0 || packet.sequence <= next || count == 0 && maxWaitNanos == 0) {
-            next = Math.max(next, packet.sequence + 1);
+            advance(packet);
             return false;
         }
         int at = count++;
@@ -43,14 +49,48 @@ public final class ReorderBuffer {
 
     /** Returns the next packet that is in order or has waited long enough, or null. */
     public @Nullable PacketBuffer poll(long nowNanos) {
-        boolean mayWait = maxWaitNanos > 0 && count < CAPACITY && nowNanos < nextDeadlineNanos();
-        if (count == 0 || held[0].sequence > next && mayWait) {
+        if (count == 0 || held[0].sequence > next && maxWaitNanos > 0 && count < CAPACITY
+                && nowNanos < nextDeadlineNanos() && mayLackAudio()) {
             return null;
         }
         PacketBuffer first = held[0];
         System.arraycopy(held, 1, held, 0, --count);
-        next = first.sequence + 1;
+        advance(first);
         return first;
+    }
+
+    /** Browsers probe the bandwidth with padding, which they never retransmit. Nothing but padding is missing if the audio continues. */
+    private boolean mayLackAudio() {
+        for (int i = 0; i < count; i++) {
+            if (!held[i].isEmpty()) {
+                return !continues(held[i]);
+            }
+        }
+        return true;
+    }
+
+    private boolean continues(PacketBuffer packet) {
+        return RtpHeader.timestamp(packet.bytes, packet.offset) == nextTimestamp;
+    }
+
+    private void advance(PacketBuffer packet) {
+        if (packet.sequence < next) {
+            return;
+        }
+        missing += next < 0 ? 0 : packet.sequence - next;
+        next = packet.sequence + 1;
+        if (!packet.isEmpty()) {
+            byte[] b = packet.bytes;
+            lostPadding += continues(packet) ? missing : 0;
+            missing = 0;
+            nextTimestamp = RtpHeader.timestamp(b, packet.offset) + OpusLength.samples(b, RtpHeader.payloadOffset(b, packet.offset),
+                    RtpHeader.payloadLength(b, packet.offset, packet.length)) & 0xFFFF_FFFFL;
+        }
+    }
+
+    /** The lost packets that are known to have had no audio. */
+    public long lostPadding() {
+        return lostPadding;
     }
 
     /** When the oldest packet has waited long enough; {@link Long#MAX_VALUE}: none waits. */

@@ -2,6 +2,7 @@ package starling.core.health;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +23,9 @@ public final class ConnectionJudge {
     public static final String KBPS = "kbps";
     public static final String ROUND_TRIP_MS = "round_trip_ms";
 
+    /** Only where audio is repaired: the share of a sender's lost audio that the node recovers, and the RED blocks that a receiver gets. */
+    static final String AUDIO_RECOVERED_PERCENT = "audio_recovered_percent";
+    static final String AUDIO_RED_DEPTH = "audio_red_depth";
     /** Nothing has come since the beginning. */
     static final String NEVER_SENT = "never_sent";
 
@@ -112,7 +116,8 @@ public final class ConnectionJudge {
         if (isThin && (lost < LOSSY_PERCENT || isQueueing(line))) {
             find(Trouble.DOWNLINK_THIN, thin, figures);
         } else if (lost >= LOSSY_PERCENT) {
-            find(Trouble.DOWNLINK_LOSS, line.since(stretch -> stretch.lostPercent() >= LOSSY_PERCENT / 2), figures);
+            find(Trouble.DOWNLINK_LOSS, line.since(stretch -> stretch.lostPercent() >= LOSSY_PERCENT / 2),
+                    with(figures, AUDIO_RED_DEPTH, line.mean(1, LineState::redDepth)));
         }
         int overTcp = line.since(stretch -> stretch.has(LineState.TCP));
         if (overTcp >= SETTLED_SECONDS) {
@@ -189,7 +194,8 @@ public final class ConnectionJudge {
         if (lost >= LOSSY_PERCENT) {
             Predicate<Stretch> isLossy = stretch -> stretch.lostPercent() >= LOSSY_PERCENT / 2;
             find(isQueueing(line) ? Trouble.UPLINK_THIN : Trouble.UPLINK_LOSS, Optional.empty(), Optional.of(kind),
-                    flow.since(isLossy), Map.of(LOST_PERCENT, lost, KBPS, flow.mean(LATELY, Stretch::kbps)));
+                    flow.since(isLossy), with(Map.of(LOST_PERCENT, lost, KBPS, flow.mean(LATELY, Stretch::kbps)),
+                            AUDIO_RECOVERED_PERCENT, flow.mean(LATELY / 2, SentState::recoveredPercent)));
         }
         if (kind == MediaKind.AUDIO) {
             int muted = sinceUnpaused(flow, stretch -> stretch.rate() == 0);
@@ -237,6 +243,14 @@ public final class ConnectionJudge {
         if (track.kind() == MediaKind.VIDEO && waits > STOPPED_SECONDS) {
             find(Trouble.NO_KEY_FRAME, Optional.of(track.connection()), Optional.of(track.kind()), waits, Map.of());
         }
+    }
+
+    private static Map<String, Integer> with(Map<String, Integer> figures, String name, int unlessZero) {
+        Map<String, Integer> all = new HashMap<>(figures);
+        if (unlessZero > 0) {
+            all.put(name, unlessZero);
+        }
+        return all;
     }
 
     private void find(Trouble trouble, int ago, Map<String, Integer> figures) {

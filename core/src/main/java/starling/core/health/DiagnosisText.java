@@ -43,7 +43,7 @@ final class DiagnosisText {
                                     ? " " + affected.who("hears", "hear") + " gaps"
                                     : see + (lost < HEAVY_PERCENT ? " the picture falter" : " the picture stand still"))
                                     + ", and it is not their line."
-                            : "");
+                            : "") + repair(first);
             case CLIENT_OVERLOADED ->
                 who + "'s machine is overloaded" + since + ": it makes fewer and smaller pictures.";
             case NO_KEY_FRAME -> who + "'s browser has made no key frame" + since
@@ -67,7 +67,7 @@ final class DiagnosisText {
                             + (noticed ? see + " it small, or jerky." : "");
             case DOWNLINK_LOSS -> lost + " % of what is sent to " + who + " has been lost" + since + ": " + who
                     + " sees the others " + (lost < HEAVY_PERCENT ? "falter" : "stand still") + ". It is " + who
-                    + "'s line, not theirs.";
+                    + "'s line, not theirs." + repair(first);
             case DOWNLINK_THIN -> who + "'s line takes no more than " + kbps + " kbit/s" + since + ": " + who
                     + " gets smaller pictures of the others, or fewer.";
             case CODEC_REFUSED -> who + "'s browser cannot play what " + affected.who("sends", "send")
@@ -86,6 +86,15 @@ final class DiagnosisText {
                 + TIME.format(loss.since())
                 + ": who is connected to one sees those on the other stand still. It is the network between the nodes,"
                 + " and nobody's own line.";
+    }
+
+    private static String repair(Finding first) {
+        int recovered = first.figure(ConnectionJudge.AUDIO_RECOVERED_PERCENT);
+        int depth = first.figure(ConnectionJudge.AUDIO_RED_DEPTH);
+        if (recovered > 0) {
+            return " The node recovers about " + recovered + " % of the lost audio.";
+        }
+        return depth == 0 ? "" : " To repair the audio, the node sends each packet " + (depth + 1) + " times (RED).";
     }
 
     private static String oneWay(String who, List<Finding> findings, Finding first, String since) {

@@ -15,6 +15,16 @@ public final class LineState {
     public static final int NODE_LATE = 8;
     /** The client has offered, in place of the server: it publishes, or plays one sender at a time. */
     public static final int OFFERED = 16;
+    /** Two bits hold how many earlier packets each audio packet to the client repeats. */
+    private static final int RED_DEPTH_AT = 5;
 
     private LineState() {}
+
+    public static int ofRedDepth(int depth) {
+        return depth << RED_DEPTH_AT;
+    }
+
+    static int redDepth(Stretch line) {
+        return line.state() >> RED_DEPTH_AT & 3;
+    }
 }

@@ -12,6 +12,17 @@ public final class SentState {
     public static final int PAUSED = 8;
     /** The video has B-frames. */
     public static final int B_FRAMES = 16;
+    /** Of audio, the three highest bits hold the share of lost packets that the node has recovered lately, in sevenths. */
+    private static final int RECOVERED_AT = 5;
+    private static final int SEVENTHS = 7;
 
     private SentState() {}
+
+    public static int ofRecovered(int percent) {
+        return (percent * SEVENTHS + 50) / 100 << RECOVERED_AT;
+    }
+
+    static int recoveredPercent(Stretch audio) {
+        return 100 * (audio.state() >> RECOVERED_AT) / SEVENTHS;
+    }
 }

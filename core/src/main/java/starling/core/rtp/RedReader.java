@@ -53,18 +53,27 @@ public final class RedReader {
         return blocks;
     }
 
+    /** @param back 1 for the newest redundant block, up to {@link #blocks} */
+    public int length(int back) {
+        return starts[blocks - back + 1] - starts[blocks - back];
+    }
+
+    /** The RTP timestamp of a redundant block. */
+    public int timestamp(PacketBuffer carrier, int back) {
+        int offset = BigEndian.u16(carrier.bytes, headers + BLOCK_HEADER_SIZE * (blocks - back) + 1) >> 2;
+        return (int) RtpHeader.timestamp(carrier.bytes, carrier.offset) - offset;
+    }
+
     /**
-     * Writes the packet that a redundant block repeats. RED carries no sequence numbers: senders repeat the packets just before.
+     * Writes the packet that a redundant block repeats, with the carrier's sequence number.
      *
-     * @param back 1 for the packet before the primary one, up to {@link #blocks}
      * @param extensionBits the header extensions to copy from the carrier
      */
     public void recover(PacketBuffer carrier, int back, int extensionBits, PacketBuffer out) {
         byte[] b = carrier.bytes;
         int block = blocks - back;
-        int header = headers + BLOCK_HEADER_SIZE * block;
         int headerLength = headers - carrier.offset;
-        int length = starts[block + 1] - starts[block];
+        int length = length(back);
         out.reset();
         System.arraycopy(b, carrier.offset, out.bytes, out.offset, headerLength);
         System.arraycopy(b, starts[block], out.bytes, out.offset + headerLength, length);
@@ -72,10 +81,8 @@ public final class RedReader {
         out.arrivalNanos = carrier.arrivalNanos;
         RtpHeader.clearPaddingBit(out.bytes, out.offset);
         RtpHeader.setMarker(out.bytes, out.offset, false);
-        RtpHeader.setPayloadType(out.bytes, out.offset, b[header] & 0x7F);
-        RtpHeader.setSequenceNumber(out.bytes, out.offset, RtpHeader.sequenceNumber(b, carrier.offset) - back);
-        RtpHeader.setTimestamp(out.bytes, out.offset,
-                RtpHeader.timestamp(b, carrier.offset) - (BigEndian.u16(b, header + 1) >> 2));
+        RtpHeader.setPayloadType(out.bytes, out.offset, b[headers] & 0x7F);
+        RtpHeader.setTimestamp(out.bytes, out.offset, timestamp(carrier, back));
         RtpExtensions.retain(out, extensionBits);
     }
 

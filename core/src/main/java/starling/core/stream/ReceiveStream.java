@@ -52,8 +52,6 @@ public final class ReceiveStream {
     private long firstSeq = -1;
 
     private long highestReceived;
-    /** Of the highest packet with media. */
-    private long newestTimestamp;
     private long expectedBefore;
     private long receivedBefore;
     private int leastFraction;
@@ -175,10 +173,6 @@ public final class ReceiveStream {
      * @return as {@link #onRtp}
      */
     public long onRedundant(PacketBuffer p, long nowNanos) {
-        // The number is inferred. If it was that of lost padding, the block repeats a packet that has arrived.
-        if (isNewest(p) && (int) (RtpHeader.timestamp(p.bytes, p.offset) - newestTimestamp) <= 0) {
-            return DUPLICATE;
-        }
         long highest = window.highest();
         return accept(p, unwrapper.unwrap(RtpHeader.sequenceNumber(p.bytes, p.offset)), highest, false, nowNanos);
     }
@@ -210,9 +204,6 @@ public final class ReceiveStream {
             counters.paddingPackets++;
             p.length = 0;
             return seq;
-        }
-        if (seq > highest) {
-            newestTimestamp = RtpHeader.timestamp(p.bytes, p.offset);
         }
         p.keyFrame = track.kind() == MediaKind.VIDEO
                 && KeyFrames.isKeyFrame(track.codec(), p.bytes, RtpHeader.payloadOffset(p.bytes, p.offset), payload);

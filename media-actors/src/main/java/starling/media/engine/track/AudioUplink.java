@@ -1,10 +1,9 @@
 package starling.media.engine.track;
 
 import starling.core.audio.LossMeter;
+import starling.core.audio.RedReceiver;
 import starling.core.audio.ReorderBuffer;
 import starling.core.buffer.PacketBuffer;
-import starling.core.media.HeaderExtension;
-import starling.core.rtp.RedReader;
 import starling.core.stream.ReceiveStream;
 import starling.media.engine.ConnectionCounter;
 import starling.media.engine.LoopCounter;
@@ -25,6 +24,7 @@ final class AudioUplink {
     private static final int RETRANSMITS_SECONDS = 10;
     /** Each change of RED costs a re-offer. */
     private static final int RED_SECONDS = 30;
+    private static final double FADE = 0.8;
 
     /** Takes the repaired packets. */
     interface Output {
@@ -36,12 +36,16 @@ final class AudioUplink {
     private final LoopTools tools;
     private final ReceiveStream stream;
     private final Output output;
-    private final RedReader red = new RedReader();
+    private final RedReceiver red;
     private final ReorderBuffer order = new ReorderBuffer();
     private final LossMeter loss = new LossMeter();
     private long countedPackets;
     private long countedLost;
     private long countedRetransmitted;
+    private long countedPadding;
+    /** Of the last seconds, fading. */
+    private double recentlyLost;
+    private double recentlyRecovered;
     private int retransmitsFor;
     private int wantsRedFor;
 
@@ -49,6 +53,7 @@ final class AudioUplink {
         this.session = session;
         this.tools = session.loop();
         this.stream = stream;
+        this.red = new RedReceiver(stream);
         this.output = output;
     }
 
@@ -59,34 +64,29 @@ final class AudioUplink {
             tools.counters().increment(LoopCounter.MALFORMED);
             return onPlain(packet, nowNanos); // of another payload type, so it only fills its sequence number
         }
-        for (int back = red.blocks(); back > 0; back--) {
-            if (stream.lacksBefore(packet, back)) {
-                recover(packet, back, nowNanos);
+        PacketBuffer recovered = tools.packets().take();
+        while (red.recover(packet, recovered, nowNanos)) {
+            session.counters().increment(ConnectionCounter.AUDIO_UPLINK_RECOVERED_BY_RED);
+            countRecovered(1);
+            if (pass(recovered, recovered.sequence, false, nowNanos)) {
+                recovered = tools.packets().take();
             }
         }
+        tools.packets().give(recovered);
         red.unwrap(packet);
         return onPlain(packet, nowNanos);
     }
 
-    private void recover(PacketBuffer carrier, int back, long nowNanos) {
-        PacketBuffer packet = tools.packets().take();
-        red.recover(carrier, back, HeaderExtension.AUDIO_LEVEL.bit(), packet);
-        long sequence = stream.onRedundant(packet, nowNanos);
-        if (sequence >= 0) {
-            session.counters().increment(ConnectionCounter.AUDIO_UPLINK_RECOVERED_BY_RED);
-            countRecovered(1);
-        }
-        if (sequence < 0 || !pass(packet, sequence, nowNanos)) {
-            tools.packets().give(packet);
-        }
-    }
-
     /** Takes an Opus packet; true if the buffer is kept. */
     boolean onPlain(PacketBuffer packet, long nowNanos) {
-        return pass(packet, stream.onRtp(packet, nowNanos), nowNanos);
+        boolean late = !stream.isNewest(packet);
+        return pass(packet, stream.onRtp(packet, nowNanos), late, nowNanos);
     }
 
-    private boolean pass(PacketBuffer packet, long sequence, long nowNanos) {
+    private boolean pass(PacketBuffer packet, long sequence, boolean late, long nowNanos) {
+        if (sequence >= 0 && !packet.isEmpty() && !red.onAudio(packet, late)) {
+            packet.length = 0;
+        }
         boolean kept = sequence >= 0 && order.holds(packet) || output.forward(packet, sequence, nowNanos);
         release(nowNanos);
         return kept;
@@ -116,12 +116,16 @@ final class AudioUplink {
         long packets = stream.counters().packets() - countedPackets;
         long lost = stream.packetsLost() - countedLost;
         long retransmitted = stream.counters().retransmitted() - countedRetransmitted;
+        long lostAudio = lost - (order.lostPadding() - countedPadding);
+        countedPadding = order.lostPadding();
         countedPackets += packets;
         countedLost += lost;
         countedRetransmitted += retransmitted;
-        session.counters().add(ConnectionCounter.AUDIO_UPLINK_LOST, lost);
+        session.counters().add(ConnectionCounter.AUDIO_UPLINK_LOST, lostAudio);
         session.counters().add(ConnectionCounter.AUDIO_UPLINK_RECOVERED_BY_NACK, retransmitted);
         countRecovered(retransmitted);
+        recentlyLost = FADE * (recentlyLost + lostAudio);
+        recentlyRecovered *= FADE;
 
         if (rttNanos > 0) {
             stream.setRoundTripNanos(rttNanos);
@@ -132,12 +136,18 @@ final class AudioUplink {
         wantsRedFor = lossy ? RED_SECONDS : Math.max(0, wantsRedFor - 1);
         long waitNanos = Math.min(MAX_WAIT_NANOS, 3 * rttNanos + WAIT_MARGIN_NANOS); // for up to three tries
         boolean waits = lossy && retransmitsFor > 0 && rttNanos + WAIT_MARGIN_NANOS <= MAX_WAIT_NANOS;
-        order.maxWait(waits && !Boolean.getBoolean("nohold") ? waitNanos : 0);
+        order.maxWait(waits && System.getenv("NOHOLD") == null ? waitNanos : 0);
     }
 
     private void countRecovered(long packets) {
+        recentlyRecovered += packets;
         session.counters().add(ConnectionCounter.RECOVERED_RTP, packets);
         tools.counters().add(LoopCounter.AUDIO_RECOVERED, packets);
+    }
+
+    /** Of the audio that was lost lately. */
+    int recoveredPercent() {
+        return (int) Math.min(100, 100 * recentlyRecovered / Math.max(1, recentlyLost));
     }
 
     /** Whether the sender should add redundancy. */

@@ -148,6 +148,8 @@ final class FlowWatch {
                 bytes += encoding.stream().counters().bytes();
                 bFrames |= encoding.stream().hasBFrames();
             }
+            AudioUplink audio = encoding.audio();
+            state |= audio == null ? 0 : SentState.ofRecovered(audio.recoveredPercent());
         }
         int lostPercent = meter.lostPercent(packets, lost);
         int kbps = meter.kbps(bytes, millis);

@@ -67,7 +67,8 @@ final class NetworkWatch {
         boolean thin = line != null && less && (line.isThin() || isAnySmallerByLine());
         int state = (thin ? LineState.THIN : 0)
                 | (tools.lateNanos() >= LATE_NANOS ? LineState.NODE_LATE : 0)
-                | (incoming.areOffered() ? LineState.OFFERED : 0);
+                | (incoming.areOffered() ? LineState.OFFERED : 0)
+                | LineState.ofRedDepth((int) counters.get(ConnectionCounter.AUDIO_DOWNLINK_RED_DEPTH));
         flows.look(incoming.all(), outgoing.all(), state, (int) counters.get(ConnectionCounter.ESTIMATE_KBPS),
                 videoLimitKbps, nowNanos);
     }

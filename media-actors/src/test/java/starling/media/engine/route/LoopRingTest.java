@@ -157,6 +157,8 @@ class LoopRingTest {
             for (int i = 0; i < 50_000; i++) {
                 two.send(0, source, ++sequence);
                 if (i % 50 == 0) {
+                    two.tools(0).begin(sequence * 1_000_000); // so that the stores expire what is old
+                    two.tools(1).begin(sequence * 1_000_000);
                     two.turn(0);
                     two.turn(1);
                 }
