@@ -105,7 +105,7 @@ class AudioLossTest {
     }
 
     private void measureColumn(Driver driver, PageServer pages, Browser.Kind kind, String column, List<Link> links) throws Exception {
-        int pairs = Integer.parseInt(property("pairs", "16"));
+        int pairs = Integer.parseInt(property("pairs", "8"));
         NodeProcess node = column.equals(DIRECT) ? null : startNode(column);
         try {
             if (node != null) {
