@@ -197,7 +197,7 @@ final class NackTracker {
 
     private long intervalNanos() {
         long interval = (urgent ? 0 : roundTrip.nanos()) + roundTrip.nanos() / 4 + 5 * MILLIS;
-        return Math.max(MIN_INTERVAL_NANOS, Math.min(MAX_INTERVAL_NANOS, interval));
+        return Math.max(urgent ? 2 * MIN_INTERVAL_NANOS : MIN_INTERVAL_NANOS, Math.min(MAX_INTERVAL_NANOS, interval));
     }
 
     private void giveUpOld(long nowNanos) {

@@ -155,6 +155,8 @@ public enum ConnectionCounter {
     AUDIO_UPLINK_LOST(Group.AUDIO_REPAIR, "total_uplink_lost"), //
     AUDIO_UPLINK_RECOVERED_BY_NACK(Group.AUDIO_REPAIR, "total_uplink_recovered_by_nack"), //
     AUDIO_UPLINK_RECOVERED_BY_RED(Group.AUDIO_REPAIR, "total_uplink_recovered_by_red"), //
+    /** How long the node delays the client's audio now, so that retransmissions arrive in time. */
+    AUDIO_UPLINK_DELAY_MS(Group.AUDIO_REPAIR, "uplink_delay_ms"), //
     /** Audio packets to the client that were lost at the first attempt, and what the node has sent to repair them. */
     AUDIO_DOWNLINK_LOST(Group.AUDIO_REPAIR, "total_downlink_lost"), //
     AUDIO_DOWNLINK_RETRANSMITTED(Group.AUDIO_REPAIR, "total_downlink_retransmitted"), //

@@ -1,8 +1,9 @@
 package starling.media.engine.track;
 
+import java.util.concurrent.TimeUnit;
 import starling.core.audio.LossMeter;
 import starling.core.audio.RedReceiver;
-import starling.core.audio.ReorderBuffer;
+import starling.core.audio.RepairDelay;
 import starling.core.buffer.PacketBuffer;
 import starling.core.stream.ReceiveStream;
 import starling.media.engine.ConnectionCounter;
@@ -11,17 +12,12 @@ import starling.media.engine.loop.LoopTools;
 import starling.media.engine.way.SessionTools;
 
 /**
- * Repairs one stream of audio from a client: recovers lost packets from RED, and keeps the order while retransmissions are under way. Its output
+ * Repairs one stream of audio from a client: recovers lost packets from RED, and delays the stream where retransmissions need the time. Its output
  * is plain Opus. Used by the loop's thread alone.
  */
 final class AudioUplink {
-    /** With less loss, a gap of one packet disturbs less than waiting for it. */
+    /** With less loss, RED is not worth a re-offer and twice the audio. */
     private static final int LOSSY_PERCENT = 3;
-    /** A longer delay disturbs a conversation more than the gaps do. */
-    private static final long MAX_WAIT_NANOS = 500_000_000L;
-    private static final long WAIT_MARGIN_NANOS = 60_000_000L;
-    /** Waiting is useless once a sender has retransmitted nothing for so long. */
-    private static final int RETRANSMITS_SECONDS = 10;
     /** Each change of RED costs a re-offer. */
     private static final int RED_SECONDS = 30;
     private static final double FADE = 0.8;
@@ -37,7 +33,7 @@ final class AudioUplink {
     private final ReceiveStream stream;
     private final Output output;
     private final RedReceiver red;
-    private final ReorderBuffer order = new ReorderBuffer();
+    private final RepairDelay delay = new RepairDelay();
     private final LossMeter loss = new LossMeter();
     private long countedPackets;
     private long countedLost;
@@ -46,7 +42,6 @@ final class AudioUplink {
     /** Of the last seconds, fading. */
     private double recentlyLost;
     private double recentlyRecovered;
-    private int retransmitsFor;
     private int wantsRedFor;
 
     AudioUplink(SessionTools session, ReceiveStream stream, Output output) {
@@ -64,11 +59,12 @@ final class AudioUplink {
             tools.counters().increment(LoopCounter.MALFORMED);
             return onPlain(packet, nowNanos); // of another payload type, so it only fills its sequence number
         }
+        boolean late = !stream.isNewest(packet);
         PacketBuffer recovered = tools.packets().take();
         while (red.recover(packet, recovered, nowNanos)) {
             session.counters().increment(ConnectionCounter.AUDIO_UPLINK_RECOVERED_BY_RED);
             countRecovered(1);
-            if (pass(recovered, recovered.sequence, false, nowNanos)) {
+            if (pass(recovered, recovered.sequence, late, nowNanos)) {
                 recovered = tools.packets().take();
             }
         }
@@ -87,14 +83,18 @@ final class AudioUplink {
         if (sequence >= 0 && !packet.isEmpty() && !red.onAudio(packet, late)) {
             packet.length = 0;
         }
-        boolean kept = sequence >= 0 && order.holds(packet) || output.forward(packet, sequence, nowNanos);
+        boolean kept = sequence >= 0 && delay.holds(packet) || output.forward(packet, sequence, nowNanos);
         release(nowNanos);
         return kept;
     }
 
     /** Forwards the packets that need not wait any longer. */
     void release(long nowNanos) {
-        for (PacketBuffer due = order.poll(nowNanos); due != null; due = order.poll(nowNanos)) {
+        release(nowNanos, nowNanos);
+    }
+
+    private void release(long dueNanos, long nowNanos) {
+        for (PacketBuffer due = delay.poll(dueNanos); due != null; due = delay.poll(dueNanos)) {
             if (!output.forward(due, due.sequence, nowNanos)) {
                 tools.packets().give(due);
             }
@@ -102,13 +102,12 @@ final class AudioUplink {
     }
 
     long nextDeadlineNanos() {
-        return order.nextDeadlineNanos();
+        return delay.nextDeadlineNanos();
     }
 
     /** Forwards all that waits: the stream ends. */
     void flush(long nowNanos) {
-        order.maxWait(0);
-        release(nowNanos);
+        release(Long.MAX_VALUE, nowNanos);
     }
 
     void onSecond() {
@@ -116,8 +115,8 @@ final class AudioUplink {
         long packets = stream.counters().packets() - countedPackets;
         long lost = stream.packetsLost() - countedLost;
         long retransmitted = stream.counters().retransmitted() - countedRetransmitted;
-        long lostAudio = lost - (order.lostPadding() - countedPadding);
-        countedPadding = order.lostPadding();
+        long lostAudio = lost - (red.lostPadding() - countedPadding);
+        countedPadding = red.lostPadding();
         countedPackets += packets;
         countedLost += lost;
         countedRetransmitted += retransmitted;
@@ -131,12 +130,9 @@ final class AudioUplink {
             stream.setRoundTripNanos(rttNanos);
         }
         loss.onSecond(packets + lost, lost, rttNanos, false);
-        boolean lossy = loss.percent() >= LOSSY_PERCENT;
-        retransmitsFor = retransmitted > 0 ? RETRANSMITS_SECONDS : Math.max(0, retransmitsFor - 1);
-        wantsRedFor = lossy ? RED_SECONDS : Math.max(0, wantsRedFor - 1);
-        long waitNanos = Math.min(MAX_WAIT_NANOS, 3 * rttNanos + WAIT_MARGIN_NANOS); // for up to three tries
-        boolean waits = lossy && retransmitsFor > 0 && rttNanos + WAIT_MARGIN_NANOS <= MAX_WAIT_NANOS;
-        order.maxWait(waits && System.getenv("NOHOLD") == null ? waitNanos : 0);
+        wantsRedFor = loss.percent() >= LOSSY_PERCENT ? RED_SECONDS : Math.max(0, wantsRedFor - 1);
+        delay.onSecond(retransmitted, rttNanos);
+        session.counters().set(ConnectionCounter.AUDIO_UPLINK_DELAY_MS, TimeUnit.NANOSECONDS.toMillis(delay.nanos()));
     }
 
     private void countRecovered(long packets) {
