@@ -57,7 +57,7 @@ class AudioLossTest {
         measure(Browser.Kind.CHROMIUM, "without,with,direct");
 
         results.getOrDefault(WITH, Map.of()).forEach((link, figures) -> checkBelow(link.name() + ": concealed %",
-                figures.concealedPercent(), link.lossPercent() <= 10 ? 1 : 3));
+                figures.concealedPercent(), concealedLimit(link)));
         if (results.containsKey(WITH) && results.containsKey(WITHOUT)) {
             AudioFigures with = results.get(WITH).get(CLEAN);
             AudioFigures without = results.get(WITHOUT).get(CLEAN);
@@ -77,6 +77,14 @@ class AudioLossTest {
             }
         }
         assertAll(checks);
+    }
+
+    /** At 20 % loss Chromium's bandwidth estimate falls below its audio rate, and its pacer then holds retransmissions back for seconds. */
+    private static int concealedLimit(Link link) {
+        if (link.lossPercent() <= 10) {
+            return 1;
+        }
+        return link.leg().equals("sender") && link.burst() > 1 ? 10 : 3;
     }
 
     private double meanConcealed(String column, String leg) {

@@ -1,7 +1,6 @@
 package starling.core.audio;
 
 import starling.core.buffer.PacketBuffer;
-import starling.core.codec.OpusLength;
 import starling.core.media.HeaderExtension;
 import starling.core.rtp.RedReader;
 import starling.core.rtp.RtpHeader;
@@ -22,9 +21,6 @@ public final class RedReceiver {
     private long received;
     private int newest;
     private int first;
-    private long newestSequence;
-    private int newestEnd;
-    private long lostPadding;
 
     public RedReceiver(ReceiveStream stream) {
         this.stream = stream;
@@ -80,26 +76,10 @@ public final class RedReceiver {
         if (late && has(timestamp)) {
             return false;
         }
-        if (received > 0 && timestamp == newestEnd && !late) {
-            long between = packet.sequence - newestSequence - 1;
-            for (int back = 1; back <= Math.min(between, RedBlocks.REACH); back++) {
-                lostPadding += stream.lacksBefore(packet, back) ? 1 : 0;
-            }
-        }
-        if (!late) {
-            newestSequence = packet.sequence;
-            newestEnd = timestamp + OpusLength.samples(packet.bytes, RtpHeader.payloadOffset(packet.bytes, packet.offset),
-                    RtpHeader.payloadLength(packet.bytes, packet.offset, packet.length));
-        }
         first = received == 0 ? timestamp : first;
         newest = received == 0 || timestamp - newest > 0 ? timestamp : newest;
         timestamps[(int) (received++ % REMEMBERED)] = timestamp;
         return true;
-    }
-
-    /** The packets that are missing between two frames of continuous audio. */
-    public long lostPadding() {
-        return lostPadding;
     }
 
     private boolean has(int timestamp) {

@@ -28,7 +28,6 @@ public final class RepairDelay {
     /** Ordered by sequence number; empty until the first delay. */
     private PacketBuffer[] held = {};
     private int count;
-    private long highest = -1;
     private long released = -1;
     private double packets;
     private double uncovered;
@@ -50,6 +49,12 @@ public final class RepairDelay {
         uncovered *= FADE;
     }
 
+    /** @param gap the packets of audio that are missing just before the newest one, after RED */
+    public void onAudio(int gap) {
+        packets++;
+        uncovered += gap > 1 && gap <= LONGEST_BURST ? gap - 1 : 0; // in-band FEC covers the last one
+    }
+
     public long nanos() {
         return delayNanos;
     }
@@ -60,12 +65,6 @@ public final class RepairDelay {
      * @return false if the caller forwards it
      */
     public boolean holds(PacketBuffer packet) {
-        long gap = packet.sequence - highest - 1;
-        if (highest >= 0 && gap > 1 && gap <= LONGEST_BURST) {
-            uncovered += gap - 1; // in-band FEC covers the last one
-        }
-        highest = Math.max(highest, packet.sequence);
-        packets += packet.isEmpty() ? 0 : 1;
         if (packet.sequence < released || count == 0 && delayNanos == 0) {
             released = Math.max(released, packet.sequence);
             return false;

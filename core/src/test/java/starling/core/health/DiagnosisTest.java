@@ -51,6 +51,15 @@ class DiagnosisTest {
         assertEquals(1, call.judge().size(), "the others are not accused: " + call.judge());
     }
 
+    @Test
+    void shouldSayHowLostAudioIsRepaired() {
+        call.track(ANNA, sound(ANNA), usual -> new Second(SentState.ofRecovered(85), 10, usual.kbps(), usual.rate()));
+        call.line(BEN, usual -> new Second(usual.state() | LineState.ofRedDepth(3), 10, usual.kbps(), usual.rate()));
+
+        assertEquals(List.of("The node recovers about 85 % of the lost audio.", "To repair the audio, the node sends each packet 4 times (RED)."),
+                call.judge().stream().map(found -> found.text().replaceFirst(".*\\. ", "")).toList());
+    }
+
     /** A call without pictures is one, too. */
     @Test
     void shouldSpeakOfSoundIfThatAloneIsLost() {

@@ -1,6 +1,7 @@
 package starling.core.rtp;
 
 import java.util.List;
+import java.util.stream.Stream;
 import starling.core.codec.Av1Configuration;
 import starling.core.codec.FrameSizes;
 import starling.core.media.Codec;
@@ -12,7 +13,7 @@ public final class RtpFuzz {
     private RtpFuzz() {}
 
     public static List<byte[]> seeds() {
-        return RtpMutationTest.PACKETS;
+        return Stream.concat(RtpMutationTest.PACKETS.stream(), Stream.of(RedReaderTest.TWO_BLOCKS)).toList();
     }
 
     public static void fuzzerTestOneInput(byte[] input) {
@@ -28,6 +29,7 @@ public final class RtpFuzz {
         if (payload > 0) {
             Av1Configuration.of(input, RtpHeader.payloadOffset(input, 0), payload);
         }
+        RedReaderTest.readAll(input);
         RtpMutationTest.readHeader(input);
         RtpMutationTest.readRetransmission(input);
         RtpMutationTest.readExtensions(input);

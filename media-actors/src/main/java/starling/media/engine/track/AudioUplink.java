@@ -1,6 +1,7 @@
 package starling.media.engine.track;
 
 import java.util.concurrent.TimeUnit;
+import starling.core.audio.AudioGaps;
 import starling.core.audio.LossMeter;
 import starling.core.audio.RedReceiver;
 import starling.core.audio.RepairDelay;
@@ -33,12 +34,13 @@ final class AudioUplink {
     private final ReceiveStream stream;
     private final Output output;
     private final RedReceiver red;
+    private final AudioGaps gaps;
     private final RepairDelay delay = new RepairDelay();
     private final LossMeter loss = new LossMeter();
     private long countedPackets;
     private long countedLost;
     private long countedRetransmitted;
-    private long countedPadding;
+    private long countedLostAudio;
     /** Of the last seconds, fading. */
     private double recentlyLost;
     private double recentlyRecovered;
@@ -49,6 +51,7 @@ final class AudioUplink {
         this.tools = session.loop();
         this.stream = stream;
         this.red = new RedReceiver(stream);
+        this.gaps = new AudioGaps(stream);
         this.output = output;
     }
 
@@ -80,8 +83,11 @@ final class AudioUplink {
     }
 
     private boolean pass(PacketBuffer packet, long sequence, boolean late, long nowNanos) {
-        if (sequence >= 0 && !packet.isEmpty() && !red.onAudio(packet, late)) {
+        boolean audio = sequence >= 0 && !packet.isEmpty();
+        if (audio && !red.onAudio(packet, late)) {
             packet.length = 0;
+        } else if (audio && !late) {
+            delay.onAudio(gaps.onNewest(packet));
         }
         boolean kept = sequence >= 0 && delay.holds(packet) || output.forward(packet, sequence, nowNanos);
         release(nowNanos);
@@ -113,10 +119,11 @@ final class AudioUplink {
     void onSecond() {
         long rttNanos = session.session().roundTripNanos();
         long packets = stream.counters().packets() - countedPackets;
-        long lost = stream.packetsLost() - countedLost;
+        // A packet that comes very late takes its loss back, but totals do not shrink.
+        long lost = Math.max(0, stream.packetsLost() - countedLost);
         long retransmitted = stream.counters().retransmitted() - countedRetransmitted;
-        long lostAudio = lost - (red.lostPadding() - countedPadding);
-        countedPadding = red.lostPadding();
+        long lostAudio = Math.max(0, stream.packetsLost() - gaps.lostPadding() - countedLostAudio);
+        countedLostAudio += lostAudio;
         countedPackets += packets;
         countedLost += lost;
         countedRetransmitted += retransmitted;

@@ -53,6 +53,8 @@ final class SimulatedClient implements IcePath {
     final ArrayDeque<byte[]> media = new ArrayDeque<>();
     /** What it was to pause, each time that changed. */
     final List<List<MediaKind>> pauses = new ArrayList<>();
+    /** Whether it was to add RED, each time that changed. */
+    final List<Boolean> lossyUplink = new ArrayList<>();
     /** Hears of DTLS datagrams. */
     Consumer<byte[]> records = record -> {};
     /** How often the node said that the client has found it. */
@@ -448,6 +450,11 @@ final class SimulatedClient implements IcePath {
         @Override
         public void untaken(List<ReceiveTrack> tracks) {
             pauses.add(tracks.stream().map(ReceiveTrack::kind).toList());
+        }
+
+        @Override
+        public void lossyUplink(boolean lossy) {
+            lossyUplink.add(lossy);
         }
 
         @Override

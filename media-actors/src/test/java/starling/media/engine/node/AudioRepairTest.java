@@ -1,0 +1,228 @@
+package starling.media.engine.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static starling.media.engine.node.LossyAudio.NO_LOSS;
+import static starling.media.engine.node.LossyAudio.loss;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import starling.core.media.MediaKind;
+import starling.core.media.MediaOptions;
+import starling.core.media.TrackKey;
+import starling.core.rights.Sending;
+import starling.media.engine.ConnectionCounter;
+import starling.media.engine.node.LossyAudio.Listener;
+import starling.media.engine.node.LossyAudio.Speaker;
+
+/** Audio over lossy links, in virtual time. Each listener also checks the content of every block, and that retransmissions are identical. */
+class AudioRepairTest extends MovingRoom {
+    private static final int PLAIN_BYTES = 12 + LossyAudio.FRAME_BYTES;
+    private static final Sending MUTED = new Sending(false, true, true);
+
+    private Speaker speaker;
+
+    @BeforeEach
+    void speak() throws IOException {
+        open(true);
+        speaker = new Speaker(a.node.join(false));
+        habits.add(speaker::onMillisecond);
+    }
+
+    private Listener listener(SimulatedClient client, boolean takesRed) {
+        Listener listener = new Listener(client, speaker, takesRed, MediaOptions.STANDARD);
+        listener.sendsNacks = takesRed; // Firefox does neither
+        habits.add(listener::onMillisecond);
+        return listener;
+    }
+
+    private double concealedPercent(Listener listener, int seconds) {
+        int from = speaker.frames;
+        run(seconds * 1_000);
+        return listener.concealedPercent(from, speaker.frames - 30);
+    }
+
+    private static long counted(SimulatedClient client, ConnectionCounter counter) {
+        return client.session().stats().value(counter);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, 1, 1", "20, 3, 3"})
+    void shouldAddRedundancyOnlyForALossyReceiverAndOnlyWhileItLoses(int percent, int burst, double concealedLimit) {
+        Listener lossy = listener(b.node.join(false), true);
+        Listener clean = listener(b.node.join(false), true);
+        lossy.sendsNacks = false;
+        lossy.loses = loss(percent, burst, 1);
+        run(6_000);
+
+        double concealed = concealedPercent(lossy, 20);
+        assertTrue(concealed < concealedLimit, concealed + " % with seed 1");
+        assertEquals(3, counted(lossy.client, ConnectionCounter.AUDIO_DOWNLINK_RED_DEPTH));
+        assertEquals(percent, 100.0 * counted(lossy.client, ConnectionCounter.AUDIO_DOWNLINK_LOST) / speaker.frames, 4);
+        assertEquals(0, speaker.reportedLossPercent, "FEC is not needed");
+
+        lossy.loses = NO_LOSS;
+        run(20_000);
+        assertEquals(PLAIN_BYTES, lossy.latestBytes);
+        assertEquals(0, clean.redPackets);
+    }
+
+    /** Lost uplink packets and padding make the blocks differ from packet to packet, and late ones would change them afterwards. */
+    @Test
+    void shouldRetransmitEachPacketAsItWasSentFirst() {
+        Listener listener = listener(a.node.join(false), true);
+        listener.loses = loss(15, 5, 2);
+        speaker.loses = loss(10, 1, 3);
+        speaker.paddingPackets = 1;
+        speaker.rttMillis = 20;
+
+        run(15_000);
+
+        assertTrue(listener.redPackets > 400 && listener.retransmissions > 50, listener.redPackets + " " + listener.retransmissions);
+        assertEquals(listener.retransmissions, counted(listener.client, ConnectionCounter.AUDIO_DOWNLINK_RETRANSMITTED));
+        assertEquals(15, 100.0 * counted(listener.client, ConnectionCounter.AUDIO_DOWNLINK_LOST) / speaker.frames, 5,
+                "retransmissions do not hide the loss");
+    }
+
+    /** A sender's RED and retransmissions reach back into the mute, and so would the node's. */
+    @Test
+    void shouldNeverRepeatAudioFromAMute() {
+        Listener listener = listener(a.node.join(false), true);
+        listener.loses = loss(20, 1, 4);
+        speaker.sendsRed = true;
+        speaker.loses = loss(20, 3, 5);
+        run(4_000);
+
+        for (int round = 0; round < 15; round++) {
+            speaker.client.session().orders().restrict(MUTED);
+            int first = speaker.frames;
+            run(300 + 7 * round);
+            int end = speaker.frames;
+            speaker.client.session().orders().restrict(Sending.ALL);
+            run(1_200);
+            IntStream.range(0, 100).forEach(back -> nack(listener.client, listener.newestSequence - back));
+            run(20);
+
+            assertEquals(Set.of(), listener.heardAt.subMap(first, end).keySet(), "round " + round);
+        }
+        assertTrue(listener.redPackets > 300, listener.redPackets + " packets with RED");
+    }
+
+    @Test
+    void shouldNeverRepeatAudioThatWasBlockedForTheReceiver() {
+        listener(a.node.join(false), true); // keeps the source's store filled
+        Listener listener = listener(a.node.join(false), true);
+        listener.loses = loss(20, 1, 4);
+        run(3_000);
+
+        for (int round = 0; round < 4; round++) {
+            listener.client.session().orders().block(Set.of(new TrackKey(speaker.client.id, MediaKind.AUDIO)), a.node.nowNanos());
+            int first = speaker.frames;
+            run(250);
+            int end = speaker.frames;
+            listener.client.session().orders().block(Set.of(), a.node.nowNanos());
+            run(1_000);
+            IntStream.range(0, 100).forEach(back -> nack(listener.client, listener.newestSequence - back));
+            run(20);
+
+            assertEquals(Set.of(), listener.heardAt.subMap(first, end).keySet(), "round " + round);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 0, 1, 0", "true, 2, 1, 0", "true, 0, 3, 200", "false, 0, 3, 200"})
+    void shouldForwardWholePlainOpusFromALossySender(boolean takesRed, int padding, int burst, int leastDelayMillis) {
+        Listener listener = listener(b.node.join(false), false);
+        speaker.loses = loss(10, burst, 6);
+        speaker.paddingPackets = padding;
+        speaker.rttMillis = 90;
+        run(3_000);
+        assertEquals(List.of(true), speaker.client.lossyUplink);
+        speaker.sendsRed = takesRed;
+        run(9_000);
+
+        double concealed = concealedPercent(listener, 15);
+
+        assertTrue(concealed < 1.5, concealed + " % with seed 6");
+        assertEquals(0, listener.redPackets);
+        assertEquals(listener.primaries.size(), Set.copyOf(listener.primaries).size(), "no frame comes twice");
+        long delay = counted(speaker.client, ConnectionCounter.AUDIO_UPLINK_DELAY_MS);
+        assertTrue(leastDelayMillis == 0 ? delay == 0 : delay >= leastDelayMillis, delay + " ms");
+        long byRed = counted(speaker.client, ConnectionCounter.AUDIO_UPLINK_RECOVERED_BY_RED);
+        long lost = counted(speaker.client, ConnectionCounter.AUDIO_UPLINK_LOST);
+        assertEquals(takesRed, byRed > 0);
+        assertEquals(lost, byRed + counted(speaker.client, ConnectionCounter.AUDIO_UPLINK_RECOVERED_BY_NACK), 0.1 * lost);
+    }
+
+    @Test
+    void shouldEndTheDelayAndRedWhenTheUplinkIsCleanAgain() {
+        Listener listener = listener(a.node.join(false), false);
+        speaker.loses = loss(10, 3, 7);
+        run(8_000);
+        assertTrue(counted(speaker.client, ConnectionCounter.AUDIO_UPLINK_DELAY_MS) > 0);
+
+        speaker.loses = NO_LOSS;
+        run(46_000);
+
+        assertEquals(List.of(true, false), speaker.client.lossyUplink);
+        assertEquals(speaker.frames - 1, listener.heardAt.lastKey(), 1);
+    }
+
+    @Test
+    void shouldAskForCappedFecOnlyWhileFewReceive() {
+        Listener firefox = listener(b.node.join(false), false);
+        firefox.loses = loss(30, 1, 8);
+        run(7_000);
+        assertEquals(20, speaker.reportedLossPercent);
+        assertEquals(0, firefox.redPackets);
+
+        List<Listener> audience = IntStream.range(0, 9).mapToObj(i -> listener(c.node.join(false), true)).toList();
+        run(2_000);
+        assertEquals(0, speaker.reportedLossPercent);
+
+        audience.get(0).client.negotiate(List.of(), List.of());
+        run(2_000);
+        assertEquals(20, speaker.reportedLossPercent);
+
+        firefox.loses = NO_LOSS;
+        run(21_000);
+        assertEquals(0, speaker.reportedLossPercent);
+    }
+
+    @Test
+    void shouldBoundTheAnswersToAFloodOfNacks() {
+        Listener listener = listener(a.node.join(false), true);
+        Listener turnedOff = new Listener(a.node.join(false), speaker, true, MediaOptions.NONE);
+        habits.add(turnedOff::onMillisecond);
+        run(1_000);
+
+        for (int round = 0; round < 100; round++) {
+            IntStream.range(-10, 60).forEach(back -> nack(listener.client, listener.newestSequence - back & 0xFFFF));
+            nack(turnedOff.client, turnedOff.newestSequence);
+            run(20);
+        }
+
+        assertTrue(listener.retransmissions > 0 && listener.retransmissions <= 512 + 100, listener.retransmissions + " answers");
+        assertEquals(0, turnedOff.retransmissions);
+    }
+
+    @Test
+    void shouldRepairAgainAfterTheReceiverHasMoved() {
+        Traveller traveller = traveller(b);
+        Listener listener = listener(traveller.client, true);
+        listener.loses = loss(10, 3, 9);
+        run(5_000);
+
+        move(traveller, c);
+        run(4_000);
+
+        assertTrue(concealedPercent(listener, 5) < 2, "seed 9");
+        assertTrue(counted(listener.client, ConnectionCounter.AUDIO_DOWNLINK_RED_DEPTH) > 0);
+    }
+}
