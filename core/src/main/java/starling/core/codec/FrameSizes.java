@@ -27,11 +27,11 @@ public final class FrameSizes {
     }
 
     /**
-     * The same of a whole frame as the encoder made it, without payload descriptor. 0 if it is no key frame.
+     * The same of a whole frame or superframe, without payload descriptor. 0 if it is no key frame.
      *
      * @param codec VP8 or VP9
      */
     public static int ofFrame(Codec codec, byte[] b, int off, int len) {
-        return codec == Codec.VP8 ? Vp8.sizeInFrame(b, off, len) : Vp9FrameSize.inFrame(b, off, len);
+        return codec == Codec.VP8 ? Vp8.sizeInFrame(b, off, len) : Vp9Superframe.keyFrameSize(b, off, len);
     }
 }

@@ -30,11 +30,6 @@ final class Vp9FrameSize {
         return structure ? inStructure(in) : inHeader(in);
     }
 
-    /** Of a frame without payload descriptor; 0 if it is no key frame. */
-    static int inFrame(byte[] b, int off, int len) {
-        return inHeader(BitReader.of(b, off, len));
-    }
-
     private static int inStructure(BitReader in) {
         int lowerLayers = in.bits(3);
         boolean sizes = in.flag();

@@ -2,7 +2,6 @@ package starling.core.forwarding;
 
 import org.jspecify.annotations.Nullable;
 import starling.core.buffer.PacketBuffer;
-import starling.core.codec.PayloadDescriptors;
 import starling.core.id.ConnectionId;
 import starling.core.media.Codec;
 import starling.core.media.MediaKind;
@@ -10,7 +9,6 @@ import starling.core.media.RtpStream;
 import starling.core.media.SendTrack;
 import starling.core.media.TrackKey;
 import starling.core.rtcp.RtcpWriter;
-import starling.core.rtp.RtpHeader;
 import starling.core.stream.SendStream;
 
 /**
@@ -26,6 +24,7 @@ final class ForwardedTrack {
     private final long ssrc;
     private final SendStream stream;
     private final Continuation continuation;
+    private final @Nullable Vp9Flattener vp9;
     private final ForwardedConnection.Output output;
     private final byte[] packet = new byte[PacketBuffer.MAX_DATAGRAM];
     private final byte[] report = new byte[REPORT_BYTES];
@@ -54,6 +53,7 @@ final class ForwardedTrack {
             ForwardedConnection.Output output) {
         this.continuation = new Continuation(codec.clockRate(), before);
         this.codec = codec;
+        this.vp9 = codec == Codec.VP9 ? new Vp9Flattener() : null;
         this.ssrc = ssrc;
         this.output = output;
         RtpStream media = new RtpStream(ForwardingSdp.payloadType(codec.kind()), ssrc);
@@ -135,7 +135,7 @@ final class ForwardedTrack {
             return;
         }
         boolean first = !flowing;
-        int length = p.isEmpty() || isOfLargerLayer(p) ? 0 : rewrite(p);
+        int length = p.isEmpty() ? 0 : rewrite(p);
         if (length == 0) {
             length = stream.skip(p.sequence) || kind() == MediaKind.AUDIO ? 0 : stream.fill(p.sequence, packet, 0);
         }
@@ -153,22 +153,9 @@ final class ForwardedTrack {
         }
     }
 
-    /** Receivers of plain RTP take each spatial layer for a picture of its own. */
-    private boolean isOfLargerLayer(PacketBuffer p) {
-        int payload = RtpHeader.payloadOffset(p.bytes, p.offset);
-        return codec == Codec.VP9 && PayloadDescriptors.spatialLayer(codec, p.bytes, payload,
-                RtpHeader.payloadLength(p.bytes, p.offset, p.length)) > 0;
-    }
-
     private int rewrite(PacketBuffer p) {
         int length = stream.rewrite(p, packet, 0);
-        if (codec == Codec.VP9 && length > 0) {
-            int payload = RtpHeader.payloadOffset(packet, 0);
-            RtpHeader.setMarker(packet, 0, PayloadDescriptors.endsVp9Frame(packet, payload));
-            // FFmpeg 5 reads these as an early draft had them, and can then decode nothing but key frames.
-            length -= PayloadDescriptors.dropVp9Layers(packet, payload, length - payload);
-        }
-        return length;
+        return vp9 == null || length == 0 ? length : vp9.rewrite(packet, length, stream.isLate(p.sequence));
     }
 
     private void refuse(long nowNanos) {

@@ -20,7 +20,8 @@ abstract class Depacketizer {
 
     static Depacketizer of(Codec codec, FrameBytes out) {
         return switch (codec) {
-            case VP8, VP9 -> new VpxDepacketizer(codec, out);
+            case VP8 -> new Vp8Depacketizer(out);
+            case VP9 -> new Vp9Depacketizer(out);
             case AV1 -> new Av1Depacketizer(out);
             case H264 -> new H264Depacketizer(out);
             case H265 -> new H265Depacketizer(out);

@@ -6,6 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import starling.core.codec.DecoderSetup;
 import starling.core.media.Codec;
 
 class DepacketizerTest {
@@ -13,6 +14,8 @@ class DepacketizerTest {
     private static final String VP9_KEY = "824983420027f016760a";
     private static final String SPS = "67 64001eacd940a02ff970";
     private static final String SPS_265 = "4201 01016000000300900000030000 03003fa00502016965959a";
+    /** A frame of 1280x720 that refers to that key frame. */
+    private static final String VP9_UPPER = "8702000009fe059e400154000010aa";
     private static final String SEQUENCE = "0000002d4cffb3ccaf9004";
 
     /** Payloads of one frame, with a slash between them, and what a file has of it. */
@@ -23,7 +26,8 @@ class DepacketizerTest {
             "VP9, 8c9234" + VP9_KEY + ", " + VP9_KEY, //
             "VP9, 08" + VP9_KEY + "/0411, " + VP9_KEY + "11", //
             "VP9, aa92340007 18 0280016802001401" + VP9_KEY + ", " + VP9_KEY, // with a scalability structure
-            "VP9, aa92340007 30 02800168050002d0" + VP9_KEY + "/a492340207aa, " + VP9_KEY, // the second spatial layer is left out
+            "VP9, ae92340007 30 02800168050002d0" + VP9_KEY + "/ac92340307" + VP9_UPPER + ", 804983420027f016760a"
+                    + VP9_UPPER + "d1 0a0000 0f0000 d1", // two spatial layers: the first is hidden, and an index follows
             "H264, 78 000b" + SPS + "0002 68ce/6588, 00000001" + SPS + "00000001 68ce 00000001 6588", //
             "H264, 0910/" + SPS + "/68ce/06 aa/7c8588/7c0599/7c45aa/0cffff,"
                     + " 00000001" + SPS + "00000001 68ce 00000001 06aa 00000001 658899aa", // delimiter, fragments, filler
@@ -45,6 +49,8 @@ class DepacketizerTest {
     @ParameterizedTest
     @CsvSource({ // codec, payloads of the frame in the middle
             "VP8, 90", "VP8, 0051", "VP9, 88", "VP9, 01 aa", "VP9, 58 01 01 01 01 aa", "VP9, 4a", "VP9, 4a 18 00 01", //
+            "VP9, ec0100 0787/ec0102 0787", "VP9, ec0102 07" + VP9_UPPER + "/ec0100 0787", // unreadable layer; wrong order
+            "VP9, ec0100 07" + VP9_UPPER + "/e40102 0787", // a layer without its beginning
             "VP9, 4a 08 05 0c 00", "H264, 41", "H264, 78 0009 419a", "H264, 78 0001 41", "H264, 7c 0199", "H264, 7c",
             "H264, 79 00 01 41 9a", "H265, 0201", "H265, 6201 13 80", "H265, 6401 80 80", "AV1, 90 3010",
             "AV1, 50 3010",
@@ -57,6 +63,19 @@ class DepacketizerTest {
 
         assertEquals(2, sender.taken.size());
         assertEquals(1, sender.frames.droppedPictures());
+    }
+
+    @Test
+    void shouldGiveAVp9KeyFrameTheSizeOfItsHighestLayerAndGoOnWithoutThatLayer() {
+        TrackSender sender = new TrackSender(Codec.VP9, true);
+
+        sender.frame("ac010007" + VP9_KEY, "ac010307" + VP9_UPPER);
+        sender.frame("ec020007" + "87020009000550000040aa");
+
+        assertEquals(List.of(1280, 0), sender.taken.stream().map(TrackSender.Taken::width).toList());
+        byte[] key = sender.taken.get(0).bytes();
+        assertEquals(720, DecoderSetup.of(Codec.VP9, key, 0, key.length).orElseThrow().height());
+        assertEquals("87020009000550000040aa", sender.hex().get(1));
     }
 
     @ParameterizedTest

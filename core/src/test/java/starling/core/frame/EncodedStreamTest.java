@@ -3,13 +3,18 @@ package starling.core.frame;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import starling.core.media.Codec;
 import starling.core.media.MediaKind;
 
@@ -43,6 +48,25 @@ class EncodedStreamTest {
             assertEquals(keyFrame, taken.keyFrame(), "frame " + i);
             assertEquals(codec.kind() == MediaKind.VIDEO && keyFrame ? 320 : 0, taken.width(), "frame " + i);
         }
+    }
+
+    /** Each three frames of the encoder are sent as the spatial layers of one. The options make headers of different lengths. */
+    @ParameterizedTest
+    @ValueSource(strings = {"-aq-mode 0", "-aq-mode 3 -s 1040x64 -tile-columns 1"})
+    void shouldShowOnlyTheHighestLayerOfVp9(String options, @TempDir Path directory) throws Exception {
+        List<byte[]> encoded = TestEncoder.resilientVp9(options);
+        TrackSender sender = new TrackSender(Codec.VP9, true);
+
+        for (int i = 0; i < encoded.size(); i += 3) {
+            int first = i;
+            sender.frame(IntStream.range(0, 3).mapToObj(layer -> (first == 0 ? "2c0" : "6c0") + 2 * layer + "00"
+                    + HexFormat.of().formatHex(encoded.get(first + layer))).toArray(String[]::new));
+        }
+        sender.finish();
+
+        List<String> all = TestEncoder.shownOfVp9(encoded, directory.resolve("all.ivf"));
+        assertEquals(IntStream.range(0, 6).mapToObj(i -> all.get(3 * i + 2)).toList(), TestEncoder
+                .shownOfVp9(sender.taken.stream().map(TrackSender.Taken::bytes).toList(), directory.resolve("layered.ivf")));
     }
 
     private static List<Packet> packets(Codec codec, List<byte[]> frames) {

@@ -24,6 +24,8 @@ public final class FrameFuzz {
                 input(Codec.OPUS, "fc0102", "fc", ""), //
                 input(Codec.VP8, "9080923410909c009d012a80026801", "00aabb", "10a1"),
                 input(Codec.VP9, "aa9234000718028001680200140182824983420027f016760a", "a492340207aa", "4886"),
+                input(Codec.VP9, "ac010007824983420027f016760a", "ac01030787020009000550000040aa",
+                        "ac0105078702000009fe059e400154000010aa", "4886"),
                 input(Codec.AV1, "680c080000002d4cffb3ccaf90043010", "d011", "9022", "103a0110"),
                 input(Codec.H264, "78000b6764001eacd940a02ff970000268ce", "7c858801", "7c4502", "41e0"),
                 input(Codec.H265,

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,6 +33,26 @@ final class TestEncoder {
             case H265 -> accessUnits(
                     run(PICTURE + "-c:v libx265 -x265-params aud=1:bframes=0:log-level=none -f hevc"), 0x46, 0x7E);
         };
+    }
+
+    /** VP9 whose frames do not depend on which ones are shown, as with spatial layers. */
+    static List<byte[]> resilientVp9(String options) throws IOException, InterruptedException {
+        assumeTrue(Files.isExecutable(FFMPEG), "needs " + FFMPEG);
+        return ivf(run(PICTURE + "-frames:v 18 -c:v libvpx-vp9 -deadline realtime -cpu-used 8 -lag-in-frames 0 -error-resilient 1 "
+                + options + " -f ivf"), 0);
+    }
+
+    /** A checksum of each frame that FFmpeg's own VP9 decoder shows. */
+    static List<String> shownOfVp9(List<byte[]> frames, Path file) throws IOException, InterruptedException {
+        ByteBuffer out = ByteBuffer.allocate(32 + frames.stream().mapToInt(frame -> 12 + frame.length).sum())
+                .order(ByteOrder.LITTLE_ENDIAN);
+        out.put("DKIF\0\0 \0VP90".getBytes(StandardCharsets.US_ASCII)).putInt(0).putInt(25).putInt(1).position(32);
+        for (int i = 0; i < frames.size(); i++) {
+            out.putInt(frames.get(i).length).putLong(i).put(frames.get(i));
+        }
+        Files.write(file, out.array());
+        return new String(run("-c:v vp9 -i " + file + " -vsync passthrough -f framemd5"), StandardCharsets.US_ASCII).lines()
+                .filter(line -> !line.startsWith("#")).map(line -> line.substring(line.lastIndexOf(' '))).toList();
     }
 
     private static byte[] run(String arguments) throws IOException, InterruptedException {

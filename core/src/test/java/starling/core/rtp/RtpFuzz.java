@@ -3,6 +3,7 @@ package starling.core.rtp;
 import java.util.List;
 import starling.core.codec.Av1Configuration;
 import starling.core.codec.FrameSizes;
+import starling.core.forwarding.Vp9FlattenerTest;
 import starling.core.media.Codec;
 
 /** For the fuzzer ({@code docs/testing.md}): a decrypted RTP packet: header, extensions, retransmission, the size of a key frame. */
@@ -27,6 +28,7 @@ public final class RtpFuzz {
         }
         if (payload > 0) {
             Av1Configuration.of(input, RtpHeader.payloadOffset(input, 0), payload);
+            Vp9FlattenerTest.rewriteTwice(input);
         }
         RtpMutationTest.readHeader(input);
         RtpMutationTest.readRetransmission(input);

@@ -4,16 +4,13 @@ import starling.core.codec.FrameSizes;
 import starling.core.codec.PayloadDescriptors;
 import starling.core.media.Codec;
 
-/**
- * VP8 and VP9: the encoder's bytes, cut into pieces (RFC 7741 4.4, RFC 9628 4.1). Of VP9 with several spatial layers only the smallest
- * picture is taken: decoders of files show each layer as a picture of its own.
- */
-final class VpxDepacketizer extends Depacketizer {
+/** VP8: the encoder's bytes, cut into pieces (RFC 7741 4.4). */
+final class Vp8Depacketizer extends Depacketizer {
     /** As its descriptor says. */
     private boolean keyFrame;
 
-    VpxDepacketizer(Codec codec, FrameBytes out) {
-        super(codec, out);
+    Vp8Depacketizer(FrameBytes out) {
+        super(Codec.VP8, out);
     }
 
     @Override
@@ -21,9 +18,6 @@ final class VpxDepacketizer extends Depacketizer {
         int descriptor = PayloadDescriptors.size(codec, b, off, len);
         if (descriptor < 0) {
             return false;
-        }
-        if (PayloadDescriptors.spatialLayer(codec, b, off, len) > 0) {
-            return true;
         }
         if (out.length() == 0) {
             if (!PayloadDescriptors.beginsFrame(codec, b, off)) {
@@ -43,7 +37,6 @@ final class VpxDepacketizer extends Depacketizer {
 
     @Override
     boolean begins(byte[] b, int off, int len) {
-        return PayloadDescriptors.beginsFrame(codec, b, off)
-                && PayloadDescriptors.spatialLayer(codec, b, off, len) == 0;
+        return PayloadDescriptors.beginsFrame(codec, b, off);
     }
 }
