@@ -9,6 +9,9 @@ const ROOM_FOR_THREE = 960 * 540;
 export const canSimulcast = globalThis.RTCRtpSender?.getCapabilities?.('video')?.headerExtensions
   .some(({ uri }) => uri.endsWith('repaired-rtp-stream-id')) ?? false;
 
+/** Temporal layers give a viewer with low bandwidth a lower frame rate instead of freezes. Only Chromium is certain to have the mode. */
+const LAYERS = globalThis.navigator?.userAgentData ? { scalabilityMode: 'L1T3' } : {};
+
 /** For r0, r1 and r2; one that is missing is not sent. */
 function wanted({ width = 640, height = 360 }, { people, spotlight, screen }) {
   if (screen) {
@@ -31,7 +34,9 @@ export async function adapt(connection, sender, facts) {
     return;
   }
   const sizes = wanted(sender.track.getSettings(), facts);
-  const changes = parameters.encodings.map((encoding, i) => ({ scaleResolutionDownBy: 1, ...sizes[i], active: i < sizes.length }));
+  const changes = parameters.encodings.map((encoding, i) => ({
+    scaleResolutionDownBy: 1, ...(!facts.screen && LAYERS), ...sizes[i], active: i < sizes.length,
+  }));
   // The SDK sets its own again with each re-offer.
   changes.forEach((change, i) => Object.assign(connection.encodings[i] ?? {}, change));
   if (changes.some((change, i) => Object.entries(change).some(([name, value]) => parameters.encodings[i][name] !== value))) {

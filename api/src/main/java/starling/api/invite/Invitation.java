@@ -31,6 +31,7 @@ record Invitation(ObjectNode claims, ObjectNode items, List<String> roles, Claim
     private static final double MAX_SECONDS = 1e11;
     private static final String NOTIFIED = "signaling_notify_metadata";
     private static final String LIFETIME = "connection_lifetime";
+    private static final String MODE = "scalability_mode";
 
     /** @param signed claims that one of our keys has signed */
     static Invitation read(ObjectNode signed, ClaimRules rules) throws Refusal {
@@ -52,6 +53,10 @@ record Invitation(ObjectNode claims, ObjectNode items, List<String> roles, Claim
         if (said.has(LIFETIME)) {
             items.set(LIFETIME, claims.get(LIFETIME));
             expect(isAnswer(items), LIFETIME + ": expected whole seconds, 1 to 10000000");
+        }
+        if (said.has(MODE)) {
+            items.set(AuthAnswer.SCALABILITY_MODE, claims.get(MODE));
+            expect(isAnswer(items), MODE + ": expected L1T1 L1T2 L1T3 L2T3 L3T3 L2T3_KEY or L3T3_KEY");
         }
         said.text("sub", ClientId::isValid).ifPresent(sub -> items.put("client_id", sub));
         expect(said.blamed().isEmpty(), "sub: expected a text of 1 to 255 bytes");

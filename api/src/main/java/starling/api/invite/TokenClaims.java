@@ -9,7 +9,8 @@ import starling.core.settings.InvitationSettings.ClaimRules;
 
 /** Applies the operator's {@link ClaimRules} to the claims of a token whose signature is valid. */
 final class TokenClaims {
-    private static final List<String> OWN = List.of("channel_id", "role", "rights", "connection_lifetime", Rights.KEY);
+    private static final List<String> OWN = List.of("channel_id", "role", "rights", "connection_lifetime", "scalability_mode",
+            Rights.KEY);
 
     private TokenClaims() {}
 

@@ -143,6 +143,7 @@ class InvitationsTest {
                 arguments("INVALID name", with("'name':{}")), arguments("INVALID role", with("'role':[]")),
                 arguments("INVALID role", with("'role':'admin'")),
                 arguments("INVALID connection_lifetime", with("'connection_lifetime':0")),
+                arguments("INVALID scalability_mode", with("'scalability_mode':'L4T1'")),
                 arguments("EXPIRED", signed("{'channel_id':'room','exp':1000}")),
                 arguments("NOT-YET-VALID come back at 1970-01-01T00:17:41Z", with("'nbf':1061")),
                 arguments("OTHER-CHANNEL", signed("{'channel_id':'Room','exp':1001}")),

@@ -15,6 +15,7 @@ import starling.core.settings.AddressRange;
 import starling.core.settings.MinorityConnections;
 import starling.core.settings.NodeSettings;
 import starling.core.settings.UploadSettings;
+import starling.core.terms.ScalabilityMode;
 
 /** Every key of {@code sora.conf} that exists, in the order of the sample file. */
 final class SettingKeys {
@@ -182,6 +183,10 @@ final class SettingKeys {
             SettingTypes.word("VP8", "VP9", "AV1", "H264", "H265"), "VP9", "Video codec for clients that name none.");
     static final SettingKey<Integer> DEFAULT_VIDEO_BIT_RATE = keyOfDefault("video_bit_rate",
             SettingTypes.integer(1, 50_000), "500", "Video bit rate in kbit/s for clients that ask for none.");
+    static final SettingKey<String> DEFAULT_SCALABILITY_MODE = keyOfDefault("scalability_mode",
+            SettingTypes.word(ScalabilityMode.NAMES.toArray(String[]::new)), "L1T1",
+            "The spatial (L) and temporal (T) layers that Chromium senders encode. With L1T3 a receiver with low bandwidth"
+                    + " gets a lower frame rate instead of freezes. A sender that lacks the mode gets the nearest that it has.");
     static final SettingKey<Integer> VIDEO_START_BIT_RATE = key("video_start_bit_rate",
             SettingTypes.integer(0, 50_000), "600",
             "kbit/s that browsers of Chromium's family begin to send video with, never above what they may. They begin"

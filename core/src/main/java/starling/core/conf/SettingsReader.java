@@ -43,6 +43,7 @@ import starling.core.settings.WebhookSettings;
 import starling.core.settings.WebhookTlsSettings;
 import starling.core.terms.ClientDefaults;
 import starling.core.terms.KeepAliveSettings;
+import starling.core.terms.ScalabilityMode;
 import starling.core.terms.SignalingLimits;
 import starling.core.terms.SignalingSettings;
 
@@ -309,7 +310,7 @@ public final class SettingsReader {
                         conf.get(SettingKeys.SPOTLIGHT_FOCUS_DELAY)),
                 new MediaOptions(conf.get(SettingKeys.AUDIO_NACK), conf.get(SettingKeys.AUDIO_RED_TO_RECEIVERS),
                         conf.get(SettingKeys.AUDIO_RED_FROM_SENDERS), conf.get(SettingKeys.RTP_HDREXT_ABS_CAPTURE_TIME), Optional.empty()),
-                conf.get(SettingKeys.RTP_HDREXT_PLAYOUT_DELAY));
+                conf.get(SettingKeys.RTP_HDREXT_PLAYOUT_DELAY), ScalabilityMode.valueOf(conf.get(SettingKeys.DEFAULT_SCALABILITY_MODE)));
         ConnectRules connect = new ConnectRules(conf.get(SettingKeys.SIGNALING_BUNDLE_ID),
                 conf.get(SettingKeys.SIGNALING_METADATA_MAX_BYTES), conf.get(SettingKeys.SIGNALING_VP9_PARAMS),
                 conf.get(SettingKeys.SIGNALING_AV1_PARAMS), conf.get(SettingKeys.SIGNALING_H264_PARAMS),

@@ -247,12 +247,19 @@ final class OfferBuilder {
             extensions.add(HeaderExtension.RTP_STREAM_ID);
             extensions.add(HeaderExtension.REPAIRED_RTP_STREAM_ID);
         }
-        // Without layers receivers do without the descriptor, which costs some bytes in each packet.
-        boolean described = !isSimulcast(section) || own.encodings().stream().anyMatch(OfferedEncoding::spatialLayers);
-        if (described && section.formats.stream().anyMatch(format -> format.codec() == Codec.AV1)) {
+        if (section.formats.stream().anyMatch(format -> needsDependencyDescriptor(section, format.codec()))) {
             extensions.add(HeaderExtension.DEPENDENCY_DESCRIPTOR);
         }
         return extensions;
+    }
+
+    /** It costs some bytes in each packet. VP8 and VP9 have their layers in the payload, and receivers of H.264 do without. */
+    private boolean needsDependencyDescriptor(Section section, Codec codec) {
+        // A connection that has moved here from an older node has its layers only in its encodings.
+        boolean layered = own.layered() || own.encodings().stream().anyMatch(OfferedEncoding::spatialLayers);
+        return codec == Codec.AV1
+                ? layered || !isSimulcast(section)
+                : codec == Codec.H264 && own.layered() && section.use == Section.Use.OWN;
     }
 
     private PayloadTypes.Pair pair(CodecFormat format) {

@@ -14,9 +14,10 @@ import starling.core.media.MediaOptions;
  * @param dataChannels whether it gets a section for them
  * @param encodings in which it sends its video, the smallest first; empty without simulcast
  * @param options further features that it is offered
+ * @param layered whether it is asked to send its video in temporal or spatial layers
  */
 public record OwnMedia(List<CodecFormat> formats, boolean receivesAudio, boolean receivesVideo, int videoBitRateKbps,
-        boolean dataChannels, List<OfferedEncoding> encodings, MediaOptions options) {
+        boolean dataChannels, List<OfferedEncoding> encodings, MediaOptions options, boolean layered) {
     public OwnMedia {
         formats = List.copyOf(formats);
         encodings = List.copyOf(encodings);
@@ -26,7 +27,7 @@ public record OwnMedia(List<CodecFormat> formats, boolean receivesAudio, boolean
     /** Without optional features. */
     public OwnMedia(List<CodecFormat> formats, boolean receivesAudio, boolean receivesVideo, int videoBitRateKbps,
             boolean dataChannels, List<OfferedEncoding> encodings) {
-        this(formats, receivesAudio, receivesVideo, videoBitRateKbps, dataChannels, encodings, MediaOptions.NONE);
+        this(formats, receivesAudio, receivesVideo, videoBitRateKbps, dataChannels, encodings, MediaOptions.NONE, false);
     }
 
     /** Without data channels and simulcast. */
@@ -53,6 +54,6 @@ public record OwnMedia(List<CodecFormat> formats, boolean receivesAudio, boolean
                 ? this
                 : new OwnMedia(formats.stream()
                         .map(format -> format.codec().kind() == MediaKind.VIDEO ? format.startingAt(start) : format)
-                        .toList(), receivesAudio, receivesVideo, videoBitRateKbps, dataChannels, encodings, options);
+                        .toList(), receivesAudio, receivesVideo, videoBitRateKbps, dataChannels, encodings, options, layered);
     }
 }

@@ -14,6 +14,7 @@ import starling.core.member.Member;
 import starling.core.member.Notify;
 import starling.core.sdp.Negotiation;
 import starling.core.terms.DeclaredChannels;
+import starling.core.terms.ScalabilityMode;
 import starling.core.terms.SignalingSettings;
 import starling.core.terms.SimulcastEncodings;
 import starling.core.terms.SoraClientType;
@@ -58,8 +59,11 @@ final class ServerMessages {
             offer.put("video_bit_rate", media.videoBitRate());
         }
         Optional<SimulcastEncodings> encodings = terms.encodings(member, settings);
+        ScalabilityMode mode = terms.scalabilityMode(member, settings);
         if (encodings.isPresent()) {
             encodings.get().json().putInto(offer, "encodings");
+        } else if (mode != ScalabilityMode.L1T1) {
+            offer.putArray("encodings").addObject().put("active", true).put("scalabilityMode", mode.name());
         } else if (member.video() && member.role().sends()
                 && SoraClientType.of(member.soraClient()) == SoraClientType.SORA_JS_SDK) {
             // Versions before 2024.2 that were started with simulcast apply these even if told that it is off, and fail
@@ -67,7 +71,8 @@ final class ServerMessages {
             offer.putArray("encodings").addObject().put("active", true);
         }
         Capabilities capabilities = member.capabilities();
-        offer.put("simulcast", capabilities.simulcast());
+        // The SDK applies encodings only if this is true. The SDP still has a single encoding.
+        offer.put("simulcast", capabilities.simulcast() || mode != ScalabilityMode.L1T1);
         offer.put("simulcast_multicodec", capabilities.simulcastMulticodec());
         offer.put("spotlight", capabilities.spotlight());
         offer.put("data_channel_signaling", capabilities.dataChannelSignaling());

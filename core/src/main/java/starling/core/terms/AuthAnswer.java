@@ -35,6 +35,7 @@ public record AuthAnswer(AuthVerdict verdict, String problem, List<String> ignor
     private static final int MAX_LIFETIME_SECONDS = 10_000_000;
     private static final String INCOMING_LOSS = "rtp_packet_loss_simulator_incoming";
     private static final String OUTGOING_LOSS = "rtp_packet_loss_simulator_outgoing";
+    public static final String SCALABILITY_MODE = "starling_scalability_mode";
     private static final Set<String> KNOWN = Set.of("allowed", "reason", "client_id", "bundle_id", "audio",
             "audio_codec_type", "audio_bit_rate", "audio_opus_params", "video", "video_codec_type", "video_bit_rate",
             "video_vp9_params", "video_av1_params", "video_h264_params", "video_h265_params", "metadata",
@@ -45,7 +46,7 @@ public record AuthAnswer(AuthVerdict verdict, String problem, List<String> ignor
             "signaling_notify_ice_connection_state", "simulcast", "simulcast_encodings", "simulcast_rid",
             "simulcast_request_rid", "simulcast_rpc_rids", "spotlight", SpotlightTerms.NUMBER, SpotlightTerms.FOCUS_RID,
             SpotlightTerms.UNFOCUS_RID, "spotlight_encodings", INCOMING_LOSS, OUTGOING_LOSS,
-            "recording_block", "audio_streaming", SpeechTerms.LANGUAGE, Rights.KEY);
+            "recording_block", "audio_streaming", SpeechTerms.LANGUAGE, Rights.KEY, SCALABILITY_MODE);
     /** Switches of what this version does not have: to switch it off is no news. */
     private static final Set<String> OFF_ANYWAY = Set.of("simulcast_multicodec", "stats_exporter");
 
@@ -131,7 +132,8 @@ public record AuthAnswer(AuthVerdict verdict, String problem, List<String> ignor
         VideoParameters parameters = VideoParameters.read(answer, "video_")
                 .or(video.map(fields -> VideoParameters.read(fields, "")).orElse(VideoParameters.NONE));
         return new MediaOverrides(isOn(answer, "audio"), opus, audioBitRate, isOn(answer, "video"), codec, parameters,
-                videoBitRate, PlayoutDelayReader.read(answer));
+                videoBitRate, PlayoutDelayReader.read(answer),
+                answer.word(SCALABILITY_MODE, ScalabilityMode.NAMES).map(ScalabilityMode::valueOf));
     }
 
     /** Those that do not exist here are left out: an answer made for a newer server lets the client in all the same. */

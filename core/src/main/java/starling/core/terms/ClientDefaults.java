@@ -22,8 +22,9 @@ import starling.core.member.SpotlightSettings;
  */
 public record ClientDefaults(int audioBitRate, Codec videoCodec, int videoBitRate, int videoStartBitRate,
         boolean dataChannelSignaling, boolean ignoreDisconnectWebSocket, int simulcastEncoding,
-        boolean sharesVideoBitRate, SpotlightSettings spotlight, MediaOptions options, boolean playoutDelay) {
+        boolean sharesVideoBitRate, SpotlightSettings spotlight, MediaOptions options, boolean playoutDelay,
+        ScalabilityMode scalabilityMode) {
     /** The defaults of {@code sora.conf}. */
     public static final ClientDefaults STANDARD = new ClientDefaults(0, Codec.VP9, 500, 600, false, false,
-            SimulcastTerms.STANDARD.wanted(), true, SpotlightSettings.STANDARD, MediaOptions.STANDARD, true);
+            SimulcastTerms.STANDARD.wanted(), true, SpotlightSettings.STANDARD, MediaOptions.STANDARD, true, ScalabilityMode.L1T1);
 }

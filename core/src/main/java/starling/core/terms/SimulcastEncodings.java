@@ -21,11 +21,7 @@ import starling.core.sdp.OfferedEncoding;
  * @param offered the same as the SDP needs it, the smallest first
  */
 public record SimulcastEncodings(JsonText json, List<OfferedEncoding> offered) {
-    /** A quarter, half and all of the width. Without the mode VP9 and AV1 would be one stream with layers (SVC). */
-    static final SimulcastEncodings STANDARD = standard(SourceKey.ENCODINGS);
-    /** The same with the largest switched off, for spotlight: there hardly anybody gets it. */
-    static final SimulcastEncodings WITHOUT_LARGEST = standard(SourceKey.ENCODINGS - 1);
-
+    private static final String MODE_KEY = "scalabilityMode";
     /** Of the whole list: unknown keys are sent to the client, too. */
     private static final int MAX_BYTES = 4096;
     private static final int MAX_FACTOR = 1000;
@@ -94,16 +90,38 @@ public record SimulcastEncodings(JsonText json, List<OfferedEncoding> offered) {
             }
         });
         encoding.flag("adaptivePtime", false);
-        String mode = encoding.text("scalabilityMode", text -> MODE.matcher(text).matches()).orElse("L1T1");
+        String mode = encoding.text(MODE_KEY, text -> MODE.matcher(text).matches()).orElse("L1T1");
         return new OfferedEncoding(rid, encoding.flag("active", true), mode.charAt(1) != '1');
     }
 
-    /** @param active so many of them, the smallest first */
-    private static SimulcastEncodings standard(int active) {
+    boolean hasLayers() {
+        return json.objects(offered.size()).stream().anyMatch(encoding -> !encoding.tree().path(MODE_KEY).asText("L1T1").equals("L1T1"));
+    }
+
+    /** Gives temporal layers to the encodings that name no mode. */
+    SimulcastEncodings withDefault(ScalabilityMode mode) {
+        if (mode == ScalabilityMode.L1T1) {
+            return this;
+        }
+        ArrayNode encodings = Json.object().arrayNode();
+        for (JsonText given : json.objects(offered.size())) {
+            ObjectNode encoding = given.members();
+            encodings.add(encoding.has(MODE_KEY) ? encoding : encoding.put(MODE_KEY, mode.name()));
+        }
+        return new SimulcastEncodings(JsonText.of(encodings), offered);
+    }
+
+    /**
+     * A quarter, half and all of the width. Even {@code L1T1} is named: without a mode VP9 and AV1 would be one stream with spatial layers.
+     *
+     * @param withLargest false switches the largest off, for spotlight: there hardly anybody gets it
+     */
+    static SimulcastEncodings standard(boolean withLargest, ScalabilityMode mode) {
+        int active = SourceKey.ENCODINGS - (withLargest ? 0 : 1);
         String json = IntStream.range(0, SourceKey.ENCODINGS)
                 .mapToObj(encoding -> "{\"rid\":\"" + Rid.of(encoding) + "\",\"active\":" + (encoding < active)
                         + ",\"scaleResolutionDownBy\":"
-                        + (double) (1 << SourceKey.ENCODINGS - 1 - encoding) + ",\"scalabilityMode\":\"L1T1\"}")
+                        + (double) (1 << SourceKey.ENCODINGS - 1 - encoding) + ",\"scalabilityMode\":\"" + mode + "\"}")
                 .collect(Collectors.joining(",", "[", "]"));
         return new SimulcastEncodings(JsonText.parse(json).orElseThrow(), IntStream.range(0, SourceKey.ENCODINGS)
                 .mapToObj(encoding -> new OfferedEncoding(Rid.of(encoding), encoding < active, false)).toList());

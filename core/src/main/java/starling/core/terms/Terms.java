@@ -10,7 +10,6 @@ import starling.core.member.Member;
 import starling.core.member.SpotlightSettings;
 import starling.core.member.SpotlightTerms;
 import starling.core.messaging.MessagingTerms;
-import starling.core.sdp.OfferedEncoding;
 import starling.core.sdp.OwnMedia;
 
 /**
@@ -41,11 +40,23 @@ public record Terms(ConnectRequest request, Overrides overrides) {
     /** What the first offer to the member is made of. */
     public OwnMedia media(Member member, SignalingSettings settings) {
         boolean receives = member.role().receives();
-        List<OfferedEncoding> encodings = encodings(member, settings).map(SimulcastEncodings::offered)
-                .orElse(List.of());
+        Optional<SimulcastEncodings> encodings = encodings(member, settings);
+        boolean layered = encodings.map(SimulcastEncodings::hasLayers)
+                .orElseGet(() -> scalabilityMode(member, settings) != ScalabilityMode.L1T1);
         return new OwnMedia(member.formats(), receives && member.audio(), receives && member.video(),
-                request.media().videoBitRate(), member.capabilities().dataChannelSignaling(), encodings,
-                settings.defaults().options().with(overrides.media().playoutDelay().filter(delay -> settings.defaults().playoutDelay())));
+                request.media().videoBitRate(), member.capabilities().dataChannelSignaling(),
+                encodings.map(SimulcastEncodings::offered).orElse(List.of()),
+                settings.defaults().options().with(overrides.media().playoutDelay().filter(delay -> settings.defaults().playoutDelay())),
+                layered);
+    }
+
+    /** The layers that the member is asked to send; {@code L1T1} if it sends no video. */
+    public ScalabilityMode scalabilityMode(Member member, SignalingSettings settings) {
+        if (!member.role().sends() || !member.video()) {
+            return ScalabilityMode.L1T1;
+        }
+        return overrides.media().scalabilityMode().orElse(settings.defaults().scalabilityMode())
+                .supportedBy(request.soraClient(), request.media().videoFormat(), member.capabilities().simulcast());
     }
 
     /** What the client may say to others and hear of them; empty if that is nothing. These channels come with those for signaling only. */
@@ -62,10 +73,10 @@ public record Terms(ConnectRequest request, Overrides overrides) {
             return Optional.empty();
         }
         boolean spotlight = member.capabilities().spotlight();
+        ScalabilityMode mode = scalabilityMode(member, settings);
         return overrides.spotlight().encodings().filter(encodings -> spotlight).or(overrides.simulcast()::encodings)
-                .or(() -> Optional.of(spotlight && !isLargestWanted(settings.defaults().spotlight())
-                        ? SimulcastEncodings.WITHOUT_LARGEST
-                        : SimulcastEncodings.STANDARD));
+                .map(given -> given.withDefault(mode))
+                .or(() -> Optional.of(SimulcastEncodings.standard(!spotlight || isLargestWanted(settings.defaults().spotlight()), mode)));
     }
 
     /**

@@ -19,7 +19,7 @@ class SampleConfigTest {
     private static final boolean WRITE = "1".equals(System.getenv("STARLING_WRITE"));
     private static final int WIDTH = 120;
     /** What a new node had better have, while the default is the original's. */
-    private static final Map<String, String> SET = Map.of("media_udp_port", "20000");
+    private static final Map<String, String> SET = Map.of("media_udp_port", "20000", "default_scalability_mode", "L1T3");
 
     @Test
     void shouldDescribeEveryKeyOfTheCodeAndNoOther() throws IOException {
@@ -85,7 +85,8 @@ class SampleConfigTest {
                 """
                         # Configuration of a Starling node: every key there is, with its default.
                         # One "key = value" per line, no quotation marks. A comment has its own line, starting with #.
-                        # Take the # away from a key's line to change it. media_udp_port is set already, so that a firewall knows it.
+                        # Take the # away from a key's line to change it. Two keys are set already: media_udp_port, so that a firewall
+                        # knows it, and default_scalability_mode, for smooth video on weak connections.
                         """);
         for (SettingKey<?> key : SettingKeys.all()) {
             text.append('\n');

@@ -32,6 +32,7 @@ import starling.core.settings.TlsSettings;
 import starling.core.settings.WebhookSettings;
 import starling.core.settings.WebhookTlsSettings;
 import starling.core.terms.ClientDefaults;
+import starling.core.terms.ScalabilityMode;
 
 class SettingsReaderTest {
 
@@ -496,7 +497,8 @@ class SettingsReaderTest {
         LoadedSettings loaded = SettingsReader.read(text.replace("PREFIX", prefix), "1");
 
         assertEquals(new ClientDefaults(64, Codec.AV1, 900, 600, true, true, 2, false,
-                new SpotlightSettings(3, 2, WantedEncodings.NONE, Duration.ofMillis(500)), MediaOptions.STANDARD, true),
+                new SpotlightSettings(3, 2, WantedEncodings.NONE, Duration.ofMillis(500)), MediaOptions.STANDARD, true,
+                ScalabilityMode.L1T1),
                 loaded.settings().signaling().defaults());
         assertFalse(loaded.settings().signaling().closeMessage());
         assertTrue(loaded.settings().signaling().messaging());

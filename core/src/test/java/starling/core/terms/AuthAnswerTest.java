@@ -65,7 +65,7 @@ public class AuthAnswerTest {
                 Optional.of(new OpusParameters(48_000, false, true, 10, 20, true, false, 0)), Optional.of(64),
                 Optional.of(false), Optional.of(Codec.AV1),
                 new VideoParameters(Optional.of(2), Optional.of(1), Optional.of("640c1f"), Optional.of(120)),
-                Optional.of(700), Optional.empty());
+                Optional.of(700), Optional.empty(), Optional.empty());
         SimulcastEncodings encodings = new SimulcastEncodings(JsonText.parse("[{\"rid\":\"r0\"}]").orElseThrow(),
                 List.of(new OfferedEncoding("r0", true, false)));
         assertEquals(new Overrides(Optional.of(new ClientId("c")), Optional.of(new BundleId("b")), media,

@@ -81,7 +81,7 @@ class SimulcastEncodingsTest {
             String unfocused, boolean sent) {
         ClientDefaults defaults = new ClientDefaults(0, Codec.VP9, 500, 600, false, false, 2, true,
                 new SpotlightSettings(1, SimulcastTerms.wanted(focused), SimulcastTerms.wanted(unfocused),
-                        Duration.ZERO), MediaOptions.STANDARD, true);
+                        Duration.ZERO), MediaOptions.STANDARD, true, ScalabilityMode.L1T1);
         SignalingSettings settings = new SignalingSettings("1", defaults, ConnectRules.STANDARD, true, false, true,
                 true, KeepAliveSettings.STANDARD, SignalingLimits.STANDARD);
 
@@ -104,8 +104,8 @@ class SimulcastEncodingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"L1T3, false", "L2T1, true", "L3T3_KEY, true", "S2T1h, true", "L2T2_KEY_SHIFT, true"})
-    void shouldDescribeSpatialLayersOfAv1(String mode, boolean described) {
+    @CsvSource({"L1T1, false", "L1T3, true", "L2T1, true", "L3T3_KEY, true", "S2T1h, true", "L2T2_KEY_SHIFT, true"})
+    void shouldDescribeLayersOfAv1(String mode, boolean described) {
         String sdp = offered(",\"video\":{\"codec_type\":\"AV1\"}", "\"simulcast\":true,\"simulcast_encodings\":"
                 + "[{\"rid\":\"r0\",\"scalabilityMode\":\"" + mode + "\"}]").get("sdp").textValue();
 
