@@ -59,6 +59,13 @@ final class RecordedFile {
                         .put("file", Base64.getEncoder().encodeToString(Files.readAllBytes(file))));
     }
 
+    /** The width of each frame that FFmpeg shows, and its complaints. */
+    List<String> frameWidths() throws IOException {
+        Process probe = new ProcessBuilder("ffprobe", "-v", "error", "-select_streams", "v", "-show_entries", "frame=width", "-of",
+                "default=nw=1:nk=1", file.toString()).redirectErrorStream(true).start();
+        return new String(probe.getInputStream().readAllBytes(), StandardCharsets.UTF_8).lines().toList();
+    }
+
     /** By how many seconds each beep is later than its flash, for flashes that are in the file. */
     List<Double> beepsBehindFlashes() throws IOException, InterruptedException {
         List<Double> flashes = rises(BRIGHT, "-vf",

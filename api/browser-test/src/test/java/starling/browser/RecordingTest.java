@@ -48,6 +48,30 @@ class RecordingTest {
         assertTrue(played.get("duration").doubleValue() > 1 && played.get("width").intValue() > 0, played::toString);
     }
 
+    @Test
+    void shouldRecordTheHighestSpatialLayer(Stage stage) throws Exception {
+        assumeTrue(RecordedFile.canBeRead(), "FFmpeg is not installed");
+        String channel = stage.channel();
+        Participant sender = stage.participant().join(Participant.options("sendonly", channel, stage.spread().signalingUrl(1))
+                .codec("VP9").bitRate(1000).board(480, 270)
+                .authMetadata("{\"allowed\":true,\"starling_scalability_mode\":\"L2T3_KEY\"}"));
+        String video = "r.outbound.find((stream) => stream.kind === 'video')";
+        sender.until(video + "?.scalabilityMode === 'L2T3_KEY' && " + video + ".frameWidth === 480", LIMIT);
+        NodeProcess node = stage.spread().nodeOf(sender.served());
+        node.awaitListed(channel);
+        String recording = record(node, channel, "webm");
+        sender.untilHeard("r.notifications.some((n) => n.event_type === 'recording.started')", LIMIT);
+        int encoded = Participant.outbound(sender.report(), "video").get("framesEncoded").intValue();
+        sender.until(video + ".framesEncoded > " + (encoded + 30), LIMIT);
+
+        node.operation("Sora_20231220.StopRecording", "{\"channel_id\": \"" + channel + "\"}");
+
+        JsonNode archive = report(node, recording).at("/archives/0");
+        List<String> widths = new RecordedFile(Path.of(archive.get("file_path").textValue())).frameWidths();
+        // A busy sender may leave its highest layer out for a while. Shown layers would be as many small frames as large ones.
+        assertTrue(widths.stream().filter("480"::equals).count() > widths.size() / 2, widths::toString);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"webm", "mp4"})
     @Tag("trial")

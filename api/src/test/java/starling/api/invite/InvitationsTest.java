@@ -113,6 +113,13 @@ class InvitationsTest {
         assertEquals(Optional.empty(), terms.bundleId());
     }
 
+    @Test
+    void shouldGiveTheScalabilityModeAsTheAuthWebhookDoes() {
+        AuthAnswer webhook = AuthAnswer.read("{\"allowed\":true,\"starling_scalability_mode\":\"L1T3\"}");
+
+        assertEquals((Object) ((AuthVerdict.Allowed) webhook.verdict()).overrides().media(), allowed(with("'scalability_mode':'L1T3'")).media());
+    }
+
     static Stream<Arguments> badTokens() throws Exception {
         String signature = signed(GOOD).substring(signed(GOOD).lastIndexOf('.'));
         return Stream.of(arguments("MISSING", ""), arguments("MALFORMED", "sesame"),

@@ -186,7 +186,8 @@ final class SettingKeys {
     static final SettingKey<String> DEFAULT_SCALABILITY_MODE = keyOfDefault("scalability_mode",
             SettingTypes.word(ScalabilityMode.NAMES.toArray(String[]::new)), "L1T1",
             "The spatial (L) and temporal (T) layers that Chromium senders encode. With L1T3 a receiver with low bandwidth"
-                    + " gets a lower frame rate instead of freezes. A sender that lacks the mode gets the nearest that it has.");
+                    + " gets a lower frame rate instead of freezes. A sender that lacks the mode gets the nearest that it has."
+                    + " VP9 screen shares stop with spatial layers (L2, L3).");
     static final SettingKey<Integer> VIDEO_START_BIT_RATE = key("video_start_bit_rate",
             SettingTypes.integer(0, 50_000), "600",
             "kbit/s that browsers of Chromium's family begin to send video with, never above what they may. They begin"

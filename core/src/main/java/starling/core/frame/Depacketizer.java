@@ -18,17 +18,6 @@ abstract class Depacketizer {
         this.out = out;
     }
 
-    static Depacketizer of(Codec codec, FrameBytes out) {
-        return switch (codec) {
-            case VP8 -> new Vp8Depacketizer(out);
-            case VP9 -> new Vp9Depacketizer(out);
-            case AV1 -> new Av1Depacketizer(out);
-            case H264 -> new H264Depacketizer(out);
-            case H265 -> new H265Depacketizer(out);
-            case OPUS -> throw new IllegalArgumentException("codec: OPUS (expected: one of video)");
-        };
-    }
-
     void begin() {
         keyFrameSize = 0;
         parametersAt = 0;

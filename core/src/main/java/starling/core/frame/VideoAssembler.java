@@ -31,8 +31,19 @@ final class VideoAssembler implements PacketOrder.Output {
     VideoAssembler(Codec codec, FrameQueue queue, TrackClock clock, boolean keyFramesOnRequest) {
         this.queue = queue;
         this.clock = clock;
-        this.payloads = Depacketizer.of(codec, queue.bytes);
+        this.payloads = depacketizer(codec, queue.bytes);
         this.keyFramesOnRequest = keyFramesOnRequest;
+    }
+
+    private static Depacketizer depacketizer(Codec codec, FrameBytes out) {
+        return switch (codec) {
+            case VP8 -> new Vp8Depacketizer(out);
+            case VP9 -> new Vp9Depacketizer(out);
+            case AV1 -> new Av1Depacketizer(out);
+            case H264 -> new H264Depacketizer(out);
+            case H265 -> new H265Depacketizer(out);
+            case OPUS -> throw new IllegalArgumentException("codec: OPUS (expected: one of video)");
+        };
     }
 
     @Override
