@@ -49,6 +49,9 @@ class CallPageTest {
         ada.sees("Grace").seesMarked("Grace", "speaks", true).reader().reads("#count", "2")
                 .until("document.querySelector('#sounds audio').currentTime > 0.5").assertUsable().use("#audio");
         grace.seesMarked("Ada", "speaks", true).seesMarked("Ada", "muted", false);
+        ada.reader().page().call("async () => { window.meeting = await import('/call/meeting.js'); }");
+        ada.reader().until("meeting.connection().pc.getSenders().find(({ track }) => track?.kind === 'video')"
+                + ".getParameters().encodings.every(({ scalabilityMode }) => scalabilityMode === 'L1T3')");
 
         ada.reader().page().call(
                 "() => { window.camera = document.querySelector('[data-id=own] video').srcObject.getTracks()[0]; }");

@@ -189,7 +189,7 @@ class CheckConfigMainTest {
     void shouldReadTheSampleHoweverItWasSaved() throws Exception {
         String text = "api_token = 0123456789abcdef\n# Gr\u00fc\u00dfe\n" + Files
                 .readString(Path.of("../config/sora.conf.sample"))
-                .replaceAll("(?m)^# (?!media_udp_port)([a-z0-9_]+ = .)", "$1");
+                .replaceAll("(?m)^# (?!media_udp_port|default_scalability_mode)([a-z0-9_]+ = .)", "$1");
         Path file = dir.resolve("a.conf");
         NodeSettings settings = SettingsReader.read(text, "1").settings();
         assertTrue(settings.network().apiToken().isPresent());

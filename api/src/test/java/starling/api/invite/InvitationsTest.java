@@ -117,7 +117,8 @@ class InvitationsTest {
     void shouldGiveTheScalabilityModeAsTheAuthWebhookDoes() {
         AuthAnswer webhook = AuthAnswer.read("{\"allowed\":true,\"starling_scalability_mode\":\"L1T3\"}");
 
-        assertEquals((Object) ((AuthVerdict.Allowed) webhook.verdict()).overrides().media(), allowed(with("'scalability_mode':'L1T3'")).media());
+        assertEquals((Object) ((AuthVerdict.Allowed) webhook.verdict()).overrides().media(),
+                allowed(with("'scalability_mode':'L1T3'")).media());
     }
 
     static Stream<Arguments> badTokens() throws Exception {
