@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import starling.core.codec.Av1Configuration;
 import starling.core.codec.FrameSizes;
+import starling.core.forwarding.Vp9FlattenerTest;
 import starling.core.media.Codec;
 
 /** For the fuzzer ({@code docs/testing.md}): a decrypted RTP packet: header, extensions, retransmission, the size of a key frame. */
@@ -28,6 +29,7 @@ public final class RtpFuzz {
         }
         if (payload > 0) {
             Av1Configuration.of(input, RtpHeader.payloadOffset(input, 0), payload);
+            Vp9FlattenerTest.rewriteTwice(input);
         }
         RedReaderTest.readAll(input);
         RtpMutationTest.readHeader(input);
