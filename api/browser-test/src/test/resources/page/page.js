@@ -652,6 +652,7 @@ async function report() {
     inbound: rtp.filter((s) => s.type === 'inbound-rtp'),
     frames: Object.fromEntries(frames),
     flashesLate,
+    captured: connection.pc.getReceivers().flatMap((r) => r.getSynchronizationSources()).map((s) => s.captureTimestamp).filter(Boolean),
     made: [...stats.values()].find((s) => s.type === 'media-source' && s.kind === 'video')?.frames,
     transport: transportOf(stats),
   };

@@ -16,6 +16,7 @@ import starling.core.member.Role;
 import starling.core.rights.Rights;
 import starling.core.settings.InvitationSettings.ClaimRules;
 import starling.core.terms.AuthAnswer;
+import starling.core.terms.PlayoutDelayReader;
 
 /**
  * What a signed token says ({@code docs/invitations.md}).
@@ -58,6 +59,7 @@ record Invitation(ObjectNode claims, ObjectNode items, List<String> roles, Claim
             items.set(AuthAnswer.SCALABILITY_MODE, claims.get(MODE));
             expect(isAnswer(items), MODE + ": expected L1T1 L1T2 L1T3 L2T3 L3T3 L2T3_KEY or L3T3_KEY");
         }
+        PlayoutDelayReader.KEYS.stream().filter(said::has).forEach(name -> items.set(name, claims.get(name)));
         said.text("sub", ClientId::isValid).ifPresent(sub -> items.put("client_id", sub));
         expect(said.blamed().isEmpty(), "sub: expected a text of 1 to 255 bytes");
         said.text("name").ifPresent(name -> items.putObject(NOTIFIED).put("name", name));

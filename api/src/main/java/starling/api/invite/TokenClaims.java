@@ -3,14 +3,16 @@ package starling.api.invite;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import java.util.stream.Stream;
 import starling.core.json.Json;
 import starling.core.rights.Rights;
 import starling.core.settings.InvitationSettings.ClaimRules;
+import starling.core.terms.PlayoutDelayReader;
 
 /** Applies the operator's {@link ClaimRules} to the claims of a token whose signature is valid. */
 final class TokenClaims {
-    private static final List<String> OWN = List.of("channel_id", "role", "rights", "connection_lifetime", "scalability_mode",
-            Rights.KEY);
+    private static final List<String> OWN = Stream.concat(Stream.of("channel_id", "role", "rights", "connection_lifetime", "scalability_mode",
+            Rights.KEY), PlayoutDelayReader.KEYS.stream()).toList();
 
     private TokenClaims() {}
 

@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import starling.core.json.JsonText;
+import starling.core.media.PlayoutDelay;
 import starling.core.rights.Rights;
 import starling.core.settings.InvitationSettings;
 import starling.core.terms.AuthAnswer;
@@ -103,7 +104,7 @@ class InvitationsTest {
 
     @Test
     void shouldGiveWhatTheClaimsSayAndNoOtherItems() {
-        Overrides terms = allowed(with("'sub':'ada','name':'Ada Ö','connection_lifetime':60,'bundle_id':'b',"
+        Overrides terms = allowed(with("'sub':'ada','name':'Ada Ö','connection_lifetime':60,'bundle_id':'b','playout_delay_min_delay':400,"
                 + "'rights':{'send_video':false,'moderate':true}"));
 
         assertEquals("ada", terms.clientId().orElseThrow().value());
@@ -111,6 +112,7 @@ class InvitationsTest {
         assertEquals(Optional.of(60), terms.service().lifetimeSeconds());
         assertEquals(Optional.of(new Rights(true, false, true, true, false)), terms.rights());
         assertEquals(Optional.empty(), terms.bundleId());
+        assertEquals(Optional.of(new PlayoutDelay(400, 10_000)), terms.playoutDelay());
     }
 
     @Test

@@ -115,9 +115,10 @@ public final class ReceiveStream {
             firstSeq = seq;
         }
         // Audio has no RTX. Its retransmissions must not hide the loss from the sender and the operator.
-        if (seq < highest && track.kind() == MediaKind.AUDIO && nacks.isAnswer(seq, nowNanos)) {
+        boolean lateAudio = seq < highest && track.kind() == MediaKind.AUDIO;
+        if (lateAudio && nacks.isAnswer(seq, nowNanos)) {
             counters.retransmitted++;
-        } else {
+        } else if (!lateAudio || window.lacks(seq)) { // else RED has recovered it
             counters.packets++;
         }
         counters.bytes += p.length;

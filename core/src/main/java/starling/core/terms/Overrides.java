@@ -4,6 +4,7 @@ import java.util.Optional;
 import starling.core.id.BundleId;
 import starling.core.id.ClientId;
 import starling.core.json.JsonText;
+import starling.core.media.PlayoutDelay;
 import starling.core.member.ForwardingFilters;
 import starling.core.rights.Rights;
 
@@ -23,6 +24,10 @@ public record Overrides(Optional<ClientId> clientId, Optional<BundleId> bundleId
             SimulcastOverrides.NONE, SpotlightOverrides.NONE, GivenMetadata.NONE, ReachOverrides.NONE,
             DataChannelOverrides.NONE,
             ServiceOverrides.NONE, Optional.empty(), Optional.empty());
+
+    public Optional<PlayoutDelay> playoutDelay() {
+        return media.playoutDelay();
+    }
 
     /** Without what only the notify-metadata extension knows. */
     public Overrides withoutNotifyMetadataExt() {

@@ -7,10 +7,10 @@ import starling.core.json.Fields;
 import starling.core.media.PlayoutDelay;
 
 /** Reads the playout delay from an answer of the auth webhook. Released versions took any value for these items, so none fails an answer. */
-final class PlayoutDelayReader {
+public final class PlayoutDelayReader {
     private static final String MIN = "playout_delay_min_delay";
     private static final String MAX = "playout_delay_max_delay";
-    static final List<String> KEYS = List.of(MIN, MAX);
+    public static final List<String> KEYS = List.of(MIN, MAX);
     /** libwebrtc's own upper bound. */
     private static final int DEFAULT_MAX_MILLIS = 10_000;
 

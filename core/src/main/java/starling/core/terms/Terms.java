@@ -46,7 +46,7 @@ public record Terms(ConnectRequest request, Overrides overrides) {
         return new OwnMedia(member.formats(), receives && member.audio(), receives && member.video(),
                 request.media().videoBitRate(), member.capabilities().dataChannelSignaling(),
                 encodings.map(SimulcastEncodings::offered).orElse(List.of()),
-                settings.defaults().options().with(overrides.media().playoutDelay().filter(delay -> settings.defaults().playoutDelay())),
+                settings.defaults().options().with(overrides.playoutDelay().filter(delay -> settings.defaults().playoutDelay())),
                 layered);
     }
 

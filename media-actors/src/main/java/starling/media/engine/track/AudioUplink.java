@@ -86,6 +86,7 @@ final class AudioUplink {
         boolean audio = sequence >= 0 && !packet.isEmpty();
         if (audio && !red.onAudio(packet, late)) {
             packet.length = 0;
+            countedRetransmitted++; // RED has recovered it already
         } else if (audio && !late) {
             delay.onAudio(gaps.onNewest(packet));
         }
@@ -121,7 +122,7 @@ final class AudioUplink {
         long packets = stream.counters().packets() - countedPackets;
         // A packet that comes very late takes its loss back, but totals do not shrink.
         long lost = Math.max(0, stream.packetsLost() - countedLost);
-        long retransmitted = stream.counters().retransmitted() - countedRetransmitted;
+        long retransmitted = Math.max(0, stream.counters().retransmitted() - countedRetransmitted);
         long lostAudio = Math.max(0, stream.packetsLost() - gaps.lostPadding() - countedLostAudio);
         countedLostAudio += lostAudio;
         countedPackets += packets;

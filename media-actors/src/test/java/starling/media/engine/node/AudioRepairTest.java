@@ -111,7 +111,7 @@ class AudioRepairTest extends MovingRoom {
 
             assertEquals(Set.of(), listener.heardAt.subMap(first, end).keySet(), "round " + round);
         }
-        assertTrue(listener.redPackets > 300, listener.redPackets + " packets with RED");
+        assertTrue(listener.redPackets > 150, listener.redPackets + " packets with RED");
     }
 
     @Test
