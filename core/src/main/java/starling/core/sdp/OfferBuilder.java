@@ -13,6 +13,7 @@ import starling.core.media.Codec;
 import starling.core.media.HeaderExtension;
 import starling.core.media.LocalTransport;
 import starling.core.media.MediaKind;
+import starling.core.media.MediaOptions;
 import starling.core.media.MediaOptions.SenderRed;
 
 /** Writes offers: one BUNDLE, rtcp-mux, ICE and fingerprint on session level (RFC 8829; {@code docs/signaling.md}, "SDP"). */
@@ -21,13 +22,17 @@ final class OfferBuilder {
     private static final long UDP_PREFERENCE = 126L << 16 | 65_535;
     /** A lower type, and the direction "passive" (RFC 6544 section 4.2). */
     private static final long TCP_PREFERENCE = 90L << 16 | 4 << 13 | 8_191;
+    /** Larger offers would outgrow a data channel message with the lines of the optional features. */
+    private static final int MAX_SECTIONS_WITH_OPTIONS = 300;
 
     private final LocalTransport transport;
     private final PayloadTypes payloadTypes;
     private final OwnMedia own;
+    private final MediaOptions options;
     private final StringBuilder sdp = new StringBuilder(4096);
 
-    private OfferBuilder(LocalTransport transport, PayloadTypes payloadTypes, OwnMedia own) {
+    private OfferBuilder(LocalTransport transport, PayloadTypes payloadTypes, OwnMedia own, MediaOptions options) {
+        this.options = options;
         this.transport = transport;
         this.payloadTypes = payloadTypes;
         this.own = own;
@@ -38,7 +43,7 @@ final class OfferBuilder {
      */
     static String build(LocalTransport transport, PayloadTypes payloadTypes, OwnMedia own, List<Section> sections,
             long sessionId, long version) {
-        OfferBuilder builder = new OfferBuilder(transport, payloadTypes, own);
+        OfferBuilder builder = new OfferBuilder(transport, payloadTypes, own, sections.size() > MAX_SECTIONS_WITH_OPTIONS ? MediaOptions.NONE : own.options());
         builder.session(sections, sessionId, version);
         boolean first = true;
         for (Section section : sections) {
@@ -133,8 +138,8 @@ final class OfferBuilder {
     /** The payload type of RED in a section; 0: it is not offered there. */
     private int red(Section section) {
         boolean offered = section.use == Section.Use.OWN
-                ? own.options().redFromSender() != SenderRed.NEVER
-                : section.use == Section.Use.REMOTE && own.options().redToReceiver();
+                ? options.redFromSender() != SenderRed.NEVER
+                : section.use == Section.Use.REMOTE && options.redToReceiver();
         return offered && section.kind == MediaKind.AUDIO ? payloadTypes.red(pair(section.format()).media()) : 0;
     }
 
@@ -167,7 +172,7 @@ final class OfferBuilder {
             line("a=rtcp-fb:" + payloadType + " transport-cc");
         }
         if (!video) {
-            if (this.own.options().audioNack()) {
+            if (options.audioNack()) {
                 line("a=rtcp-fb:" + payloadType + " nack");
             }
             return;
@@ -237,10 +242,10 @@ final class OfferBuilder {
             extensions.add(HeaderExtension.TRANSPORT_CC);
         }
         boolean receives = section.use == Section.Use.REMOTE;
-        if (own.options().absCaptureTime() && (receives || section.use == Section.Use.OWN)) {
+        if (options.absCaptureTime() && (receives || section.use == Section.Use.OWN)) {
             extensions.add(HeaderExtension.ABS_CAPTURE_TIME);
         }
-        if (own.options().playoutDelay().isPresent() && receives && section.kind == MediaKind.VIDEO) {
+        if (options.playoutDelay().isPresent() && receives && section.kind == MediaKind.VIDEO) {
             extensions.add(HeaderExtension.PLAYOUT_DELAY);
         }
         if (isSimulcast(section)) {

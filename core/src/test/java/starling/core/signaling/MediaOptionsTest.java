@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import starling.core.conf.SettingsReader;
+import starling.core.datachannel.DataChannels;
 import starling.core.media.Codec;
 import starling.core.media.HeaderExtension;
 import starling.core.media.MediaKind;
@@ -84,6 +86,23 @@ class MediaOptionsTest {
                 """, "1").settings().signaling().defaults().options();
 
         assertEquals(List.of(), negotiation(off).offer().lines().filter(line -> line.matches(".*(nack|red/|capture|playout).*")).toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"149, true", "199, false"})
+    void shouldKeepTheLargestOffersWithinADataChannelMessage(int senders, boolean withOptions) {
+        Negotiation negotiation = negotiation(MediaOptions.STANDARD.with(Optional.of(new PlayoutDelay(0, 0))));
+        Map<TrackKey, CodecFormat> tracks = new HashMap<>();
+        for (int i = 0; i < senders; i++) {
+            tracks.put(new TrackKey(Sdps.connection(i), MediaKind.AUDIO), CodecFormat.standard(Codec.OPUS));
+            tracks.put(new TrackKey(Sdps.connection(i), MediaKind.VIDEO), CodecFormat.standard(Codec.H264));
+        }
+        negotiation.update(tracks);
+
+        String message = ServerMessages.reOffer(negotiation.offer());
+
+        assertTrue(message.length() <= DataChannels.MAX_MESSAGE_BYTES, message.length() + " bytes");
+        assertEquals(withOptions, message.contains("red/48000"));
     }
 
     @Test

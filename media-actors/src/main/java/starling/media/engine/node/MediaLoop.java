@@ -216,6 +216,7 @@ final class MediaLoop implements Runnable {
         work += exchange.receive(AT_ONCE);
         sources.flush();
         tools.timers().advance(nowNanos);
+        sources.flush(); // delayed audio that a timer has released
         if (relay != null) {
             relay.endCycle(nowNanos);
         }

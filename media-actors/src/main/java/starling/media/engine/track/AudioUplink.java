@@ -19,8 +19,8 @@ import starling.media.engine.way.SessionTools;
 final class AudioUplink {
     /** With less loss, RED is not worth a re-offer and twice the audio. */
     private static final int LOSSY_PERCENT = 3;
-    /** Each change of RED costs a re-offer. */
-    private static final int RED_SECONDS = 30;
+    /** Recovered packets pass the sender's packet limit, and each goes to every receiver. Opus makes 100 a second at most. */
+    private static final int MAX_RECOVERED_PER_SECOND = 100;
     private static final double FADE = 0.8;
 
     /** Takes the repaired packets. */
@@ -44,7 +44,7 @@ final class AudioUplink {
     /** Of the last seconds, fading. */
     private double recentlyLost;
     private double recentlyRecovered;
-    private int wantsRedFor;
+    private int recoveredThisSecond;
 
     AudioUplink(SessionTools session, ReceiveStream stream, Output output) {
         this.session = session;
@@ -64,7 +64,8 @@ final class AudioUplink {
         }
         boolean late = !stream.isNewest(packet);
         PacketBuffer recovered = tools.packets().take();
-        while (red.recover(packet, recovered, nowNanos)) {
+        while (recoveredThisSecond < MAX_RECOVERED_PER_SECOND && red.recover(packet, recovered, nowNanos)) {
+            recoveredThisSecond++;
             session.counters().increment(ConnectionCounter.AUDIO_UPLINK_RECOVERED_BY_RED);
             countRecovered(1);
             if (pass(recovered, recovered.sequence, late, nowNanos)) {
@@ -138,8 +139,8 @@ final class AudioUplink {
             stream.setRoundTripNanos(rttNanos);
         }
         loss.onSecond(packets + lost, lost, rttNanos, false);
-        wantsRedFor = loss.percent() >= LOSSY_PERCENT ? RED_SECONDS : Math.max(0, wantsRedFor - 1);
-        delay.onSecond(retransmitted, rttNanos);
+        recoveredThisSecond = 0;
+        delay.onSecond(loss.isCongested() ? 0 : retransmitted, rttNanos);
         session.counters().set(ConnectionCounter.AUDIO_UPLINK_DELAY_MS, TimeUnit.NANOSECONDS.toMillis(delay.nanos()));
     }
 
@@ -154,8 +155,8 @@ final class AudioUplink {
         return (int) Math.min(100, 100 * recentlyRecovered / Math.max(1, recentlyLost));
     }
 
-    /** Whether the sender should add redundancy. */
-    boolean wantsRed() {
-        return wantsRedFor > 0;
+    /** Whether redundancy would help now. */
+    boolean needsRed() {
+        return loss.percent() >= LOSSY_PERCENT && !loss.isCongested();
     }
 }

@@ -15,6 +15,8 @@ import starling.media.engine.way.SessionTools;
 /** What one client sends, as each negotiation has it as a whole. Used by the loop's thread alone. */
 final class IncomingTracks {
     private static final IncomingTrack[] NONE = {};
+    /** Each change of RED costs a re-offer. */
+    private static final int RED_SECONDS = 30;
 
     private final SessionTools session;
     private final SourceTable sources;
@@ -26,7 +28,8 @@ final class IncomingTracks {
     private IncomingEncoding[] encodings = {};
     /** A bit for each. */
     private int pausedKinds;
-    private boolean wantsRed;
+    /** How much longer the client is to send RED, in seconds. */
+    private int redSeconds;
 
     /** @param offered whether the client has offered, in place of the server */
     IncomingTracks(SessionTools session, SourceTable sources, SpeechTable speech, boolean offered,
@@ -89,12 +92,13 @@ final class IncomingTracks {
             if (audio != null) {
                 audio.onSecond();
                 in.stream().reportAtLeast(in.fecPercent());
-                red |= audio.wantsRed();
+                red |= audio.needsRed();
             }
         }
-        if (red != wantsRed) {
-            wantsRed = red;
-            session.events().lossyUplink(red);
+        boolean before = redSeconds > 0;
+        redSeconds = red ? RED_SECONDS : Math.max(0, redSeconds - 1);
+        if (before != (redSeconds > 0)) {
+            session.events().lossyUplink(!before);
         }
     }
 

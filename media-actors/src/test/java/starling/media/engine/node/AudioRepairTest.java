@@ -6,6 +6,7 @@ import static starling.media.engine.node.LossyAudio.NO_LOSS;
 import static starling.media.engine.node.LossyAudio.loss;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -17,6 +18,7 @@ import starling.core.media.MediaKind;
 import starling.core.media.MediaOptions;
 import starling.core.media.TrackKey;
 import starling.core.rights.Sending;
+import starling.core.rtp.RtpHeader;
 import starling.media.engine.ConnectionCounter;
 import starling.media.engine.node.LossyAudio.Listener;
 import starling.media.engine.node.LossyAudio.Speaker;
@@ -112,6 +114,7 @@ class AudioRepairTest extends MovingRoom {
             assertEquals(Set.of(), listener.heardAt.subMap(first, end).keySet(), "round " + round);
         }
         assertTrue(listener.redPackets > 150, listener.redPackets + " packets with RED");
+        assertEquals(List.of(true), speaker.client.lossyUplink, "no re-offers for a mute");
     }
 
     @Test
@@ -172,6 +175,24 @@ class AudioRepairTest extends MovingRoom {
 
         assertEquals(List.of(true, false), speaker.client.lossyUplink);
         assertEquals(speaker.frames - 1, listener.heardAt.lastKey(), 1);
+    }
+
+    @Test
+    void shouldRecoverNoMorePacketsThanOpusMakes() {
+        Listener listener = listener(a.node.join(false), false);
+        habits.clear();
+        run(10);
+
+        for (int i = 0; i < 100; i++) {
+            ByteBuffer red = ByteBuffer.allocate(12 + 16 * 4 + 1 + 17).position(12);
+            IntStream.range(0, 16).forEach(block -> red.putInt((0x80 | Tracks.AUDIO_PT) << 24 | (16 - block) * 960 << 10 | 1));
+            red.put((byte) Tracks.AUDIO_PT);
+            RtpHeader.writeFixed(red.array(), 0, LossyAudio.RED_PT, false, 17 * i, 17 * 960L * i, Tracks.SSRC);
+            speaker.client.sendMedia(red.array());
+        }
+        run(1);
+
+        assertEquals(100 + 100, listener.client.numbers().size());
     }
 
     @Test
