@@ -38,7 +38,7 @@ class MediaOptionsTest {
     private static final Map<TrackKey, CodecFormat> ALICE = Map.of(new TrackKey(Sdps.ALICE, MediaKind.AUDIO), CodecFormat.standard(Codec.OPUS));
 
     private static Negotiation negotiation(MediaOptions options) {
-        OwnMedia own = new OwnMedia(List.of(OpusParameters.STANDARD.withBitRate(32).format()), true, true, 500, false, List.of(), options);
+        OwnMedia own = new OwnMedia(List.of(OpusParameters.STANDARD.withBitRate(32).format()), true, true, 500, false, List.of(), options, false);
         Negotiation negotiation = new Negotiation(Sdps.transport(), own, new Random(1));
         negotiation.update(ALICE);
         return negotiation;
@@ -164,7 +164,7 @@ class MediaOptionsTest {
 
     @Test
     void shouldAnswerAWhepPlayerWithItsOwnRedAndPlayoutDelay() {
-        OwnMedia own = new OwnMedia(List.of(), true, true, 0, false, List.of(), MediaOptions.STANDARD.with(Optional.of(new PlayoutDelay(400, 400))));
+        OwnMedia own = new OwnMedia(List.of(), true, true, 0, false, List.of(), MediaOptions.STANDARD.with(Optional.of(new PlayoutDelay(400, 400))), false);
 
         String offer = Sdps.player(Codec.OPUS, Codec.VP8) + "a=extmap:12 " + HeaderExtension.PLAYOUT_DELAY.uri() + "\r\n";
 
