@@ -1,7 +1,6 @@
 package starling.core.allocation;
 
 import java.util.List;
-import starling.core.media.SourceKey;
 
 /**
  * Shares a receiver's line among the tracks it gets: everybody the smallest picture first, then one step more for each in turn, as long as it
@@ -42,7 +41,7 @@ public final class LineAllocation {
         long now = otherKbps;
         boolean paused = false;
         for (TrackShare track : tracks) {
-            now += track.kbps(track.given());
+            now += track.kbps(track.givenStep());
             paused |= track.isPaused();
         }
         boolean tooMuch = 100 * now > TOO_MUCH_PERCENT * targetKbps;
@@ -55,9 +54,9 @@ public final class LineAllocation {
         int[] chosen = new int[tracks.size()];
         for (int i = 0; i < chosen.length; i++) {
             TrackShare track = tracks.get(i);
-            boolean waits = i > 0 && track.hasOneSize() && (mayPause || paused && track.given() < 0);
+            boolean waits = i > 0 && track.hasOneSize() && (mayPause || paused && track.givenStep() < 0);
             int least = waits ? -1 : track.least();
-            chosen[i] = mayFall ? least : Math.max(least, Math.min(track.given(), track.wanted()));
+            chosen[i] = mayFall ? least : Math.max(least, Math.min(track.givenStep(), track.wanted()));
             total += track.kbps(chosen[i]);
         }
         for (int from = 0, to = 0; from < chosen.length; from = to) {
@@ -65,7 +64,7 @@ public final class LineAllocation {
                 to++;
             }
             long spare = spareKbps(tracks, chosen, to, paused);
-            for (int step = -1; step < SourceKey.ENCODINGS; step++) {
+            for (int step = -1; step < TrackShare.STEPS; step++) {
                 for (int i = from; i < to; i++) {
                     TrackShare track = tracks.get(i);
                     if (chosen[i] != step || !track.wantsMoreThan(step)) {
@@ -73,12 +72,12 @@ public final class LineAllocation {
                     }
                     long more = total + track.stepKbps(step);
                     boolean tried = !congested && track.isTried(nowNanos);
-                    if (tried || fits(track, step + 1, more, targetKbps, nowNanos)) {
-                        chosen[i]++;
+                    if (tried || fits(track, track.above(step), more, targetKbps, nowNanos)) {
+                        chosen[i] = track.above(step);
                         total = more;
-                    } else if (spare > 0 && fits(track, step + 1, more - spare, targetKbps, nowNanos)) {
+                    } else if (spare > 0 && fits(track, track.above(step), more - spare, targetKbps, nowNanos)) {
                         giveWay(tracks, chosen, to, paused);
-                        chosen[i]++;
+                        chosen[i] = track.above(step);
                         total = more - spare;
                         spare = 0;
                     }
@@ -112,8 +111,8 @@ public final class LineAllocation {
         return paused && track.hasOneSize() ? -1 : track.least();
     }
 
-    private static boolean fits(TrackShare track, int encoding, long total, long targetKbps, long nowNanos) {
-        return encoding <= track.given()
+    private static boolean fits(TrackShare track, int step, long total, long targetKbps, long nowNanos) {
+        return track.keeps(step)
                 ? 100 * total <= KEEP_PERCENT * targetKbps
                 : RISE_PERCENT * total <= 100 * targetKbps && track.mayRise(nowNanos);
     }

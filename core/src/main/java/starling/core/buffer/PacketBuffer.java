@@ -25,6 +25,8 @@ public final class PacketBuffer {
     public boolean keyFrame;
     /** Which simulcast encoding of its track it belongs to. */
     public int encoding;
+    /** Its spatial and temporal layer in the low byte, as {@code PacketLayer} packs them; 0 if it names none. */
+    public int layer;
 
     /** Makes it empty again, with full headroom. */
     public void reset() {
@@ -35,6 +37,7 @@ public final class PacketBuffer {
         generation = 0;
         keyFrame = false;
         encoding = 0;
+        layer = 0;
     }
 
     /** Becomes a copy of another one, with full headroom. */
@@ -47,6 +50,7 @@ public final class PacketBuffer {
         generation = other.generation;
         keyFrame = other.keyFrame;
         encoding = other.encoding;
+        layer = other.layer;
     }
 
     /** Whether it is only a number without media, which those who forward it leave out. */

@@ -74,6 +74,11 @@ public final class PictureIds {
                 (last >> KEY_SHIFT) + 1 - (first >> KEY_SHIFT));
     }
 
+    /** A step of VP8 or VP9 that also closes the gaps of so many dropped frames. */
+    public static int without(int step, int droppedFrames) {
+        return step & ~ID_MASK | step - droppedFrames & ID_MASK;
+    }
+
     /** Moves the numbers that the packet has; each keeps its width. */
     public static void add(Codec codec, byte[] packet, int offset, int length, int step) {
         if (codec == Codec.AV1) {

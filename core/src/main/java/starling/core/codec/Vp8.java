@@ -79,6 +79,20 @@ final class Vp8 {
         return size <= len ? size : -1;
     }
 
+    /** Its {@link PacketLayer}. A frame with the Y bit refers only to the base layer. */
+    static int layer(byte[] b, int off, int len) {
+        if ((b[off] & 0x80) == 0 || len < 2 || (b[off + 1] & 0x20) == 0) {
+            return 0;
+        }
+        int size = descriptorSize(b, off, len);
+        if (size < 0) {
+            return 0;
+        }
+        int temporal = b[off + size - 1] >> 6 & 0x03;
+        boolean sync = (b[off + size - 1] & 0x20) != 0 && temporal <= PacketLayer.TOP;
+        return PacketLayer.of(0, temporal, sync ? temporal : 0, false);
+    }
+
     /** Where its picture id, TL0PICIDX and KEYIDX are; nowhere if the descriptor does not fit. */
     static int pictureIds(byte[] b, int off, int len) {
         if (descriptorSize(b, off, len) <= 2) {

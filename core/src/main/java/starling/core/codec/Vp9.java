@@ -91,6 +91,17 @@ final class Vp9 {
         return at;
     }
 
+    /** Its {@link PacketLayer}. Behind a frame with the U bit, higher temporal layers do not refer to their frames before it. */
+    static int layer(byte[] b, int off, int len) {
+        int at = layers(b, off, len);
+        if ((b[off] & LAYERS) == 0 || at >= len) {
+            return 0;
+        }
+        int temporal = b[off + at] >> 5 & 0x07;
+        boolean switchesUp = (b[off + at] & 0x10) != 0 && temporal < PacketLayer.TOP;
+        return PacketLayer.of(b[off + at] >> 1 & 0x07, temporal, switchesUp ? PacketLayer.TOP : 0, endsFrame(b, off));
+    }
+
     /** Where its picture id and TL0PICIDX are; nowhere if they do not fit. */
     static int pictureIds(byte[] b, int off, int len) {
         int flags = b[off];

@@ -23,15 +23,22 @@ public record Choice(Taken others, Map<ConnectionId, Taken> senders) {
     /**
      * What is taken of one sender.
      *
-     * @param encoding of simulcast; empty: the one that the receiver would get anyway
+     * @param encoding of simulcast, or the spatial layer; empty: the one that the receiver would get anyway
      * @param priority on a thin line the higher goes first
+     * @param maxFrameRate frames a second, reached by dropping temporal layers; 0 = no limit
      */
-    public record Taken(boolean audio, boolean video, Optional<Integer> encoding, int priority) {
+    public record Taken(boolean audio, boolean video, Optional<Integer> encoding, int priority, int maxFrameRate) {
+        public static final int MAX_FRAME_RATE = 240;
         public static final int MAX_PRIORITY = 100;
         public static final Taken ALL = new Taken(true, true, Optional.empty(), 0);
 
         public Taken {
             requireNonNull(encoding, "encoding");
+        }
+
+        /** At the full frame rate. */
+        public Taken(boolean audio, boolean video, Optional<Integer> encoding, int priority) {
+            this(audio, video, encoding, priority, 0);
         }
     }
 

@@ -8,7 +8,7 @@ import starling.core.rtp.RtpHeader;
  * The last packets of one source in their forward form, for retransmission to anybody: one store per source however many
  * receivers there are. Belongs to one event loop.
  *
- * <p>Packets are copied one behind the other into blocks of 16 KB, which are given back when their last packet is older than one
+ * <p>Packets, each followed by the byte of its layer, are copied into blocks of 16 KB, which are given back when their last packet is older than one
  * second; the latest two stay, so that a slow source (a still screen) is repeated, too. Memory per source: the bytes of the last
  * second and at most three blocks more, and 16 bytes for each of its packets, rounded up to a power of two (twice that while the
  * rate changes).
@@ -140,6 +140,7 @@ public final class PacketStore {
         homes[slot] = end - 1;
         places[slot] = PRESENT | (p.keyFrame ? KEY_FRAME : 0) | p.length << OFFSET_BITS | block.used;
         block.used += p.length;
+        block.bytes[block.used++] = (byte) p.layer;
         block.latestNanos = nowNanos;
         block.packets++;
         packets++;
@@ -184,8 +185,10 @@ public final class PacketStore {
         copy.length = place >>> OFFSET_BITS & (1 << LENGTH_BITS) - 1;
         copy.sequence = seq;
         copy.keyFrame = (place & KEY_FRAME) != 0;
-        System.arraycopy(block(homes[slot]).bytes, place & (1 << OFFSET_BITS) - 1, copy.bytes, copy.offset,
-                copy.length);
+        byte[] bytes = block(homes[slot]).bytes;
+        int from = place & (1 << OFFSET_BITS) - 1;
+        System.arraycopy(bytes, from, copy.bytes, copy.offset, copy.length);
+        copy.layer = bytes[from + copy.length] & 0xFF;
         return copy;
     }
 

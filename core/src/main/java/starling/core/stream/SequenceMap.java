@@ -8,7 +8,8 @@ import java.util.Optional;
  * Remembers the last {@value #SEGMENTS} offsets for packets that come late and for NACKs. Not thread safe.
  */
 final class SequenceMap {
-    static final int SEGMENTS = 32;
+    /** Where layers are dropped, each frame may begin one: four seconds at 30 frames a second. */
+    static final int SEGMENTS = 128;
     /** Most streams never have more. */
     private static final int FEW = 4;
 

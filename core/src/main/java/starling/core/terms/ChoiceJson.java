@@ -24,6 +24,7 @@ public final class ChoiceJson {
     private static final String VIDEO = "video";
     private static final String RID = "rid";
     private static final String PRIORITY = "priority";
+    private static final String MAX_FRAME_RATE = "max_frame_rate";
 
     private ChoiceJson() {}
 
@@ -61,7 +62,12 @@ public final class ChoiceJson {
         expect(of, PRIORITY,
                 priority.canConvertToExactIntegral() && Math.abs(priority.asDouble()) <= Taken.MAX_PRIORITY,
                 "a whole number from " + -Taken.MAX_PRIORITY + " to " + Taken.MAX_PRIORITY);
-        return new Taken(flag(of, AUDIO), flag(of, VIDEO), encoding, priority.asInt());
+        JsonNode frameRate = of.any(MAX_FRAME_RATE);
+        expect(of, MAX_FRAME_RATE,
+                frameRate.canConvertToExactIntegral() && frameRate.asDouble() >= 1
+                        && frameRate.asDouble() <= Taken.MAX_FRAME_RATE,
+                "a whole number from 1 to " + Taken.MAX_FRAME_RATE + "; leave it out for the full frame rate");
+        return new Taken(flag(of, AUDIO), flag(of, VIDEO), encoding, priority.asInt(), frameRate.asInt());
     }
 
     private static boolean flag(Fields of, String key) {
@@ -89,5 +95,8 @@ public final class ChoiceJson {
         json.put(AUDIO, taken.audio()).put(VIDEO, taken.video());
         taken.encoding().ifPresent(encoding -> json.put(RID, Rid.of(encoding)));
         json.put(PRIORITY, taken.priority());
+        if (taken.maxFrameRate() > 0) {
+            json.put(MAX_FRAME_RATE, taken.maxFrameRate());
+        }
     }
 }

@@ -20,7 +20,7 @@ class PictureReasonTest {
         SentEncodings encodings = new SentEncodings(3, sent);
         TrackShare share = new TrackShare();
         share.want(asked, encodings);
-        share.give(Math.min(asked, carried), 0);
+        share.resume(Math.min(asked, carried), 0);
 
         assertEquals(reason, PictureReason.of(asked, current, target, encodings, share).text());
     }
@@ -36,7 +36,7 @@ class PictureReasonTest {
     void shouldBlameTheLineIfTheSenderUsesAllThatItCarries() {
         TrackShare share = new TrackShare();
         share.want(2, SentEncodings.SINGLE);
-        share.give(0, 0);
+        share.resume(0, 0);
         share.measured(0, 700);
         List<Integer> limits = List.of(0, 1_000, 800);
 

@@ -110,7 +110,11 @@ final class WantedPictures {
         Map<ConnectionId, Integer> priorities = new HashMap<>();
         special.forEach(sender -> priorities.put(sender, choice.of(sender).priority() - choice.others().priority()));
         priorities.values().removeIf(priority -> priority == 0);
-        return new WantedEncodings(common, bySender, priorities);
+        int commonFrameRate = choice.others().maxFrameRate();
+        Map<ConnectionId, Integer> frameRates = new HashMap<>();
+        special.forEach(sender -> frameRates.put(sender, choice.of(sender).maxFrameRate()));
+        frameRates.values().removeIf(frameRate -> frameRate == commonFrameRate);
+        return new WantedEncodings(common, bySender, priorities, commonFrameRate, frameRates);
     }
 
     private int chosen(Choice.Taken taken, int otherwise) {

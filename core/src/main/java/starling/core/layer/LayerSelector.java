@@ -1,0 +1,179 @@
+package starling.core.layer;
+
+import static starling.core.codec.PacketLayer.TOP;
+
+import org.jspecify.annotations.Nullable;
+import starling.core.buffer.PacketBuffer;
+import starling.core.codec.PacketLayer;
+import starling.core.media.WantedEncodings;
+import starling.core.rtp.RtpHeader;
+
+/**
+ * Selects the packets of a track that one receiver gets, for all codecs. It moves towards a {@link LayerTarget} only where a decoder can follow:
+ * down at the start of any frame, to a higher temporal layer at a switch point, and to a higher spatial layer or another encoding at a key
+ * frame. A frame here is all spatial layers with one timestamp.
+ *
+ * <p>Lower spatial layers are forwarded even in the {@code _KEY} modes, where the higher ones do not refer to them. So a step down needs no key
+ * frame, neither on congestion nor when the sender stops its top layer. Belongs to one event loop.
+ */
+public final class LayerSelector {
+    /** Returned in place of {@link PacketEdits} for a packet that the receiver does not get. */
+    public static final int DROP = -1;
+    /** A sender that marks no switch point in so many dropped frames is asked for a key frame. */
+    static final int MAX_FRAMES_TO_SWITCH_POINT = 100;
+    static final long KEY_FRAME_INTERVAL_NANOS = 1_000_000_000L;
+
+    private static final int SPATIAL_SHIFT = 16;
+    private static final int TEMPORAL_SHIFT = 18;
+    private static final int ALL = TOP << SPATIAL_SHIFT | TOP << TEMPORAL_SHIFT;
+    private static final long NOT_STARTED = Long.MIN_VALUE;
+
+    private LayerTarget target = LayerTarget.NONE;
+    private int encoding = WantedEncodings.NONE;
+    /** For the newest frame: {@code | temporal | spatial | 0 | dropped frames |}. */
+    private int selection = ALL;
+    private long highestSequence = NOT_STARTED;
+    private int timestamp;
+    /** Null as long as the receiver has got everything. */
+    private @Nullable SelectionHistory history;
+    private int framesWithoutSwitchPoint;
+    private boolean needsKeyFrame;
+    private long nextRequestNanos = Long.MIN_VALUE;
+
+    public LayerTarget target() {
+        return target;
+    }
+
+    public void target(LayerTarget next) {
+        target = next;
+        needsKeyFrame = false;
+    }
+
+    /** The encoding that is forwarded; {@link WantedEncodings#NONE} if none is. */
+    public int encoding() {
+        return encoding;
+    }
+
+    /** The highest spatial layer that is forwarded. */
+    public int spatial() {
+        return spatial(selection);
+    }
+
+    /** The highest temporal layer that is forwarded. */
+    public int temporal() {
+        return temporal(selection);
+    }
+
+    /** Whether the receiver can change to the target encoding with this packet of another encoding than its present one. */
+    public boolean isEncodingSwitch(PacketBuffer packet) {
+        return packet.keyFrame && packet.encoding == target.encoding();
+    }
+
+    /** The packets that follow are of this encoding and have sequence numbers of their own. */
+    public void restart(int nextEncoding) {
+        encoding = nextEncoding;
+        selection = ALL;
+        highestSequence = NOT_STARTED;
+        framesWithoutSwitchPoint = 0;
+        needsKeyFrame = false;
+        if (history != null) {
+            history.clear();
+        }
+    }
+
+    /** Reads what {@link #select} will need, so that it is in the processor's cache; the value means nothing. */
+    public long touch() {
+        return highestSequence;
+    }
+
+    /**
+     * Decides about a packet that is about to be sent for the first time.
+     *
+     * @param backlog whether packets queue up for this receiver: then it gets only the base temporal layer
+     * @return {@link PacketEdits} or {@link #DROP}
+     */
+    public int select(PacketBuffer packet, boolean backlog) {
+        if (packet.sequence <= highestSequence) {
+            return recall(packet);
+        }
+        int packetTimestamp = timestamp(packet);
+        if (highestSequence == NOT_STARTED) {
+            highestSequence = packet.sequence - 1;
+            if (packet.keyFrame) { // otherwise the receiver may have a part of this frame already
+                beginFrame(packet, packetTimestamp, backlog);
+            }
+        } else if (packetTimestamp != timestamp) {
+            beginFrame(packet, packetTimestamp, backlog);
+        }
+        highestSequence = packet.sequence;
+        timestamp = packetTimestamp;
+        int edits = edits(selection, packet.layer);
+        if (edits == DROP) {
+            int spatial = PacketLayer.spatial(packet.layer);
+            needsKeyFrame |= spatial > spatial() && spatial <= target.spatial();
+        }
+        return edits;
+    }
+
+    /** What {@link #select} has returned for a packet, or would have in its turn; {@link #DROP} if that is too long ago. */
+    public int recall(PacketBuffer packet) {
+        int then = history == null ? ALL : history.find(packet.sequence, timestamp(packet), ALL);
+        return then == SelectionHistory.FORGOTTEN ? DROP : edits(then, packet.layer);
+    }
+
+    /** Whether the sender is to be asked for a key frame now, because only that leads to the target. */
+    public boolean pollKeyFrameRequest(long nowNanos) {
+        if (!needsKeyFrame || nowNanos < nextRequestNanos) {
+            return false;
+        }
+        nextRequestNanos = nowNanos + KEY_FRAME_INTERVAL_NANOS;
+        return true;
+    }
+
+    private void beginFrame(PacketBuffer packet, int frameTimestamp, boolean backlog) {
+        int wanted = backlog ? 0 : target.temporal();
+        int spatial = packet.keyFrame ? target.spatial() : Math.min(spatial(), target.spatial());
+        int temporal = Math.min(wanted, packet.keyFrame ? TOP : decodableTemporal(packet.layer));
+        int ofFrame = PacketLayer.temporal(packet.layer);
+        if (packet.keyFrame || temporal > temporal()) {
+            framesWithoutSwitchPoint = 0;
+            needsKeyFrame = false;
+        } else if (ofFrame > temporal && ofFrame <= wanted) {
+            needsKeyFrame |= ++framesWithoutSwitchPoint > MAX_FRAMES_TO_SWITCH_POINT;
+        }
+        int dropped = selection + (ofFrame > temporal ? 1 : 0) & PacketEdits.DROPPED_FRAMES;
+        int next = spatial << SPATIAL_SHIFT | temporal << TEMPORAL_SHIFT | dropped;
+        if (next != selection) {
+            selection = next;
+            history = history == null ? new SelectionHistory() : history;
+            history.add(highestSequence, packet.sequence, frameTimestamp, next);
+        }
+    }
+
+    private int decodableTemporal(int layer) {
+        int switchTo = PacketLayer.switchTo(layer);
+        int required = Math.min(PacketLayer.temporal(layer), switchTo - 1);
+        return required <= temporal() ? Math.max(switchTo, temporal()) : temporal();
+    }
+
+    private static int edits(int selection, int layer) {
+        int spatial = PacketLayer.spatial(layer);
+        if (spatial > spatial(selection) || PacketLayer.temporal(layer) > temporal(selection)) {
+            return DROP;
+        }
+        boolean last = spatial == spatial(selection) && spatial < TOP && PacketLayer.endsFrame(layer);
+        return selection & PacketEdits.DROPPED_FRAMES | (last ? PacketEdits.MARKER : 0);
+    }
+
+    private static int spatial(int selection) {
+        return selection >> SPATIAL_SHIFT & 3;
+    }
+
+    private static int temporal(int selection) {
+        return selection >> TEMPORAL_SHIFT & 3;
+    }
+
+    private static int timestamp(PacketBuffer packet) {
+        return (int) RtpHeader.timestamp(packet.bytes, packet.offset);
+    }
+}
