@@ -20,8 +20,8 @@ public final class LayerSelector {
     /** Returned in place of {@link PacketEdits} for a packet that the receiver does not get. */
     public static final int DROP = -1;
     /** A sender that marks no switch point in so many dropped frames is asked for a key frame. */
-    static final int MAX_FRAMES_TO_SWITCH_POINT = 100;
-    static final long KEY_FRAME_INTERVAL_NANOS = 1_000_000_000L;
+    private static final int MAX_FRAMES_TO_SWITCH_POINT = 100;
+    private static final long KEY_FRAME_INTERVAL_NANOS = 1_000_000_000L;
 
     private static final int SPATIAL_SHIFT = 16;
     private static final int TEMPORAL_SHIFT = 18;

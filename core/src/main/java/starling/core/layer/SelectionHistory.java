@@ -7,7 +7,7 @@ package starling.core.layer;
 final class SelectionHistory {
     static final int FORGOTTEN = -1;
     /** With VP8 each dropped frame is a change: more than five seconds at 30 frames a second. */
-    static final int CAPACITY = 128;
+    private static final int CAPACITY = 128;
 
     /** Of each change: the highest sequence number before it, the first packet that arrived of its frame, and that frame's timestamp. */
     private final long[] before = new long[CAPACITY];
