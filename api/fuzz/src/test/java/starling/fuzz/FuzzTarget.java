@@ -12,7 +12,7 @@ import java.util.List;
 public enum FuzzTarget {
     STUN("core.stun.StunFuzz"), TURN("core.turn.TurnFuzz"), ICE("core.ice.IceFuzz"), DTLS("core.dtls.RecordFuzz"), //
     SCTP("core.sctp.SctpFuzz"), RTP("core.rtp.RtpFuzz"), RTCP("core.rtcp.RtcpFuzz"), BWE("core.bwe.FeedbackFuzz"), //
-    RESULTS("core.streaming.ResultFuzz"), //
+    RESULTS("core.streaming.ResultFuzz"), LAYER("media.engine.layer.LayerFuzz"), //
     FRAME("core.frame.FrameFuzz"), MP4("core.mp4.Mp4Fuzz"), MESSAGING("core.relay.MessagingFuzz"), //
     SDP("core.sdp.SdpFuzz"), SIGNALING("core.signaling.SignalingFuzz"), WEBHOOK("core.signaling.AnswerFuzz"), //
     LOOP("media.engine.node.LoopFuzz"), RELAY("media.engine.node.RelayFuzz"), LINK("cluster.link.LinkFuzz"), //

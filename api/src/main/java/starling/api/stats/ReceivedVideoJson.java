@@ -47,6 +47,9 @@ public final class ReceivedVideoJson {
             }
             json.put("reason", video.reason().text()).put("kbps", video.kbps());
             json.put("total_switched", video.switches());
+            if (video.temporalLayers() > 0) {
+                json.put("temporal_layers", video.temporalLayers());
+            }
             ObjectNode object = bySsrc.get(Long.toString(video.ssrc()));
             if (object != null) {
                 json.set("rtc_stats", object.retain(TOLD));

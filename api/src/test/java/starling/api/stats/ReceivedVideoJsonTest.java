@@ -34,12 +34,12 @@ class ReceivedVideoJsonTest {
     @Test
     void shouldTellOfEachSenderWhatArrivesAndWhy() {
         List<ReceivedVideo> videos = List.of(
-                new ReceivedVideo(ALICE, 4_000_000_000L, true, 2, 1, PictureReason.LINE, 480, 3),
-                new ReceivedVideo(BOB, 7, false, 2, 0, PictureReason.NO_SIMULCAST, 700, 0));
+                new ReceivedVideo(ALICE, 4_000_000_000L, true, 2, 1, PictureReason.LINE, 480, 3, 2),
+                new ReceivedVideo(BOB, 7, false, 2, 0, PictureReason.NO_SIMULCAST, 700, 0, 0));
 
         assertEquals("[{'sender_connection_id':'" + ALICE
                 + "','sender_name':'Alice','request_rid':'r2','current_rid':'r1','reason':'line',"
-                + "'kbps':480,'total_switched':3},{'sender_connection_id':'" + BOB
+                + "'kbps':480,'total_switched':3,'temporal_layers':2},{'sender_connection_id':'" + BOB
                 + "','reason':'no_simulcast','kbps':700,'total_switched':0}]", video(videos, ""));
         assertEquals("", video(List.of(), "[]"));
     }
@@ -48,7 +48,7 @@ class ReceivedVideoJsonTest {
     @Test
     void shouldAddWhatTheClientHasToldOfThatPicture() {
         List<ReceivedVideo> videos = List
-                .of(new ReceivedVideo(ALICE, 4_000_000_000L, true, -1, -1, PictureReason.NOTHING_ASKED, 0, 3));
+                .of(new ReceivedVideo(ALICE, 4_000_000_000L, true, -1, -1, PictureReason.NOTHING_ASKED, 0, 3, 0));
         String told = "[{'type':'outbound-rtp','ssrc':4000000000,'framesDecoded':1},{'type':'inbound-rtp','ssrc':7},"
                 + "{'id':'a','type':'inbound-rtp','ssrc':4000000000,'framesDecoded':900,'freezeCount':2,"
                 + "'totalFreezesDuration':0.50,'packetsReceived':5},{'type':'codec'}]";

@@ -6,9 +6,9 @@ import starling.core.media.HeaderExtension;
 import starling.core.rtp.RtpHeader;
 
 /**
- * The running numbers of pictures, in the payload descriptors of VP8 and VP9 and in AV1's {@link DependencyDescriptor}: by them a decoder
+ * The running numbers of pictures, in the payload descriptors of VP8 and VP9 and in the {@link DependencyDescriptor}: by them a decoder
  * sees that a picture is missing or old, so they have to go on when a receiver gets another encoding, or the same after a pause. H.264 and
- * H.265 have none.
+ * H.265 have them only with that descriptor.
  *
  * <p>The numbers of a packet are one int, so that a stream needs no object more per receiver. Those of VP8 and VP9:
  *
@@ -32,7 +32,16 @@ public final class PictureIds {
      */
     public static boolean areIn(Codec codec, int extensionBits) {
         return codec == Codec.VP8 || codec == Codec.VP9
-                || codec == Codec.AV1 && (extensionBits & HeaderExtension.DEPENDENCY_DESCRIPTOR.bit()) != 0;
+                || codec != Codec.OPUS && (extensionBits & HeaderExtension.DEPENDENCY_DESCRIPTOR.bit()) != 0;
+    }
+
+    /** Whether each spatial layer of a frame has a number of its own. */
+    public static boolean countLayers(Codec codec) {
+        return codec == Codec.AV1;
+    }
+
+    private static boolean areInDescriptor(Codec codec) {
+        return codec != Codec.VP8 && codec != Codec.VP9;
     }
 
     /**
@@ -41,7 +50,7 @@ public final class PictureIds {
      * @param before what stands for the numbers that this packet does not have
      */
     public static int read(Codec codec, byte[] packet, int offset, int length, int before) {
-        if (codec == Codec.AV1) {
+        if (areInDescriptor(codec)) {
             return DependencyDescriptor.read(packet, offset, before);
         }
         return readPayload(codec, packet, RtpHeader.payloadOffset(packet, offset),
@@ -67,7 +76,7 @@ public final class PictureIds {
 
     /** What to {@link #add} to the packets of an encoding that begins with {@code first} and follows {@code last}. */
     public static int step(Codec codec, int last, int first) {
-        if (codec == Codec.AV1) {
+        if (areInDescriptor(codec)) {
             return DependencyDescriptor.step(last, first);
         }
         return pack(last + 1 - first, (last >> LAYER_SHIFT) + 1 - (first >> LAYER_SHIFT),
@@ -81,7 +90,7 @@ public final class PictureIds {
 
     /** Moves the numbers that the packet has; each keeps its width. */
     public static void add(Codec codec, byte[] packet, int offset, int length, int step) {
-        if (codec == Codec.AV1) {
+        if (areInDescriptor(codec)) {
             DependencyDescriptor.add(packet, offset, step);
         } else {
             addToPayload(codec, packet, RtpHeader.payloadOffset(packet, offset),

@@ -5,7 +5,6 @@ import static starling.core.codec.PacketLayer.TOP;
 import org.jspecify.annotations.Nullable;
 import starling.core.buffer.PacketBuffer;
 import starling.core.codec.PacketLayer;
-import starling.core.media.WantedEncodings;
 import starling.core.rtp.RtpHeader;
 
 /**
@@ -29,7 +28,6 @@ public final class LayerSelector {
     private static final long NOT_STARTED = Long.MIN_VALUE;
 
     private LayerTarget target = LayerTarget.NONE;
-    private int encoding = WantedEncodings.NONE;
     /** For the newest frame: {@code | temporal | spatial | 0 | dropped frames |}. */
     private int selection = ALL;
     private long highestSequence = NOT_STARTED;
@@ -49,11 +47,6 @@ public final class LayerSelector {
         needsKeyFrame = false;
     }
 
-    /** The encoding that is forwarded; {@link WantedEncodings#NONE} if none is. */
-    public int encoding() {
-        return encoding;
-    }
-
     /** The highest spatial layer that is forwarded. */
     public int spatial() {
         return spatial(selection);
@@ -69,9 +62,8 @@ public final class LayerSelector {
         return packet.keyFrame && packet.encoding == target.encoding();
     }
 
-    /** The packets that follow are of this encoding and have sequence numbers of their own. */
-    public void restart(int nextEncoding) {
-        encoding = nextEncoding;
+    /** The packets that follow are of another encoding, or of a sender that has started again. */
+    public void restart() {
         selection = ALL;
         highestSequence = NOT_STARTED;
         framesWithoutSwitchPoint = 0;

@@ -1,5 +1,7 @@
 package starling.core.stream;
 
+import starling.core.rtcp.ReportBlock;
+
 /** What a {@link SendStream} counted and what its receiver reported; read on its loop. */
 public final class SendCounters {
     long packets;
@@ -24,6 +26,19 @@ public final class SendCounters {
     long remoteJitter;
 
     SendCounters() {}
+
+    /** @param numbers how many sequence numbers the stream has used */
+    void onReceiverReport(byte[] b, int blockOff, long numbers) {
+        long unsent = numbers - packets;
+        long neverSentShare = 256 * (unsent - neverSent) / Math.max(1, numbers - reportedNumbers);
+        long repairedShare = 256 * (repaired - reportedRepaired) / Math.max(1, numbers - reportedNumbers);
+        fractionLost = (int) Math.min(255, Math.max(0, ReportBlock.fractionLost(b, blockOff) - neverSentShare) + repairedShare);
+        reportedRepaired = repaired;
+        onReportedLosses((int) (ReportBlock.cumulativeLost(b, blockOff) - unsent));
+        reportedNumbers = numbers;
+        neverSent = unsent;
+        remoteJitter = ReportBlock.jitter(b, blockOff);
+    }
 
     /** Packets sent, retransmissions not included. */
     public long packets() {

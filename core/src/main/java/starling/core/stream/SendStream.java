@@ -1,15 +1,13 @@
 package starling.core.stream;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import starling.core.buffer.PacketBuffer;
 import starling.core.codec.KeyFrames;
 import starling.core.codec.PictureIds;
-import starling.core.media.Codec;
+import starling.core.layer.PacketEdits;
 import starling.core.media.MediaKind;
 import starling.core.media.SendTrack;
 import starling.core.rtcp.ReportBlock;
-import starling.core.rtcp.RtcpWriter;
 import starling.core.rtp.RtpExtensions;
 import starling.core.rtp.RtpHeader;
 import starling.core.rtp.Rtx;
@@ -34,16 +32,12 @@ public final class SendStream {
 
     private final boolean video;
     private final long ssrc;
-    private final byte[] cname;
     private SendTrack track;
-    private Codec codec;
-    private boolean hasPictureIds;
-    private int payloadType;
-    private int extensionBits;
+    private final PacketRewriter rewriter;
     private final SequenceMap sequence;
     private final Timeline timeline;
     private final RetransmitLimit limit = new RetransmitLimit();
-    private final SenderReports reports = new SenderReports();
+    private final SenderReports reports;
     private final SendCounters counters = new SendCounters();
     /**
      * Numbers below this one were another node's, whose copy of a packet may have had other bytes. They leave here only as RTX: two packets
@@ -58,9 +52,6 @@ public final class SendStream {
     private long waitingSince;
     /** Whether the newest packet sent was the last one of its frame. */
     private boolean frameEnded;
-    /** Of the newest frame sent; and what is added to those of the source. */
-    private int pictureIds;
-    private int pictureIdStep;
 
     /**
      * @param firstSequence first outgoing sequence number, random, 0..32767
@@ -77,7 +68,7 @@ public final class SendStream {
         ownFrom = state.nextSequence();
         sequence.resume(state.nextSequence() + (video && state.packets() > 0 ? gapBehindFrame() : 0));
         timeline.resume(state.timestamp(), nowNanos - state.silentNanos());
-        pictureIds = state.pictureIds();
+        rewriter.resume(state.pictureIds(), 0);
         counters.packets = state.packets();
         counters.octets = state.octets();
         counters.resume();
@@ -88,20 +79,21 @@ public final class SendStream {
     private SendStream(SendTrack track, SequenceMap sequence, int rtxSequence) {
         this.video = track.codec().kind() == MediaKind.VIDEO;
         this.ssrc = track.media().ssrc();
-        this.cname = track.cname().getBytes(StandardCharsets.US_ASCII);
-        take(track);
+        this.track = track;
+        this.rewriter = new PacketRewriter(track);
         this.sequence = sequence;
         this.timeline = new Timeline(track.codec().clockRate());
+        this.reports = new SenderReports(track.cname());
         this.rtxSequence = rtxSequence;
     }
 
     /** For another node. Sound needs no place: it can go on with any packet. */
     public SendState state(long nowNanos) {
         Optional<SendState.Place> place = video
-                ? sequence.place(timeline.regularFrom(), timeline.offset(), pictureIdStep)
+                ? sequence.place(timeline.regularFrom(), timeline.offset(), rewriter.pictureIdStep())
                 : Optional.empty();
         return new SendState(sequence.firstOutgoing(), sequence.firstOutgoing() + sequence.used(), rtxSequence,
-                timeline.last(), nowNanos - timeline.lastArrivalNanos(), frameEnded, pictureIds, counters.packets,
+                timeline.last(), nowNanos - timeline.lastArrivalNanos(), frameEnded, rewriter.pictureIds(), counters.packets,
                 counters.octets, place);
     }
 
@@ -113,21 +105,13 @@ public final class SendStream {
      */
     public boolean resumeAt(SendState.Place place, PacketBuffer near) {
         int ahead = (int) (RtpHeader.timestamp(near.bytes, near.offset) + place.timestampOffset() - timeline.last());
-        if (Math.abs((long) ahead) > codec.clockRate()) {
+        if (Math.abs((long) ahead) > track.codec().clockRate()) {
             return false;
         }
         sequence.resume(place);
         timeline.resumeAt(place.timestampOffset());
-        pictureIdStep = place.pictureIdStep();
+        rewriter.resume(rewriter.pictureIds(), place.pictureIdStep());
         return true;
-    }
-
-    private void take(SendTrack from) {
-        track = from;
-        codec = from.codec();
-        payloadType = from.media().payloadType();
-        extensionBits = from.extensionBits();
-        hasPictureIds = PictureIds.areIn(codec, extensionBits);
     }
 
     public SendTrack track() {
@@ -136,7 +120,7 @@ public final class SendStream {
 
     /** Reads what {@link #rewrite} will need, see {@link SrtpSendContext#touch}; the value means nothing. */
     public long touch() {
-        return ssrc + sequence.touch() + timeline.touch() + counters.packets + limit.touch();
+        return ssrc + rewriter.touch() + sequence.touch() + timeline.touch() + counters.packets + limit.touch();
     }
 
     /**
@@ -166,7 +150,7 @@ public final class SendStream {
     public boolean canSwitchTo(PacketBuffer packet) {
         byte[] b = packet.bytes;
         int off = packet.offset;
-        return packet.keyFrame && KeyFrames.isSwitchPoint(codec, b, RtpHeader.payloadOffset(b, off),
+        return packet.keyFrame && KeyFrames.isSwitchPoint(track.codec(), b, RtpHeader.payloadOffset(b, off),
                 RtpHeader.payloadLength(b, off, packet.length));
     }
 
@@ -174,10 +158,11 @@ public final class SendStream {
      * Copies a packet with its new header.
      *
      * @param in a packet of the source in forward form, with its number and time of arrival; stays as it is
+     * @param edits the {@link PacketEdits} that layer selection asks for
      * @return bytes written at {@code outOff}, never more than {@code in.length}; 0 if the packet cannot be sent (it is
      *         from before the first one sent, or was left out)
      */
-    public int rewrite(PacketBuffer in, byte[] out, int outOff) {
+    public int rewrite(PacketBuffer in, int edits, byte[] out, int outOff) {
         boolean first = !sequence.started();
         long outgoing = sequence.map(in.sequence);
         if (outgoing < ownFrom) {
@@ -186,7 +171,7 @@ public final class SendStream {
         if (first) {
             continueWith(in);
         }
-        int length = copy(in, outgoing, out, outOff);
+        int length = copy(in, edits, outgoing, out, outOff);
         boolean late = sequence.isLate(in.sequence);
         if (late) {
             limit.onLateSent((int) outgoing & 0xFFFF, in.arrivalNanos);
@@ -194,13 +179,16 @@ public final class SendStream {
             frameEnded = RtpHeader.marker(out, outOff);
         }
         boolean begins = timeline.onSent(RtpHeader.timestamp(out, outOff), late, in.arrivalNanos);
-        if (hasPictureIds && (begins || codec == Codec.AV1 && !late)) { // AV1 numbers each layer of a picture
-            pictureIds = PictureIds.read(codec, out, outOff, length, pictureIds);
-        }
+        rewriter.onSent(out, outOff, length, edits, begins, late);
         counters.packets++;
         counters.octets += RtpHeader.payloadLength(out, outOff, length);
         limit.onSent();
         return length;
+    }
+
+    /** The same without layer selection. */
+    public int rewrite(PacketBuffer in, byte[] out, int outOff) {
+        return rewrite(in, PacketEdits.NONE, out, outOff);
     }
 
     /**
@@ -238,7 +226,7 @@ public final class SendStream {
         if (outgoing < ownFrom) {
             return 0;
         }
-        RtpHeader.writeFixed(out, outOff, payloadType, false, (int) outgoing, timeline.last(), ssrc);
+        RtpHeader.writeFixed(out, outOff, track.media().payloadType(), false, (int) outgoing, timeline.last(), ssrc);
         counters.packets++;
         return RtpHeader.FIXED_SIZE;
     }
@@ -258,8 +246,8 @@ public final class SendStream {
     /** The same, and the receiver knows what follows under another payload type, perhaps as another codec; SSRC and kind are the same. */
     public void follow(SendTrack next) {
         onSourceChanged();
-        take(next);
-        pictureIdStep = 0;
+        track = next;
+        rewriter.follow(next);
     }
 
     /**
@@ -313,13 +301,13 @@ public final class SendStream {
      *
      * @return bytes written, at most {@code stored.length + 2}; 0 if the packet is not of this stream
      */
-    public int rewriteRtx(PacketBuffer stored, byte[] out, int outOff) {
+    public int rewriteRtx(PacketBuffer stored, int edits, byte[] out, int outOff) {
         long outgoing = sequence.started() ? sequence.map(stored.sequence) : -1;
         if (outgoing < 0) {
             return 0;
         }
         int at = outOff + Rtx.OSN_SIZE;
-        int length = copy(stored, outgoing, out, at);
+        int length = copy(stored, edits, outgoing, out, at);
         rtxSequence = rtxSequence + 1 & 0xFFFF;
         int written = Rtx.wrap(out, at, length, out, outOff, track.rtx().payloadType(), track.rtx().ssrc(),
                 rtxSequence);
@@ -333,12 +321,12 @@ public final class SendStream {
      *
      * @return bytes written; 0 if the packet is not of this stream
      */
-    public int rewriteAgain(PacketBuffer stored, byte[] out, int outOff) {
+    public int rewriteAgain(PacketBuffer stored, int edits, byte[] out, int outOff) {
         long outgoing = sequence.started() ? sequence.map(stored.sequence) : -1;
         if (outgoing < ownFrom) {
             return 0;
         }
-        int length = copy(stored, outgoing, out, outOff);
+        int length = copy(stored, edits, outgoing, out, outOff);
         counters.retransmittedPackets++;
         counters.retransmittedOctets += length;
         counters.repaired += firstRequest && !video ? 1 : 0;
@@ -359,8 +347,7 @@ public final class SendStream {
         if (!sequence.started() || !timeline.hasClock() || !reports.isDue(counters)) {
             return 0;
         }
-        int size = reports.write(b, off, ssrc, timeline.ntp(nowNanos), timeline.rtp(nowNanos), counters, nowNanos);
-        return size + RtcpWriter.cname(b, off + size, ssrc, cname);
+        return reports.write(b, off, ssrc, timeline.ntp(nowNanos), timeline.rtp(nowNanos), counters, nowNanos);
     }
 
     /** When the newest picture, or piece of sound, that was sent came from its sender. */
@@ -372,16 +359,7 @@ public final class SendStream {
     public void onReceiverReport(byte[] b, int blockOff, long nowNanos) {
         reports.onReceiverReport(ReportBlock.lastSenderReport(b, blockOff),
                 ReportBlock.delaySinceLastSenderReport(b, blockOff), nowNanos);
-        long numbers = sequence.used();
-        long neverSent = numbers - counters.packets;
-        long neverSentShare = 256 * (neverSent - counters.neverSent) / Math.max(1, numbers - counters.reportedNumbers);
-        long repairedShare = 256 * (counters.repaired - counters.reportedRepaired) / Math.max(1, numbers - counters.reportedNumbers);
-        counters.fractionLost = (int) Math.min(255, Math.max(0, ReportBlock.fractionLost(b, blockOff) - neverSentShare) + repairedShare);
-        counters.reportedRepaired = counters.repaired;
-        counters.onReportedLosses((int) (ReportBlock.cumulativeLost(b, blockOff) - neverSent));
-        counters.reportedNumbers = numbers;
-        counters.neverSent = neverSent;
-        counters.remoteJitter = ReportBlock.jitter(b, blockOff);
+        counters.onReceiverReport(b, blockOff, sequence.used());
     }
 
     /** Round-trip time from receiver reports, smoothed; -1 before the first. */
@@ -393,39 +371,16 @@ public final class SendStream {
         return counters;
     }
 
-    private int copy(PacketBuffer in, long outgoing, byte[] out, int outOff) {
-        int length = in.length;
-        System.arraycopy(in.bytes, in.offset, out, outOff, length);
-        if (RtpHeader.hasExtensions(out, outOff)) {
-            length = dropExtensions(out, outOff, length);
-        }
-        RtpHeader.setPayloadType(out, outOff, payloadType);
-        RtpHeader.setSequenceNumber(out, outOff, (int) outgoing);
-        RtpHeader.setTimestamp(out, outOff, timeline.timestamp(in.sequence, RtpHeader.timestamp(out, outOff)));
-        RtpHeader.setSsrc(out, outOff, ssrc);
-        if (pictureIdStep != 0) {
-            PictureIds.add(codec, out, outOff, length, pictureIdStep);
-        }
-        return length;
-    }
-
-    private int dropExtensions(byte[] out, int outOff, int length) {
-        if ((RtpExtensions.presentBits(out, outOff) & ~extensionBits) == 0) {
-            return length;
-        }
-        int moved = RtpExtensions.retain(out, outOff, extensionBits);
-        int shorter = length - (moved - outOff);
-        System.arraycopy(out, moved, out, outOff, shorter);
-        return shorter;
+    private int copy(PacketBuffer in, int edits, long outgoing, byte[] out, int outOff) {
+        long timestamp = timeline.timestamp(in.sequence, RtpHeader.timestamp(in.bytes, in.offset));
+        return rewriter.copy(in, edits, outgoing, timestamp, out, outOff);
     }
 
     /** The first packet of a source: everything goes on from the last packet sent, if there was any. */
     private void continueWith(PacketBuffer in) {
-        boolean follows = timeline.last() >= 0;
-        timeline.align(in.sequence, RtpHeader.timestamp(in.bytes, in.offset), in.arrivalNanos);
-        if (follows && hasPictureIds) {
-            pictureIdStep = PictureIds.step(codec, pictureIds,
-                    PictureIds.read(codec, in.bytes, in.offset, in.length, pictureIds));
+        if (timeline.last() >= 0) {
+            rewriter.continueWith(in);
         }
+        timeline.align(in.sequence, RtpHeader.timestamp(in.bytes, in.offset), in.arrivalNanos);
     }
 }

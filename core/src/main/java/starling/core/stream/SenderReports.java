@@ -1,5 +1,6 @@
 package starling.core.stream;
 
+import java.nio.charset.StandardCharsets;
 import starling.core.rtcp.NtpTime;
 import starling.core.rtcp.RtcpWriter;
 
@@ -13,10 +14,15 @@ final class SenderReports {
     private final long[] middles = new long[REMEMBERED];
     private final long[] sentAt = new long[REMEMBERED];
     private final RoundTrip roundTrip = new RoundTrip(INITIAL_ROUND_TRIP_NANOS);
+    private final byte[] cname;
     private int sent;
     /** Packets at the last time, and how often they have been the same. */
     private long packets = -1;
     private int idle;
+
+    SenderReports(String cname) {
+        this.cname = cname.getBytes(StandardCharsets.US_ASCII);
+    }
 
     /** Whether it is time for another one; asked whenever a stream that flows has one. */
     boolean isDue(SendCounters counters) {
@@ -25,12 +31,13 @@ final class SenderReports {
         return idle < 2 || idle % IDLE_EVERY == 0;
     }
 
-    /** @param rtp the moment {@code ntp} on the stream's clock */
+    /** Writes one, and an SDES packet with the CNAME. {@code rtp} is the moment {@code ntp} on the stream's clock */
     int write(byte[] b, int off, long ssrc, long ntp, long rtp, SendCounters counters, long nowNanos) {
         int slot = sent++ % REMEMBERED;
         middles[slot] = NtpTime.middle(ntp);
         sentAt[slot] = nowNanos;
-        return RtcpWriter.senderReport(b, off, ssrc, ntp, rtp, counters.packets, counters.octets, 0);
+        int size = RtcpWriter.senderReport(b, off, ssrc, ntp, rtp, counters.packets, counters.octets, 0);
+        return size + RtcpWriter.cname(b, off + size, ssrc, cname);
     }
 
     void onReceiverReport(long lastSenderReport, long delayUnits, long nowNanos) {

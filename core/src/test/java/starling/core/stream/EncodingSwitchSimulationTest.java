@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import starling.core.Repetitions;
 import starling.core.buffer.PacketBuffer;
+import starling.core.layer.PacketEdits;
 import starling.core.rtp.RtpHeader;
 
 /**
@@ -191,7 +192,7 @@ class EncodingSwitchSimulationTest {
             deliver(stream.fill(seq, out, OFF), 0);
             return;
         }
-        int length = stream.rewriteAgain(p, out, OFF);
+        int length = stream.rewriteAgain(p, PacketEdits.NONE, out, OFF);
         assertEquals(number, RtpHeader.sequenceNumber(out, OFF));
         remember(length);
         deliver(length, loss);

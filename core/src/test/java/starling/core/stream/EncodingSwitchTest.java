@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import starling.core.buffer.PacketBuffer;
+import starling.core.layer.PacketEdits;
 import starling.core.media.Codec;
 import starling.core.media.RtpStream;
 import starling.core.media.SendTrack;
@@ -130,10 +131,10 @@ class EncodingSwitchTest {
             send(p);
             byte[] sent = out.clone();
             send(packet(5_100 + p.sequence, 200_000 + 3_000 * p.sequence, 90, true));
-            int length = stream.rewriteAgain(p, out, OFF);
+            int length = stream.rewriteAgain(p, PacketEdits.NONE, out, OFF);
             assertArrayEquals(Arrays.copyOf(sent, OFF + length), Arrays.copyOf(out, OFF + length));
 
-            stream.rewriteRtx(p, out, OFF);
+            stream.rewriteRtx(p, PacketEdits.NONE, out, OFF);
             assertEquals(RtpHeader.sequenceNumber(sent, OFF), RtpHeader.sequenceNumber(out, OFF + 10));
             assertArrayEquals(Arrays.copyOfRange(sent, OFF + 12, OFF + length),
                     Arrays.copyOfRange(out, OFF + 14, OFF + 2 + length));
@@ -151,8 +152,8 @@ class EncodingSwitchTest {
 
         PacketBuffer late = packet(4_999, 90_000, 6, true);
         assertEquals(0, stream.rewrite(late, out, OFF));
-        assertEquals(0, stream.rewriteAgain(late, out, OFF));
-        assertEquals(0, stream.rewriteRtx(late, out, OFF));
+        assertEquals(0, stream.rewriteAgain(late, PacketEdits.NONE, out, OFF));
+        assertEquals(0, stream.rewriteRtx(late, PacketEdits.NONE, out, OFF));
         assertFalse(stream.skip(4_998));
         assertEquals(0, stream.fill(4_998, out, OFF));
     }

@@ -9,6 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import starling.core.buffer.BigEndian;
 import starling.core.buffer.PacketBuffer;
+import starling.core.layer.PacketEdits;
 import starling.core.media.Codec;
 import starling.core.media.HeaderExtension;
 import starling.core.rtp.RtpExtensions;
@@ -105,11 +106,11 @@ class FrameNumbersTest {
         PacketBuffer second = frame(1, 47_001);
         send(second);
 
-        int length = stream.rewriteRtx(second, out, OFF);
+        int length = stream.rewriteRtx(second, PacketEdits.NONE, out, OFF);
         assertTrue(length > 0);
         assertEquals("1 1003", sent(OFF));
         assertEquals(102, BigEndian.u16(out, RtpHeader.payloadOffset(out, OFF)), "before " + Rtx.OSN_SIZE + " bytes");
-        assertTrue(stream.rewriteAgain(first, out, OFF) > 0);
+        assertTrue(stream.rewriteAgain(first, PacketEdits.NONE, out, OFF) > 0);
         assertEquals("0 1002 0", sent(OFF));
     }
 

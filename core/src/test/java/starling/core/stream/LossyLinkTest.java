@@ -11,6 +11,7 @@ import java.util.function.LongConsumer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import starling.core.buffer.PacketBuffer;
+import starling.core.layer.PacketEdits;
 import starling.core.media.Codec;
 import starling.core.media.ReceiveTrack;
 import starling.core.media.SendTrack;
@@ -161,7 +162,7 @@ class LossyLinkTest {
         PacketBuffer stored = seq < 0 ? null : packets.get(seq);
         if (stored != null) {
             PacketBuffer out = new PacketBuffer();
-            out.length = to.rewriteRtx(stored, out.bytes, out.offset);
+            out.length = to.rewriteRtx(stored, PacketEdits.NONE, out.bytes, out.offset);
             carry(loss, false, now, then -> arrival.at(out, then));
         }
     }

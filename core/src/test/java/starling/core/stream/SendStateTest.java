@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import starling.core.buffer.PacketBuffer;
+import starling.core.layer.PacketEdits;
 import starling.core.media.Codec;
 import starling.core.media.SendTrack;
 import starling.core.rtp.RtpHeader;
@@ -63,18 +64,18 @@ class SendStateTest {
     void shouldSendTheNumbersOfTheNodeBeforeOnlyAsRtx() {
         send(first, packet(1_000, 0, 0));
         send(first, packet(1_002, 0, 0));
-        first.rewriteRtx(packet(1_000, 0, 0), out, 0);
+        first.rewriteRtx(packet(1_000, 0, 0), PacketEdits.NONE, out, 0);
 
         SendStream next = atItsPlace(packet(1_000, 0, 0));
 
         assertEquals(-1, send(next, packet(1_002, 0, THERE)));
         assertEquals(0, next.fill(1_001, out, 0));
-        assertEquals(0, next.rewriteAgain(packet(1_002, 0, THERE), out, 0));
+        assertEquals(0, next.rewriteAgain(packet(1_002, 0, THERE), PacketEdits.NONE, out, 0));
         assertEquals(1_002, next.onNack(102, THERE));
-        assertTrue(next.rewriteRtx(packet(1_002, 0, THERE), out, 0) > 0);
+        assertTrue(next.rewriteRtx(packet(1_002, 0, THERE), PacketEdits.NONE, out, 0) > 0);
         assertEquals(202, RtpHeader.sequenceNumber(out, 0));
         assertEquals(103, send(next, packet(1_003, 0, THERE)));
-        assertTrue(next.rewriteAgain(packet(1_003, 0, THERE), out, 0) > 0);
+        assertTrue(next.rewriteAgain(packet(1_003, 0, THERE), PacketEdits.NONE, out, 0) > 0);
     }
 
     @Test

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import starling.core.buffer.PacketBuffer;
+import starling.core.layer.PacketEdits;
 import starling.core.media.Codec;
 import starling.core.media.HeaderExtension;
 import starling.core.rtcp.ReportBlock;
@@ -172,15 +173,15 @@ class SendStreamTest {
         PacketBuffer in = Tracks.packet(77, Tracks.SSRC, 1_000, 9, true);
         stream.rewrite(in, out, OFF);
 
-        int length = stream.rewriteRtx(in, out, OFF);
+        int length = stream.rewriteRtx(in, PacketEdits.NONE, out, OFF);
         assertEquals("807900c900000009bbbb0002" + "0064" + "100003e8",
                 HexFormat.of().formatHex(out, OFF, OFF + length));
-        stream.rewriteRtx(in, out, OFF);
+        stream.rewriteRtx(in, PacketEdits.NONE, out, OFF);
         assertEquals(202, RtpHeader.sequenceNumber(out, OFF));
         assertEquals(2, stream.counters().retransmittedPackets());
         assertEquals(1, stream.counters().packets());
         in.sequence = 999;
-        assertEquals(0, stream.rewriteRtx(in, out, OFF));
+        assertEquals(0, stream.rewriteRtx(in, PacketEdits.NONE, out, OFF));
     }
 
     @Test
@@ -190,18 +191,18 @@ class SendStreamTest {
         byte[] first = Arrays.copyOfRange(out, OFF, OFF + length);
         send(1_001, 3_009, 0);
 
-        assertEquals(length, stream.rewriteAgain(in, out, OFF));
+        assertEquals(length, stream.rewriteAgain(in, PacketEdits.NONE, out, OFF));
         assertArrayEquals(first, Arrays.copyOfRange(out, OFF, OFF + length));
         in.sequence = 999;
-        assertEquals(0, stream.rewriteAgain(in, out, OFF));
+        assertEquals(0, stream.rewriteAgain(in, PacketEdits.NONE, out, OFF));
     }
 
     @Test
     void shouldNotStartWithARetransmission() {
         PacketBuffer in = Tracks.packet(77, Tracks.SSRC, 1_000, 9, true);
 
-        assertEquals(0, stream.rewriteRtx(in, out, OFF));
-        assertEquals(0, stream.rewriteAgain(in, out, OFF));
+        assertEquals(0, stream.rewriteRtx(in, PacketEdits.NONE, out, OFF));
+        assertEquals(0, stream.rewriteAgain(in, PacketEdits.NONE, out, OFF));
         assertTrue(stream.awaitsKeyFrame());
     }
 
@@ -363,7 +364,7 @@ class SendStreamTest {
 
             assertEquals(7 + (leaves - SECOND) * 9 / 100_000, RtpHeader.timestamp(out, OFF), 2, "picture " + i);
         }
-        assertEquals(16, stream.rewriteAgain(Tracks.packet(77, Tracks.SSRC, 1_040, first + 120_000 & 0xFFFFFFFFL, true),
+        assertEquals(16, stream.rewriteAgain(Tracks.packet(77, Tracks.SSRC, 1_040, first + 120_000 & 0xFFFFFFFFL, true), PacketEdits.NONE,
                 out, OFF));
         assertEquals(7 + 9 * 90_000 + 30_000, RtpHeader.timestamp(out, OFF), 2);
     }
@@ -393,7 +394,7 @@ class SendStreamTest {
         long sent = RtpHeader.timestamp(out, OFF);
         send(1_001, 900_000, 10 * SECOND);
 
-        stream.rewriteAgain(Tracks.packet(77, Tracks.SSRC, 1_002, 3_000, true), out, OFF);
+        stream.rewriteAgain(Tracks.packet(77, Tracks.SSRC, 1_002, 3_000, true), PacketEdits.NONE, out, OFF);
 
         assertEquals(sent, RtpHeader.timestamp(out, OFF));
     }

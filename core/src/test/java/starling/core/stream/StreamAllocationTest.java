@@ -8,6 +8,7 @@ import java.lang.management.ManagementFactory;
 import org.junit.jupiter.api.Test;
 import starling.core.buffer.BigEndian;
 import starling.core.buffer.PacketBuffer;
+import starling.core.layer.PacketEdits;
 import starling.core.media.Codec;
 import starling.core.media.HeaderExtension;
 import starling.core.rtcp.ReportBlock;
@@ -188,8 +189,8 @@ class StreamAllocationTest {
         long seq = sink.onNack(number, now);
         PacketBuffer stored = seq < 0 ? null : store.get(seq);
         if (stored != null) {
-            retransmitted += sink.rewriteRtx(stored, again, PacketBuffer.HEADROOM) > 0 ? 1 : 0;
-            sink.rewriteAgain(stored, again, PacketBuffer.HEADROOM);
+            retransmitted += sink.rewriteRtx(stored, PacketEdits.NONE, again, PacketBuffer.HEADROOM) > 0 ? 1 : 0;
+            sink.rewriteAgain(stored, PacketEdits.NONE, again, PacketBuffer.HEADROOM);
         }
     }
 }

@@ -9,18 +9,18 @@ import starling.media.engine.loop.LoopTools;
  */
 final class DutyCycle {
     private final LoopTools tools;
-    private Source[] pending = new Source[64];
+    private PacketBatch[] pending = new PacketBatch[64];
     private int count;
 
     DutyCycle(LoopTools tools) {
         this.tools = tools;
     }
 
-    void add(Source source) {
+    void add(PacketBatch batch) {
         if (count == pending.length) {
             pending = Arrays.copyOf(pending, count * 2);
         }
-        pending[count++] = source;
+        pending[count++] = batch;
     }
 
     void flush(long nowNanos) {
@@ -31,10 +31,10 @@ final class DutyCycle {
             pending[i].flushSinks();
         }
         for (int i = 0; i < count; i++) {
-            Source source = pending[i];
+            PacketBatch batch = pending[i];
             pending[i] = null;
             try {
-                source.flush(nowNanos);
+                batch.flush(nowNanos);
             } catch (RuntimeException | Error e) {
                 tools.onDefect(e);
             }

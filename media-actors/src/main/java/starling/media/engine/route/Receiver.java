@@ -29,6 +29,9 @@ public abstract class Receiver {
     /** What came since the latest key frame can be had, see {@link Source#keyFrame}. */
     protected void onPicturesKept(long nowNanos) {}
 
+    /** {@link Source#layers} has new results; about once a second while there are layers. */
+    protected void onLayers(long nowNanos) {}
+
     /** Which encodings of its track the sender sends now. */
     protected abstract void onEncodings(SentEncodings encodings, long nowNanos);
 }

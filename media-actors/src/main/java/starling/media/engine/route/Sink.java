@@ -31,6 +31,18 @@ public abstract class Sink {
         late = new LateSink(this, sent, newest, tools);
     }
 
+    /** It has the packets up to {@code after} by another way, and gets the stored ones behind that. */
+    final void takeMissed(SentPackets sent, long after, long newest) {
+        comesAfter(-1); // it lacks nothing of the past
+        for (long sequence = after + 1; sequence <= newest; sequence++) {
+            PacketBuffer stored = sent.get(sequence);
+            if (stored != null) {
+                take(stored);
+            }
+        }
+        flush();
+    }
+
     /** It gets nothing more of what was before. */
     final void goOn() {
         if (late != null) {

@@ -1,9 +1,11 @@
 package starling.media.engine.route;
 
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import starling.core.audio.RedBlocks;
 import starling.core.buffer.PacketBuffer;
+import starling.core.codec.LayerReader;
+import starling.core.layer.LayerMeter;
+import starling.core.media.Codec;
 import starling.core.media.MediaKind;
 import starling.core.media.SentEncodings;
 import starling.core.media.SourceKey;
@@ -11,17 +13,12 @@ import starling.media.engine.loop.LoopTools;
 
 /**
  * One track, or one encoding of it, as a loop forwards it: a row of the routing table. It is fed by its {@link Upstream},
- * whatever that is. Packets that arrive in one duty cycle are collected and then sent receiver by receiver, which keeps each
- * receiver's cipher warm. Used by its loop's thread alone.
+ * whatever that is. It labels each packet with its layer and collects it in a {@link PacketBatch}.
+ * Used by its loop's thread alone.
  */
 public final class Source {
-    private static final int BATCH = 32;
-    /** Receivers whose memory is fetched together: about 3 KB each, to fit the processor's first cache. */
-    private static final int AT_ONCE = 8;
     /** Who has missed more of a source than this waits for a key frame. */
     public static final int NEAR_PACKETS = 500;
-    private static final Receiver[] NOBODY = {};
-    private static final Sink[] NOWHERE = {};
 
     private final SourceKey key;
     private final int encoding;
@@ -31,20 +28,16 @@ public final class Source {
     private final ReceiverFeedback combiner;
     /** Null for sound. */
     private final KeyFrameSupply keyFrames;
-    private final PacketBuffer[] batch = new PacketBuffer[BATCH];
-    private int batched;
-    /** So many of them have gone to the sinks. */
-    private int passedOn;
-    /** Means nothing: so that the reads of {@link Receiver#touch} are not optimised away. */
-    private long touched;
+    private final Subscribers subscribers = new Subscribers();
+    private final PacketBatch batch;
     private final SentPackets store;
     /** Null until a receiver of this audio needs redundancy. */
     private @Nullable RedBlocks redBlocks;
-    /** Packets without media are kept too: of video, as receivers get old packets, and while a sink asks for what it misses. */
-    private boolean keepsEmpty;
+    private final LayerReader layerReader = new LayerReader();
+    private final LayerMeter layers = new LayerMeter();
+    /** Null for audio, and until the sender or a receiver has named the codec: layers are not read then. */
+    private @Nullable Codec videoCodec;
 
-    private Receiver[] receivers = NOBODY;
-    private Sink[] sinks = NOWHERE;
     private long highestSequence = -1;
     /** Null unless pictures of this numbering have come from another upstream before. */
     private @Nullable Seam seam;
@@ -64,14 +57,24 @@ public final class Source {
         this.cycle = cycle;
         this.combiner = combiner;
         boolean video = key.kind() == MediaKind.VIDEO;
-        this.keepsEmpty = video;
         this.store = new SentPackets(tools, memory, key.connection());
+        this.batch = new PacketBatch(subscribers, store, tools, video);
         this.keyFrames = video ? new KeyFrameSupply(this, tools, store) : null;
         this.generation = tools.random().nextInt(1 << 16);
     }
 
     public SourceKey key() {
         return key;
+    }
+
+    /** The forward form does not tell the codec, so the sender and each receiver do. */
+    public void codec(Codec codec) {
+        videoCodec = codec.kind() == MediaKind.VIDEO ? codec : null;
+    }
+
+    /** The layers that it has at present. */
+    public LayerMeter layers() {
+        return layers;
     }
 
     void upstream(@Nullable Upstream from) {
@@ -81,7 +84,7 @@ public final class Source {
 
     /** It has another upstream than before, which has brought nothing yet. */
     public void onMoved(long nowNanos) {
-        flush(nowNanos);
+        batch.flush(nowNanos);
         if (keyFrames != null && highestSequence >= 0) {
             seam = new Seam(store, highestSequence);
         }
@@ -108,13 +111,12 @@ public final class Source {
 
     /** Whether anybody receives it, here or elsewhere. */
     public boolean hasReceivers() {
-        return receivers.length > 0 || sinks.length > 0;
+        return !subscribers.isEmpty();
     }
 
     public void add(Receiver receiver) {
         boolean first = !hasReceivers();
-        receivers = Arrays.copyOf(receivers, receivers.length + 1);
-        receivers[receivers.length - 1] = receiver;
+        subscribers.add(receiver);
         watched(first);
         if (clock != null) {
             receiver.onClock(encoding, clock);
@@ -133,7 +135,7 @@ public final class Source {
 
     /** A receiver's {@link Receiver#feedback} has changed, or receivers came or went. */
     public void onFeedback() {
-        int combined = combiner.combine(key.kind(), receivers, sinks);
+        int combined = combiner.combine(key.kind(), subscribers.receivers(), subscribers.sinks());
         if (combined != feedback && upstream != null) {
             feedback = combined;
             upstream.onFeedback(combined, tools.nowNanos());
@@ -147,7 +149,7 @@ public final class Source {
     }
 
     public void remove(Receiver receiver) {
-        receivers = Arrays.stream(receivers).filter(r -> r != receiver).toArray(Receiver[]::new);
+        subscribers.remove(receiver);
         onFeedback();
     }
 
@@ -158,12 +160,11 @@ public final class Source {
     /** @param after the newest packet that the sink has got by another way, so that it gets what is kept behind that; -1: none */
     public void addAfter(Sink sink, long after) {
         boolean first = !hasReceivers();
-        sinks = Arrays.copyOf(sinks, sinks.length + 1);
-        sinks[sinks.length - 1] = sink;
-        keepsEmpty |= sink.asksAgain();
-        sink.comesAfter(passedOn == batched ? highestSequence : -1); // what is collected it gets
+        subscribers.add(sink);
+        batch.onSinksChanged();
+        sink.comesAfter(batch.isPassedOn() ? highestSequence : -1); // what is collected it gets
         if (after >= 0 && Math.abs(highestSequence - after) <= NEAR_PACKETS) {
-            handOver(sink, after);
+            sink.takeMissed(store, after, highestSequence);
         } else if (sink.goesBack() && keyFrame() >= 0) {
             sink.goBack(store, highestSequence, tools);
         }
@@ -182,20 +183,13 @@ public final class Source {
 
     /** There is a {@link #keyFrame}, which was not so when some receivers came. */
     void tellPicturesKept(long nowNanos) {
-        for (Receiver receiver : receivers) {
-            receiver.onPicturesKept(nowNanos);
-        }
-        for (Sink sink : sinks) {
-            if (sink.goesBack() && sink.hasNothingOf(highestSequence)) {
-                sink.goBack(store, highestSequence, tools);
-            }
-        }
+        subscribers.onKeyFrameStored(store, highestSequence, tools, nowNanos);
     }
 
     public void remove(Sink sink) {
-        sinks = Arrays.stream(sinks).filter(s -> s != sink).toArray(Sink[]::new);
+        subscribers.remove(sink);
         sink.goOn();
-        keepsEmpty = keyFrames != null || Arrays.stream(sinks).anyMatch(Sink::asksAgain);
+        batch.onSinksChanged();
         onFeedback();
     }
 
@@ -208,9 +202,7 @@ public final class Source {
     public void keepPictures() {
         if (keyFrames != null && !keyFrames.keeps()) {
             keyFrames.keep(true);
-            for (Sink sink : sinks) {
-                sink.onPicturesKept();
-            }
+            subscribers.onKeepsPictures();
         }
     }
 
@@ -252,17 +244,6 @@ public final class Source {
         return highestSequence >= 0;
     }
 
-    private void handOver(Sink sink, long after) {
-        sink.comesAfter(-1); // it lacks nothing of the past
-        for (long missed = after + 1; missed <= highestSequence; missed++) {
-            PacketBuffer kept = stored(missed);
-            if (kept != null) {
-                sink.take(kept);
-            }
-        }
-        sink.flush();
-    }
-
     /** The highest number so far; -1 before the first and after a new start. */
     public long highestSequence() {
         return highestSequence;
@@ -294,63 +275,17 @@ public final class Source {
         }
         packet.generation = generation;
         packet.encoding = encoding;
+        packet.layer = videoCodec == null || packet.isEmpty() ? 0 : layerReader.read(videoCodec, packet);
         if (packet.keyFrame && keyFrames != null) {
             keyFrames.onKeyFrame(nowNanos);
         }
         highestSequence = Math.max(highestSequence, packet.sequence);
-        if (batched == BATCH) {
-            flush(nowNanos);
-        }
-        if (batched == 0) {
-            cycle.add(this);
+        if (batch.add(packet, nowNanos)) {
+            cycle.add(batch);
             batchNanos = nowNanos;
         }
-        batch[batched++] = packet;
-    }
-
-    /**
-     * Sends what was collected to every receiver, and before to the sinks what they do not have yet; keeps it for retransmission. What
-     * fails is lost to the receiver it failed for.
-     */
-    void flush(long nowNanos) {
-        if (passedOn < batched) {
-            passOn();
-            flushSinks();
-        }
-        int n = batched;
-        batched = 0;
-        passedOn = 0;
-        if (keyFrames == null) {
-            keep(n, nowNanos); // first, as redundancy for a packet repeats those before it
-        }
-        Receiver[] all = receivers;
-        for (int from = 0; from < all.length; from += AT_ONCE) {
-            int to = Math.min(from + AT_ONCE, all.length);
-            for (int r = from; r < to; r++) {
-                touched += all[r].touch();
-            }
-            for (int r = from; r < to; r++) {
-                try {
-                    forward(all[r], n, nowNanos);
-                } catch (RuntimeException | Error e) {
-                    tools.onDefect(e);
-                }
-            }
-        }
-        if (keyFrames != null) {
-            keep(n, nowNanos);
-        }
-        for (int i = 0; i < n; i++) {
-            tools.packets().give(batch[i]);
-            batch[i] = null;
-        }
-    }
-
-    private void keep(int n, long nowNanos) {
-        for (int i = 0; i < n; i++) {
-            if (keepsEmpty || !batch[i].isEmpty()) {
-                store.put(batch[i], nowNanos);
-            }
+        if (layers.onPacket(packet)) {
+            batch.onLayersChanged();
         }
     }
 
@@ -360,42 +295,6 @@ public final class Source {
             redBlocks = new RedBlocks(store::get);
         }
         return redBlocks;
-    }
-
-    /** Gives the sinks what was collected, before any receiver here gets it: they have the longer way. */
-    void passOn() {
-        int from = passedOn;
-        passedOn = batched;
-        for (Sink sink : sinks) {
-            try {
-                for (int i = from; i < batched; i++) {
-                    sink.take(batch[i]);
-                }
-            } catch (RuntimeException | Error e) {
-                tools.onDefect(e);
-            }
-        }
-    }
-
-    /** After {@link #passOn} of all sources, as one system call may serve several. */
-    void flushSinks() {
-        for (Sink sink : sinks) {
-            try {
-                sink.flush();
-            } catch (RuntimeException | Error e) {
-                tools.onDefect(e);
-            }
-        }
-    }
-
-    private void forward(Receiver receiver, int n, long nowNanos) {
-        for (int i = 0; i < n; i++) {
-            if (batch[i].isEmpty()) {
-                receiver.skip(batch[i]);
-            } else {
-                receiver.forward(batch[i], nowNanos);
-            }
-        }
     }
 
     /** Once a second. */
@@ -439,16 +338,10 @@ public final class Source {
     }
 
     void tellEncodings(long nowNanos) {
-        SentEncodings told = encodings();
         if (keyFrames != null && !isSent()) {
             keyFrames.onStopped(nowNanos);
         }
-        for (Receiver receiver : receivers) {
-            receiver.onEncodings(told, nowNanos);
-        }
-        for (Sink sink : sinks) {
-            sink.onEncodings(told);
-        }
+        subscribers.onEncodings(encodings(), nowNanos);
     }
 
     /** The sender, wherever it is, spends so much on each encoding of the track; told about once a second. */
@@ -457,9 +350,7 @@ public final class Source {
     }
 
     void tellRates() {
-        for (Sink sink : sinks) {
-            sink.onRates(news.kbps());
-        }
+        subscribers.onRates(news.kbps());
     }
 
     /** What an encoding of the track takes, or took when it was sent last, kbit/s; 0 = unknown. */
@@ -470,12 +361,7 @@ public final class Source {
     /** From a sender report of the sender. */
     public void onClock(SenderClock told) {
         clock = told;
-        for (Receiver receiver : receivers) {
-            receiver.onClock(encoding, told);
-        }
-        for (Sink sink : sinks) {
-            sink.onClock(told);
-        }
+        subscribers.onClock(encoding, told);
     }
 
     /** The sender goes on with another SSRC and numbering, and is asked for a key frame. */
@@ -489,25 +375,22 @@ public final class Source {
 
     /** What follows has another numbering. Sinks see it by its generation. */
     public void renumber(long nowNanos) {
-        flush(nowNanos);
+        batch.flush(nowNanos);
         clock = null;
         store.clear();
         highestSequence = -1;
         seam = null;
+        layerReader.reset();
+        layers.reset();
         generation = generation + 1 & 0xFFFF;
-        for (Sink sink : sinks) {
-            sink.comesAfter(-1);
-        }
-        for (Receiver receiver : receivers) {
-            receiver.onRestarted(encoding);
-        }
+        subscribers.onRestarted(encoding);
     }
 
     void close(long nowNanos) {
         if (keyFrames != null) {
             keyFrames.close();
         }
-        flush(nowNanos);
+        batch.flush(nowNanos);
         store.close();
     }
 }

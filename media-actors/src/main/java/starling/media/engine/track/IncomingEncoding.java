@@ -80,6 +80,7 @@ final class IncomingEncoding implements Upstream {
      */
     void publish(Object sender) {
         source = sources.publish(key, this, sender);
+        source.codec(track.track().codec());
     }
 
     /** In place of {@link #publish}: it goes on from what another node has got. */
@@ -94,6 +95,7 @@ final class IncomingEncoding implements Upstream {
         source = state.stream().isPresent() && track.isVideo()
                 ? sources.resume(key, this, sender, state.stream().get().highest())
                 : sources.publish(key, this, sender);
+        source.codec(track.track().codec());
     }
 
     private void begin(ReceiveStream first) {

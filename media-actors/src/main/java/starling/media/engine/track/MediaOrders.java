@@ -131,6 +131,10 @@ public final class MediaOrders {
         return wanted.priority(source.connection());
     }
 
+    int maxFrameRate(TrackKey source) {
+        return wanted.maxFrameRate(source.connection());
+    }
+
     int videoKbps() {
         return videoKbps;
     }

@@ -4,83 +4,64 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import starling.core.allocation.PictureReason;
 import starling.core.allocation.TrackShare;
-import starling.core.buffer.PacketBuffer;
+import starling.core.codec.LayerReader;
+import starling.core.codec.PacketLayer;
+import starling.core.layer.LayerMeter;
+import starling.core.layer.TrackSizes;
 import starling.core.media.MediaKind;
 import starling.core.media.SendTrack;
 import starling.core.media.SentEncodings;
 import starling.core.media.SourceKey;
 import starling.core.media.WantedEncodings;
-import starling.core.stream.SendState;
 import starling.core.stream.SendStream;
 import starling.media.engine.EncodingSwitch;
 import starling.media.engine.MediaState;
 import starling.media.engine.ReceivedVideo;
-import starling.media.engine.loop.LoopTools;
-import starling.media.engine.route.Receiver;
-import starling.media.engine.route.ReceiverFeedback;
-import starling.media.engine.route.SenderClock;
 import starling.media.engine.route.Source;
 import starling.media.engine.route.SourceTable;
 import starling.media.engine.way.SessionTools;
 
 /**
- * One track on its way to one receiver: which encoding it gets. Of a simulcast track it forwards one and moves to another at a key frame. It
- * is a receiver of that source, of the one it moves to, and of the one that is wanted even while that is not sent: so its sender knows that
- * somebody would see it. Used by the loop's thread alone.
+ * One track on its way to one receiver. It turns what the receiver asks for, and its share of the bandwidth, into the target of the layer
+ * selection, and reports what the receiver gets. Used by the loop's thread alone.
  */
-final class OutgoingTrack extends Receiver {
+final class OutgoingTrack implements TrackSubscription.Owner {
     private static final int NONE = WantedEncodings.NONE;
     /** An encoding that has just begun brings its key frame by itself. */
     private static final long FIRST_KEY_FRAME_NANOS = 300_000_000L;
-    /** After one without the parameters that a decoder needs to change. */
-    private static final long NEXT_KEY_FRAME_NANOS = 1_000_000_000L;
-    /** Slower than any camera in the dark: whoever sends nothing for so long has stopped, or his picture stands still. */
+    /** Slower than any camera in the dark: a sender that sends nothing for so long has stopped, or its picture stands still. */
     private static final long SILENT_NANOS = 2_000_000_000L;
 
     private final SessionTools session;
     private final SendTrack track;
     private final TrackSender sender;
-    private final SendStream stream;
-    private final SourceTable table;
-    private final LoopTools tools;
-    /** By encoding; null: it is no receiver of that one. */
-    private final Source[] sources;
-    /** These two are null for sound, and where nobody asks what lines carry. */
-    private final Downlink line;
-    private final TrackShare share;
+    private final TrackSubscription subscription;
+    private final TrackSizes sizes = new TrackSizes();
+    /** These two are null for audio, and without bandwidth estimation. */
+    private final @Nullable Downlink line;
+    private final @Nullable TrackShare share;
     private final PictureLog pictures;
-    /** The encoding that is forwarded; {@link #NONE} until something can begin. */
-    private int current = NONE;
-    /** The best there is for the receiver; it is moved to. */
-    private int target = NONE;
-    /** What the receiver wants, and the most of that its line carries. */
+    /** The largest size that the receiver asks for, and the most frames a second (0 = no limit). */
     private int asked = NONE;
-    private int wanted = NONE;
-    private SentEncodings sent = SentEncodings.UNKNOWN;
-    private int feedback;
-    /** When to ask for a key frame of the target. */
-    private long askNanos = Long.MAX_VALUE;
-    /** What the receiver got last, and whether its own wish or line changes that. */
+    private int maxFrameRate;
+    /** The size that the receiver got last, and whether its own request or bandwidth is the reason for the next one. */
     private int shown = NONE;
     private boolean byReceiver;
 
     /**
      * It sends nothing before {@link #want} says so.
      *
-     * @param line of the receiver; null for sound, and where nobody asks what it carries
+     * @param line of the receiver; null for audio, and without bandwidth estimation
      */
     OutgoingTrack(SessionTools session, SendTrack track, TrackSender sender, SourceTable table,
             @Nullable Downlink line) {
         this.session = session;
         this.track = track;
-        this.table = table;
-        this.tools = session.loop();
-        this.sources = new Source[track.codec().kind() == MediaKind.VIDEO ? SourceKey.ENCODINGS : 1];
-        this.line = line;
-        this.share = this.line == null ? null : new TrackShare();
-        this.pictures = new PictureLog(session.counters(), tools);
         this.sender = sender;
-        this.stream = sender.stream();
+        this.subscription = new TrackSubscription(this, track, sender, table, session.loop());
+        this.line = line;
+        this.share = line == null ? null : new TrackShare();
+        this.pictures = new PictureLog(session.counters(), session.loop());
     }
 
     SendTrack track() {
@@ -92,27 +73,48 @@ final class OutgoingTrack extends Receiver {
         return track.media().ssrc();
     }
 
+    TrackSender sender() {
+        return sender;
+    }
+
+    SendStream stream() {
+        return sender.stream();
+    }
+
+    /** Of the receiver's bandwidth; null: it gets what it wants in any case. */
+    @Nullable
+    TrackShare share() {
+        return share;
+    }
+
     /**
-     * Which encoding the receiver wants to see; it gets no larger one, and this one as soon as its line carries it. With
-     * {@link WantedEncodings#NONE} the track is no receiver of any source: it costs nothing per packet, and nothing is fetched for it alone.
+     * Sets the largest size that the receiver gets, as soon as its bandwidth allows. With {@link WantedEncodings#NONE} the track subscribes to
+     * nothing: it costs nothing per packet, and nothing is fetched for it alone.
      */
-    void want(int encoding, long nowNanos) {
-        if (encoding == asked) {
+    void want(int size, long nowNanos) {
+        if (size == asked) {
             return;
         }
         if (isVideo()) {
-            pictures.onAsked(asked, encoding);
+            pictures.onAsked(asked, size);
         }
-        asked = encoding;
-        if (share != null) {
-            share.want(asked, sent);
-        }
-        if (encoding == NONE) {
-            stop();
+        asked = size;
+        updateShare();
+        if (size == NONE) {
+            subscription.stop();
             return;
         }
         review(nowNanos);
         onLineChanged(nowNanos);
+    }
+
+    /** @param framesPerSecond 0 = no limit */
+    void limitFrameRate(int framesPerSecond, long nowNanos) {
+        if (isVideo() && framesPerSecond != maxFrameRate) {
+            maxFrameRate = framesPerSecond;
+            onLayers(nowNanos);
+            onLineChanged(nowNanos);
+        }
     }
 
     /** See {@link TrackShare#priority()}. */
@@ -124,66 +126,106 @@ final class OutgoingTrack extends Receiver {
     }
 
     /**
-     * Before {@link #want}, which is going to be told that encoding: it goes on in the middle of the picture that another node has forwarded,
-     * if this one has it, too. Else it begins with a key frame.
+     * Before {@link #want}, which is going to be told that size: continues in the middle of the video that another node has forwarded, if this
+     * node has it, too. Otherwise it begins with a key frame.
      */
-    void resume(MediaState.Outgoing state, int encoding, long nowNanos) {
-        if (state.encoding() == NONE || encoding == NONE || state.stream().place().isEmpty()) {
+    void resume(MediaState.Outgoing state, int size, long nowNanos) {
+        if (state.encoding() == NONE || size == NONE || state.stream().place().isEmpty()) {
             return;
         }
-        SendState.Place place = state.stream().place().get();
-        Source source = table.subscribe(new SourceKey(track.source(), state.encoding()));
-        if (!sender.resumeAt(place, source)) {
-            table.unsubscribe(source);
-            return;
-        }
-        asked = encoding;
-        sent = source.encodings();
-        wanted = Math.min(asked, state.encoding());
-        current = state.encoding();
-        target = current;
-        if (share != null) {
-            share.want(asked, sent);
-            share.resume(sent.within(wanted), nowNanos);
+        if (line != null) {
             sender.pace(line.isPaced());
         }
-        receive();
-        goOnWith(current);
-        sender.sendMissed(place, nowNanos);
-        wanted = possible();
-        choose(false, nowNanos, nowNanos); // it may have been on its way to another encoding, or this one has stopped meanwhile
+        if (!subscription.resume(state.encoding(), size, state.stream().place().get(), nowNanos)) {
+            return;
+        }
+        asked = size;
+        updateShare();
+        if (share != null) {
+            share.resume(sizes.sent().within(sizes.areSpatial() ? asked : subscription.wanted()), nowNanos);
+        }
+        select(possible(), false, nowNanos, nowNanos); // it may have been on its way to another encoding, or this one has stopped meanwhile
     }
 
     MediaState.Outgoing state(long nowNanos) {
-        return new MediaState.Outgoing(ssrc(), sender.isUpToDate() ? current : NONE, stream.state(nowNanos));
+        boolean continues = sender.isUpToDate() && isResumable();
+        return new MediaState.Outgoing(ssrc(), continues ? subscription.current() : NONE, stream().state(nowNanos));
     }
 
-    /** The picture that it forwards at present. */
+    /** The next node starts with all layers, and reads a dependency descriptor only from a key frame on. */
+    private boolean isResumable() {
+        LayerMeter layers = sizes.layers();
+        return !layers.hasLayers() || !LayerReader.needsKeyFrame(track.codec())
+                && sender.selector().spatial() >= layers.spatialLayers() - 1
+                && sender.selector().temporal() >= layers.temporalLayers() - 1;
+    }
+
+    /** The video that it forwards at present. */
     Optional<Source> picture() {
-        return isVideo() && current != NONE ? Optional.of(sources[current]) : Optional.empty();
+        return isVideo() && subscription.current() != NONE ? Optional.ofNullable(subscription.source()) : Optional.empty();
     }
 
-    /** Its share of the receiver's line may be another one than before. */
+    /** Tells its share what there is to allocate, and what that takes. */
+    void measure() {
+        updateShare();
+        Source any = subscription.source(); // each knows the rates of all encodings of its track
+        for (int size = 0; share != null && any != null && size < SourceKey.ENCODINGS; size++) {
+            for (int temporal = 0; temporal < PacketLayer.COUNT; temporal++) {
+                share.measured(size, temporal, sizes.kbps(size, temporal, any.kbps(size)));
+            }
+        }
+    }
+
+    private void updateShare() {
+        updateSizes();
+        if (share != null) {
+            share.layers(sizes.areSpatial(), sizes.layers().temporalLayers(), sizes.layers().temporalLayerFor(maxFrameRate));
+            share.want(asked, sizes.sent());
+        }
+    }
+
+    private void updateSizes() {
+        sizes.encodings(subscription.sent());
+        Source source = subscription.source();
+        if (source != null) { // a paused track keeps what it knew
+            sizes.layers(source.layers());
+        }
+    }
+
+    /** Its share of the bandwidth may have changed. */
     void review(long nowNanos) {
         if (share != null) {
             feedback(share.limitKbps());
         }
         int possible = possible();
-        if (possible == NONE && wanted != NONE) {
-            stop();
-        } else if (possible != wanted) {
-            wanted = possible;
-            choose(true, nowNanos, nowNanos);
-        } else if (current == NONE) {
-            ask(nowNanos); // of a picture that stands still nothing comes that would do so
+        if (possible != NONE) {
+            select(possible, true, nowNanos, nowNanos);
+        } else if (isSubscribed()) {
+            subscription.stop();
         }
     }
 
+    /** The largest size that the receiver wants and has bandwidth for. */
     private int possible() {
         if (share == null || asked == NONE) {
             return asked;
         }
         return share.isPaused() ? NONE : Math.min(asked, Math.max(0, share.given()));
+    }
+
+    /**
+     * @param receiver whether the receiver is the reason to select anew
+     * @param ask when to ask for a key frame if the track changes to another encoding now
+     */
+    private void select(int size, boolean receiver, long ask, long nowNanos) {
+        // A receiver with enough bandwidth is open to spatial layers that the sender adds later: they then need no key frame.
+        boolean reduced = sizes.areSpatial() && share != null && share.isReduced();
+        int spatial = !sizes.isSingleEncoding() ? PacketLayer.TOP : reduced ? size : asked;
+        int temporal = share == null ? sizes.layers().temporalLayerFor(maxFrameRate) : share.givenTemporal();
+        if (sizes.of(subscription.sent().best(size), spatial) != targetSize()) {
+            byReceiver = receiver;
+        }
+        subscription.select(size, spatial, temporal, ask, nowNanos);
     }
 
     private void onLineChanged(long nowNanos) {
@@ -192,22 +234,58 @@ final class OutgoingTrack extends Receiver {
         }
     }
 
-    /** Sets what the receiver asks of the sender, see {@link ReceiverFeedback}. Changes below 5 % are not passed on. */
-    void feedback(int value) {
-        boolean changed = Math.abs(value - feedback) * 20 > feedback;
-        if (changed) {
-            feedback = value;
-        }
-        for (int i = 0; changed && i < sources.length; i++) {
-            if (sources[i] != null) {
-                sources[i].onFeedback();
-            }
+    @Override
+    public void onEncodingsChanged(SentEncodings before, long nowNanos) {
+        pictures.onEncodings(before);
+        updateSizes();
+        if (isSubscribed()) {
+            select(subscription.wanted(), false, before.count() == 0 ? nowNanos : nowNanos + FIRST_KEY_FRAME_NANOS, nowNanos);
+            onLineChanged(nowNanos);
         }
     }
 
     @Override
-    protected int feedback() {
-        return feedback;
+    public void onLayers(long nowNanos) {
+        if (isSubscribed()) {
+            updateShare();
+            select(subscription.wanted(), false, nowNanos, nowNanos);
+        }
+        if (subscription.current() != NONE && currentSize() != shown) {
+            onSwitched(); // the sender has started or stopped a spatial layer
+        }
+    }
+
+    @Override
+    public void onSwitched() {
+        updateSizes();
+        int size = currentSize();
+        pictures.onPicture(shown, size);
+        if (shown != NONE && shown != size) {
+            session.events().encodingSwitched(
+                    new EncodingSwitch(track.source().connection(), shown, size, asked, share != null, byReceiver));
+        }
+        shown = size;
+        byReceiver = false;
+    }
+
+    @Override
+    public boolean isTargetKnown() {
+        return share == null || !isSimulcast() || share.given() >= 0;
+    }
+
+    /** See {@link TrackSubscription#feedback(int)}. */
+    void feedback(int value) {
+        subscription.feedback(value);
+    }
+
+    /** The receiver cannot go on without one. */
+    void requestKeyFrame(long nowNanos) {
+        subscription.requestKeyFrame(nowNanos);
+    }
+
+    void close() {
+        asked = NONE;
+        subscription.stop();
     }
 
     boolean isWanted() {
@@ -216,267 +294,53 @@ final class OutgoingTrack extends Receiver {
 
     /** False while it is blocked, or paused for lack of bandwidth. */
     boolean isSubscribed() {
-        return wanted != NONE;
+        return subscription.wanted() != NONE;
     }
 
-    /** The latest {@link Source#heardNanos} of the encodings that it subscribes to. */
+    /** See {@link TrackSubscription#heardNanos}. */
     long heardNanos() {
-        long latest = Long.MIN_VALUE;
-        for (Source source : sources) {
-            latest = source == null ? latest : Math.max(latest, source.heardNanos());
-        }
-        return latest;
+        return subscription.heardNanos();
     }
 
     boolean isVideo() {
-        return sources.length > 1;
+        return track.codec().kind() == MediaKind.VIDEO;
     }
 
     boolean isSimulcast() {
-        return sent.count() > 1;
+        return subscription.sent().count() > 1;
+    }
+
+    private int currentSize() {
+        return sizes.of(subscription.current(), sender.selector().spatial());
+    }
+
+    private int targetSize() {
+        return sizes.of(subscription.target(), sender.selector().target().spatial());
     }
 
     /** Why the receiver gets no larger picture of it. */
     PictureReason reason() {
-        PictureReason reason = PictureReason.of(asked, current, target, sent, share);
+        PictureReason reason = PictureReason.of(asked, currentSize(), targetSize(), sizes.sent(), share);
         return reason != PictureReason.NOTHING_ASKED && isSilent() ? PictureReason.NOT_SENT : reason;
     }
 
-    /** The encoding that the receiver gets; {@link WantedEncodings#NONE}: nothing comes. */
+    /** The size that the receiver gets; {@link WantedEncodings#NONE}: nothing comes. */
     int encoding() {
-        return isSilent() ? NONE : current;
+        return isSilent() ? NONE : currentSize();
     }
 
     private boolean isSilent() {
-        return current != NONE && tools.nowNanos() - stream.lastArrivalNanos() > SILENT_NANOS;
+        return subscription.current() != NONE && session.loop().nowNanos() - stream().lastArrivalNanos() > SILENT_NANOS;
     }
 
-    /** What the receiver gets of it; not for sound. */
+    /** What the receiver gets of it; not for audio. */
     ReceivedVideo video() {
-        int kbps = current == NONE || isSilent() ? 0 : sources[current].kbps(current);
-        return new ReceivedVideo(track.source().connection(), ssrc(), isSimulcast(), asked, current, reason(), kbps,
-                pictures.switches());
-    }
-
-    /** Of the receiver's line; null: it gets what it wants in any case. */
-    TrackShare share() {
-        return share;
-    }
-
-    /** Tells its share what its encodings take. */
-    void measure() {
-        share.want(asked, sent);
-        Source any = target == NONE ? null : sources[target]; // each knows all of its track
-        for (int i = 0; any != null && i < sources.length; i++) {
-            share.measured(i, any.kbps(i));
-        }
-    }
-
-    void close() {
-        asked = NONE;
-        stop();
-    }
-
-    /** Nothing of it flows until something is wanted again, which begins with a key frame. */
-    private void stop() {
-        stream.onSourceChanged();
-        wanted = NONE;
-        forwards(NONE);
-        target = NONE;
-        receive();
-    }
-
-    @Override
-    protected void onEncodings(SentEncodings encodings, long nowNanos) {
-        if (encodings.equals(sent)) {
-            return;
-        }
-        long ask = sent.count() == 0 ? nowNanos : nowNanos + FIRST_KEY_FRAME_NANOS;
-        pictures.onEncodings(sent);
-        sent = encodings;
-        if (wanted != NONE) {
-            choose(false, ask, nowNanos);
-            onLineChanged(nowNanos);
-        }
-    }
-
-    /**
-     * @param receiver whether the receiver is the reason to choose anew
-     * @param ask when to ask for a key frame if the track moves to another encoding now
-     */
-    private void choose(boolean receiver, long ask, long nowNanos) {
-        int best = sent.best(wanted);
-        if (best != target) {
-            target = best;
-            byReceiver = receiver;
-            boolean stopped = current != NONE && !sent.isSent(current);
-            askNanos = best == current ? Long.MAX_VALUE : stopped ? nowNanos : ask;
-        }
-        receive();
-        ask(nowNanos);
-    }
-
-    /** Makes it a receiver of what it needs; being told more by a source on the way, it may begin anew within. */
-    private void receive() {
-        for (int i = 0; i < sources.length; i++) {
-            if (needs(i) && sources[i] == null) {
-                sources[i] = table.subscribe(new SourceKey(track.source(), i));
-                sources[i].add(this);
-            } else if (!needs(i) && sources[i] != null) {
-                Source left = sources[i];
-                sources[i] = null;
-                left.remove(this);
-                table.unsubscribe(left);
-            }
-        }
-    }
-
-    private boolean needs(int encoding) {
-        return wanted != NONE && (encoding == current || encoding == target || encoding == sent.within(wanted));
-    }
-
-    private void ask(long nowNanos) {
-        if (nowNanos < askNanos || target == NONE) {
-            return;
-        }
-        if (current == NONE && sources[target].keyFrame() >= 0) {
-            goBack();
-        } else if (sources[target].requestKeyFrame(nowNanos)) {
-            askNanos = Long.MAX_VALUE;
-        }
-    }
-
-    @Override
-    protected void onPicturesKept(long nowNanos) {
-        if (current == NONE && target != NONE && sources[target].keyFrame() >= 0) {
-            askNanos = nowNanos;
-            ask(nowNanos);
-        }
-    }
-
-    /**
-     * Begins with the latest key frame, as the sender would make none. Not before it is known which encoding the line carries: to another one
-     * only the next key frame leads.
-     */
-    private void goBack() {
-        if (share == null || !isSimulcast() || share.given() >= 0) {
-            askNanos = Long.MAX_VALUE;
-            goOnWith(target);
-            sender.goBack(this::beginAnew);
-        }
-    }
-
-    private void beginAnew() {
-        onRestarted(current);
-        askNanos = tools.nowNanos();
-        ask(askNanos);
-    }
-
-    /** The receiver cannot go on without one. */
-    void requestKeyFrame(long nowNanos) {
-        int encoding = current == NONE || !sent.isSent(current) ? target : current;
-        if (encoding != NONE) {
-            sources[encoding].requestKeyFrame(nowNanos);
-        }
-    }
-
-    /** The way to the receiver. */
-    TrackSender sender() {
-        return sender;
-    }
-
-    SendStream stream() {
-        return stream;
-    }
-
-    @Override
-    protected void forward(PacketBuffer packet, long nowNanos) {
-        if (packet.encoding != current && !begins(packet, nowNanos)) {
-            return;
-        }
-        sender.forward(packet, nowNanos);
-    }
-
-    @Override
-    protected void skip(PacketBuffer packet) {
-        if (packet.encoding == current) {
-            sender.skip(packet);
-        }
-    }
-
-    /** Whether the track goes on with this packet of another encoding than before. */
-    private boolean begins(PacketBuffer packet, long nowNanos) {
-        int encoding = packet.encoding;
-        if (sources[encoding] == null) {
-            return false;
-        }
-        if (current == NONE) {
-            if (!stream.wants(packet.keyFrame, nowNanos)) {
-                ask(nowNanos);
-                return false;
-            }
-        } else if (encoding != target || !packet.keyFrame || !continues(packet)) {
-            if (packet.keyFrame && encoding == target) {
-                askNanos = Math.min(askNanos, nowNanos + NEXT_KEY_FRAME_NANOS);
-            }
-            ask(nowNanos);
-            return false;
-        } else {
-            stream.onEncodingChanged();
-        }
-        askNanos = encoding == target ? Long.MAX_VALUE : nowNanos;
-        goOnWith(encoding);
-        return true;
-    }
-
-    private void goOnWith(int encoding) {
-        forwards(encoding);
-        SenderClock clock = sources[encoding].clock();
-        if (clock != null) {
-            onClock(encoding, clock);
-        }
-        tell();
-        receive();
-    }
-
-    private void forwards(int encoding) {
-        current = encoding;
-        sender.source(encoding == NONE ? null : sources[encoding]);
-    }
-
-    /** A decoder may take what is not made for a change rather than show nothing. */
-    private boolean continues(PacketBuffer packet) {
-        return stream.canSwitchTo(packet) || !sent.isSent(current);
-    }
-
-    private void tell() {
-        pictures.onPicture(shown, current);
-        if (shown != NONE && shown != current) {
-            session.events().encodingSwitched(
-                    new EncodingSwitch(track.source().connection(), shown, current, asked, share != null, byReceiver));
-        }
-        shown = current;
-        byReceiver = false;
-    }
-
-    @Override
-    protected long touch() {
-        return sender.touch();
-    }
-
-    @Override
-    protected void onClock(int encoding, SenderClock clock) {
-        if (encoding == current) {
-            stream.onSourceReport(clock.ntp(), clock.rtp(), clock.arrivalNanos());
-        }
-    }
-
-    @Override
-    protected void onRestarted(int encoding) {
-        if (encoding == current) {
-            forwards(NONE);
-            stream.onSourceChanged();
-            receive();
-        }
+        int size = currentSize();
+        int temporalLayers = Math.min(sender.selector().temporal() + 1, sizes.layers().temporalLayers());
+        int temporal = temporalLayers == sizes.layers().temporalLayers() ? PacketLayer.TOP : temporalLayers - 1;
+        Source source = subscription.source();
+        int kbps = size == NONE || source == null || isSilent() ? 0 : sizes.kbps(size, temporal, source.kbps(size));
+        return new ReceivedVideo(track.source().connection(), ssrc(), sizes.sent().count() > 1, asked, size, reason(), kbps,
+                pictures.switches(), size != NONE && sizes.layers().temporalLayers() > 1 ? temporalLayers : 0);
     }
 }

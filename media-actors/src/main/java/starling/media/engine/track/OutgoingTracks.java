@@ -27,6 +27,7 @@ final class OutgoingTracks {
     private final SourceTable sources;
     private final ToIntFunction<TrackKey> wanted;
     private final ToIntFunction<TrackKey> priority;
+    private final ToIntFunction<TrackKey> maxFrameRate;
     /** Null until it receives video. */
     private Downlink line;
     private OutgoingTrack[] all = NONE;
@@ -35,13 +36,15 @@ final class OutgoingTracks {
     /**
      * @param wanted which encoding of a track the client is to get, see {@link MediaOrders#wanted}
      * @param priority of a track on a thin line
+     * @param maxFrameRate of a track; 0 = no limit
      */
     OutgoingTracks(SessionTools session, SourceTable sources, ToIntFunction<TrackKey> wanted,
-            ToIntFunction<TrackKey> priority) {
+            ToIntFunction<TrackKey> priority, ToIntFunction<TrackKey> maxFrameRate) {
         this.session = session;
         this.sources = sources;
         this.wanted = wanted;
         this.priority = priority;
+        this.maxFrameRate = maxFrameRate;
         this.audio = new AudioDownlink(session);
     }
 
@@ -104,6 +107,7 @@ final class OutgoingTracks {
         int encoding = wanted.applyAsInt(track.source());
         state.ifPresent(known -> out.resume(known, encoding, nowNanos));
         out.prefer(priority.applyAsInt(track.source()), nowNanos);
+        out.limitFrameRate(maxFrameRate.applyAsInt(track.source()), nowNanos);
         out.want(encoding, nowNanos);
         return out;
     }
@@ -143,6 +147,7 @@ final class OutgoingTracks {
     void onWanted(long nowNanos) {
         for (OutgoingTrack out : all) {
             out.prefer(priority.applyAsInt(out.track().source()), nowNanos);
+            out.limitFrameRate(maxFrameRate.applyAsInt(out.track().source()), nowNanos);
             out.want(wanted.applyAsInt(out.track().source()), nowNanos);
         }
     }

@@ -76,7 +76,7 @@ public final class SessionMedia implements IncomingTrack.Feedback {
         this.orders = orders;
         this.srtp = srtp;
         this.incoming = new IncomingTracks(session, sources, speech, offered, this);
-        this.outgoing = new OutgoingTracks(session, sources, orders::wanted, orders::priority);
+        this.outgoing = new OutgoingTracks(session, sources, orders::wanted, orders::priority, orders::maxFrameRate);
         this.rtcp = new SessionRtcp(session, incoming, outgoing, memory);
         this.senders = offered ? new SenderWatch(session, sources, outgoing, orders::wanted) : null;
         SenderLimits most = session.limits();

@@ -5,6 +5,9 @@ import org.jspecify.annotations.Nullable;
 import starling.core.audio.RedSender;
 import starling.core.audio.RedundancyControl;
 import starling.core.buffer.PacketBuffer;
+import starling.core.codec.PacketLayer;
+import starling.core.layer.LayerSelector;
+import starling.core.layer.PacketEdits;
 import starling.core.media.HeaderExtension;
 import starling.core.media.MediaKind;
 import starling.core.media.PlayoutDelay;
@@ -31,8 +34,12 @@ import starling.media.engine.way.SessionTools;
 final class TrackSender {
     private static final int SEQUENCE_BOUND = 1 << 15;
 
+    /** A frame that has waited for so long is sent only if it is of the base temporal layer. */
+    private static final long BACKLOG_NANOS = 150_000_000L;
+
     private final SessionTools session;
     private final SendStream stream;
+    private final LayerSelector selector = new LayerSelector();
     private final Outbound out;
     private final SrtpSendContext srtp;
     private final LoopTools tools;
@@ -50,6 +57,8 @@ final class TrackSender {
     private Latecomer latecomer;
     /** Whether packets leave as they come: both are null. */
     private boolean direct = true;
+    /** Whether packets of the source have named a layer; until then the selector is not asked. */
+    private boolean layered;
     /** Null until audio of the present source needs redundancy. */
     private @Nullable RedSender red;
     /** The data of that header extension; -1: none. */
@@ -85,10 +94,16 @@ final class TrackSender {
         return stream;
     }
 
+    LayerSelector selector() {
+        return selector;
+    }
+
     /** Packets come from there now, with numbers of their own; null: none do. */
-    void source(Source from) {
+    void source(@Nullable Source from) {
         giveUpHeld();
         source = from;
+        selector.restart();
+        layered = false;
         red = null;
     }
 
@@ -167,14 +182,14 @@ final class TrackSender {
         }
     }
 
-    /** Reads what {@link #forward} will need, see {@link OutgoingTrack#touch}. */
+    /** Reads what {@link #forward} will need, see {@link TrackSubscription#touch}. */
     long touch() {
-        return stream.touch() + srtp.touch() + out.touch();
+        return stream.touch() + srtp.touch() + out.touch() + (layered ? selector.touch() : 0);
     }
 
     void forward(PacketBuffer packet, long nowNanos) {
         if (direct || !waits(packet, nowNanos)) {
-            sendNow(packet, nowNanos);
+            sendNow(packet, false, nowNanos);
         }
     }
 
@@ -201,8 +216,19 @@ final class TrackSender {
         }
     }
 
-    private boolean sendNow(PacketBuffer packet, long nowNanos) {
-        int length = stream.rewrite(packet, tools.scratch(), PacketBuffer.HEADROOM);
+    private boolean sendNow(PacketBuffer packet, boolean backlog, long nowNanos) {
+        if (!layered && packet.layer != 0) {
+            layered = !stream.isLate(packet.sequence); // later packets have left without selection, and must be repeated so
+        }
+        int edits = layered ? selector.select(packet, backlog) : PacketEdits.NONE;
+        if (edits == LayerSelector.DROP) {
+            leaveOut(packet.sequence);
+            if (selector.pollKeyFrameRequest(nowNanos)) {
+                source.requestKeyFrame(nowNanos);
+            }
+            return false;
+        }
+        int length = stream.rewrite(packet, edits, tools.scratch(), PacketBuffer.HEADROOM);
         if (length > 0) {
             length = red == null ? length : red.wrap(packet, tools.scratch(), PacketBuffer.HEADROOM, length, nowNanos);
             send(srtp, withPlayoutDelay(length), 0, nowNanos);
@@ -298,7 +324,7 @@ final class TrackSender {
             stream.skip(stored.sequence);
             return false;
         }
-        return sendNow(stored, nowNanos);
+        return sendNow(stored, nowNanos - arrivalNanos > BACKLOG_NANOS, nowNanos);
     }
 
     private void send(SrtpSendContext context, int length, int probe, long nowNanos) {
@@ -324,17 +350,27 @@ final class TrackSender {
         if (!numbered || source == null || latecomer != null || held != null && held.awaitsKeyFrame()) {
             return false;
         }
-        PacketBuffer stored = source.stored(source.highestSequence() - back);
-        int length = stored == null || stored.isEmpty()
+        long sequence = layered ? stream.sourceSequence(stream.newestSequence() - back) : source.highestSequence() - back;
+        PacketBuffer stored = sequence < 0 ? null : source.stored(sequence);
+        int edits = recall(stored);
+        int length = stored == null || edits == LayerSelector.DROP
                 ? 0
-                : stream.rewriteRtx(stored, tools.scratch(), PacketBuffer.HEADROOM);
+                : stream.rewriteRtx(stored, edits, tools.scratch(), PacketBuffer.HEADROOM);
         if (length > 0) {
             send(rtxSrtp, length, probe, nowNanos);
         }
         return length > 0;
     }
 
-    /** The number is left out, or, when later ones went out already, filled. */
+    /** The edits with which a stored packet was sent; {@link LayerSelector#DROP} if it was not. */
+    private int recall(@Nullable PacketBuffer stored) {
+        if (stored == null || stored.isEmpty()) {
+            return LayerSelector.DROP;
+        }
+        return layered ? selector.recall(stored) : PacketEdits.NONE;
+    }
+
+    /** The packet has no media. */
     void skip(PacketBuffer packet) {
         if (latecomer != null && latecomer.holds(packet)) {
             return;
@@ -343,10 +379,15 @@ final class TrackSender {
             held.skip(packet.sequence);
             return;
         }
-        if (stream.skip(packet.sequence)) {
+        leaveOut(packet.sequence);
+    }
+
+    /** The number is left out, or, when later ones went out already, filled. */
+    private void leaveOut(long sequence) {
+        if (stream.skip(sequence)) {
             return;
         }
-        int length = stream.fill(packet.sequence, tools.scratch(), PacketBuffer.HEADROOM);
+        int length = stream.fill(sequence, tools.scratch(), PacketBuffer.HEADROOM);
         if (length > 0) {
             send(srtp, length, 0, tools.nowNanos());
         }
@@ -360,12 +401,14 @@ final class TrackSender {
         }
         long sequence = source == null ? -1 : stream.onNack(outgoingSequence, nowNanos);
         PacketBuffer stored = sequence < 0 ? null : source.stored(sequence);
-        if (stored == null || stored.isEmpty()) {
+        int edits = recall(stored);
+        // On congestion the bandwidth goes to the repair of layers that the receiver still gets: no later frame refers to the others.
+        if (stored == null || edits == LayerSelector.DROP || PacketLayer.temporal(stored.layer) > selector.temporal()) {
             return;
         }
         int length = rtxSrtp != null
-                ? stream.rewriteRtx(stored, tools.scratch(), PacketBuffer.HEADROOM)
-                : stream.rewriteAgain(stored, tools.scratch(), PacketBuffer.HEADROOM);
+                ? stream.rewriteRtx(stored, edits, tools.scratch(), PacketBuffer.HEADROOM)
+                : stream.rewriteAgain(stored, edits, tools.scratch(), PacketBuffer.HEADROOM);
         if (length > 0 && red != null) {
             length = red.wrapAgain(stored, tools.scratch(), PacketBuffer.HEADROOM, length);
         }

@@ -1,0 +1,247 @@
+package starling.media.engine.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import starling.core.media.Codec;
+import starling.core.media.RtpStream;
+import starling.core.media.SendTrack;
+import starling.core.media.WantedEncodings;
+import starling.core.rtcp.RtcpKind;
+import starling.core.rtcp.RtcpReader;
+import starling.core.rtp.RtpHeader;
+import starling.media.engine.ReceivedVideo;
+import starling.media.engine.layer.FrameStamp;
+import starling.media.engine.layer.LayeredEncoder;
+import starling.media.engine.layer.ModelDecoder;
+
+/** A sender with spatial and temporal layers, and what a model of the decoder makes of the packets that each receiver gets. */
+class LayerSelectionTest extends MovingRoom {
+    private static final int FRAME_MILLIS = 33;
+    private static final int[] FRAME_RATES = {8, 15, 0};
+
+    private Codec codec;
+    private LayeredEncoder encoder;
+    private SimulatedClient sender;
+    private final Random random = new Random(58);
+    /** The share of the sender's packets that arrive some frames late, as after a retransmission. */
+    private double late;
+    private final List<byte[]> underWay = new ArrayList<>();
+
+    private void send(Codec of, String mode) throws IOException {
+        open(true);
+        codec = of;
+        encoder = new LayeredEncoder(of, Tracks.payloadType(of), mode);
+        sender = a.node.join(false);
+        sender.negotiate(List.of(Tracks.limitable(of)), List.of());
+    }
+
+    private SimulatedClient watch(SimulatedClient viewer, SendTrack track) {
+        viewer.negotiate(List.of(), List.of(track));
+        network.settle();
+        return viewer;
+    }
+
+    /** Without RTX, so that a retransmission has to be the same packet. */
+    private SimulatedClient watch(SimulatedClient viewer) {
+        SendTrack track = Tracks.received(sender.id, codec, SimulatedClient.FIRST_SSRC);
+        return watch(viewer, new SendTrack(track.source(), "1", codec, track.media(), RtpStream.NONE, true, track.extensionBits()));
+    }
+
+    private SimulatedClient weakViewer() {
+        SimulatedClient viewer = watch(a.node.join(false), Tracks.numbered(sender.id, codec, SimulatedClient.FIRST_SSRC));
+        new ThinLine(a.node, viewer, 320, 400);
+        return viewer;
+    }
+
+    private void want(SimulatedClient viewer, int size, int maxFrameRate) {
+        viewer.session().orders().want(new WantedEncodings(size, Map.of(), Map.of(), maxFrameRate, Map.of()), a.node.nowNanos());
+    }
+
+    private void play(int frames) {
+        for (int i = 0; i < frames; i++) {
+            obeyFeedback();
+            List<byte[]> due = new ArrayList<>();
+            underWay.removeIf(packet -> (late == 0 || random.nextInt(3) == 0) && due.add(packet));
+            encoder.next().forEach(packet -> (random.nextDouble() < late ? underWay : due).add(packet));
+            due.forEach(sender::sendMedia);
+            run(FRAME_MILLIS);
+        }
+    }
+
+    private void obeyFeedback() {
+        RtcpReader reader = new RtcpReader();
+        for (byte[] packet : sender.media) {
+            for (reader.reset(packet, 0, packet.length); reader.next();) {
+                if (reader.kind() == RtcpKind.PLI) {
+                    encoder.requestKeyFrame();
+                } else if (reader.kind() == RtcpKind.REMB) {
+                    encoder.kbps = (int) Math.min(570, reader.rembBitrateBps() / 1_000);
+                }
+            }
+        }
+        sender.media.clear();
+    }
+
+    private List<byte[]> video(SimulatedClient viewer) {
+        return viewer.media.stream().filter(packet -> RtpHeader.payloadType(packet, 0) == Tracks.payloadType(codec)).toList();
+    }
+
+    private ModelDecoder decoded(SimulatedClient viewer) {
+        ModelDecoder decoder = new ModelDecoder(codec, video(viewer));
+        assertEquals(List.of(), decoder.errors);
+        return decoder;
+    }
+
+    /** Of the next frames: "frames shown, their spatial layers". */
+    private String next(SimulatedClient viewer, int frames) {
+        int from = encoder.frames();
+        play(frames);
+        List<FrameStamp> shown = decoded(viewer).shownFrom(from);
+        return shown.size() + " of " + shown.stream().map(FrameStamp::spatial).collect(Collectors.toSet());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"VP8,L1T3,0", "VP8,L1T3,0.1", "VP9,L1T3,0.1", "H264,L1T3,0.1", "VP9,L3T3,0", "VP9,L3T3_KEY,0.1", "AV1,L2T3,0.1",
+            "AV1,L3T3_KEY,0"})
+    void shouldStayDecodableHoweverTheTargetChanges(Codec of, String mode, double lateShare) throws IOException {
+        send(of, mode);
+        encoder.kbps = 300;
+        SimulatedClient viewer = watch(b.node.join(false));
+        SimulatedClient other = watch(a.node.join(false));
+        play(12);
+        int keyFrames = encoder.keyFrames;
+
+        late = lateShare;
+        for (int i = 0; i < Integer.getInteger("layers.switches", 25); i++) {
+            want(viewer, random.nextInt(3), FRAME_RATES[random.nextInt(3)]);
+            play(1 + random.nextInt(10));
+            List<byte[]> got = video(viewer);
+            nack(viewer, RtpHeader.sequenceNumber(got.get(got.size() - 1), 0) - random.nextInt(10));
+        }
+        late = 0;
+        play(1);
+
+        ModelDecoder decoder = decoded(viewer);
+        assertTrue(decoder.shown.size() < encoder.frames() * 0.8, "frames were dropped");
+        assertEquals(encoder.frames(), decoded(other).shown.size());
+        assertTrue(lateShare > 0 || decoder.missingPictureIds == 0);
+        assertTrue(encoder.activeLayers > 1 || encoder.keyFrames == keyFrames, "temporal switches need no key frame");
+        want(viewer, 2, 0);
+        play(48);
+        assertEquals("8 of [" + (encoder.activeLayers - 1) + "]", next(viewer, 8));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"VP9,L3T3_KEY", "AV1,L3T3"})
+    void shouldGiveTheSizeAndFrameRateThatAreAskedFor(Codec of, String mode) throws IOException {
+        send(of, mode);
+        encoder.kbps = 200;
+        SimulatedClient viewer = watch(b.node.join(false));
+        play(16);
+        int keyFrames = encoder.keyFrames;
+
+        want(viewer, 1, 15);
+        assertEquals("4 of [1]", next(viewer, 8));
+        want(viewer, 0, 8);
+        assertEquals("2 of [0]", next(viewer, 8));
+        assertEquals(keyFrames, encoder.keyFrames, "none on the way down");
+        ReceivedVideo video = viewer.session().videos().get(0);
+        assertEquals("true 0 1 asked", video.simulcast() + " " + video.current() + " " + video.temporalLayers() + " " + video.reason().text());
+        want(viewer, 2, 0);
+        play(16);
+
+        assertEquals("8 of [2]", next(viewer, 8));
+        assertEquals(keyFrames + 1, encoder.keyFrames);
+        assertEquals(List.of("2 > 1 by receiver", "1 > 0 by receiver", "0 > 2 by receiver"),
+                viewer.switches.subList(viewer.switches.size() - 3, viewer.switches.size()));
+    }
+
+    @Test
+    void shouldFollowASenderThatStopsItsTopLayer() throws IOException {
+        send(Codec.VP9, "L2T3_KEY");
+        encoder.kbps = 200;
+        SimulatedClient viewer = watch(a.node.join(false));
+        play(16);
+        int keyFrames = encoder.keyFrames;
+
+        encoder.activeLayers = 1;
+        assertEquals("64 of [0]", next(viewer, 64));
+        assertEquals("1 > 0 by sender", viewer.switches.get(viewer.switches.size() - 1));
+        encoder.activeLayers = 2;
+        encoder.requestKeyFrame();
+
+        assertEquals("16 of [1]", next(viewer, 16));
+        assertEquals(keyFrames + 1, encoder.keyFrames);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"VP8,L1T3", "AV1,L2T3_KEY"})
+    void shouldKeepAWeakViewerMovingWithoutKeyFrames(Codec of, String mode) throws IOException {
+        send(of, mode);
+        SimulatedClient good = watch(a.node.join(false));
+        SimulatedClient weak = weakViewer();
+        play(4);
+        int keyFrames = encoder.keyFrames;
+
+        play(450);
+
+        List<FrameStamp> shown = repaired(weak).shown;
+        assertEquals(keyFrames, encoder.keyFrames);
+        assertEquals(570, encoder.kbps);
+        assertEquals(encoder.frames(), decoded(good).shown.size());
+        assertEquals(Set.of(), SimulatedClient.upTo(440).stream().filter(frame -> shown.stream()
+                .noneMatch(stamp -> stamp.frame() >= frame && stamp.frame() < frame + 8)).collect(Collectors.toSet()), "frozen at");
+    }
+
+    @Test
+    void shouldReturnToTheFullFrameRateWhenTheSenderSlowsDownForItsOnlyViewer() throws IOException {
+        send(Codec.VP8, "L1T3");
+        SimulatedClient weak = weakViewer();
+
+        play(450);
+
+        assertTrue(encoder.kbps < 350, encoder.kbps + " kbit/s");
+        assertTrue(repaired(weak).shownFrom(300).size() > 120, repaired(weak).shownFrom(300).size() + " of 150 frames");
+    }
+
+    /** With what came as RTX. */
+    private ModelDecoder repaired(SimulatedClient viewer) {
+        return new ModelDecoder(codec, video(viewer));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"VP8,L1T3,8,1", "VP8,L1T3,0,0", "VP9,L2T3,0,0", "AV1,L1T3,15,1"})
+    void shouldGoOnAfterAMigration(Codec of, String mode, int maxFrameRate, int keyFramesForIt) throws IOException {
+        send(of, mode);
+        encoder.kbps = 200;
+        Traveller traveller = traveller(b);
+        SimulatedClient viewer = watch(traveller.client);
+        want(viewer, 2, 8);
+        play(24);
+        want(viewer, 2, maxFrameRate);
+        play(24);
+        int keyFrames = encoder.keyFrames;
+
+        Move move = new Move(traveller, c);
+        play(3);
+        move.freeze();
+        play(2);
+        move.resume().leave().tell();
+        play(32);
+
+        assertEquals((maxFrameRate == 0 ? 16 : maxFrameRate == 8 ? 4 : 8) + " of [" + (encoder.activeLayers - 1) + "]", next(viewer, 16));
+        assertEquals(keyFrames + keyFramesForIt, encoder.keyFrames);
+        assertEquals(0, decoded(viewer).missingPictureIds);
+    }
+}
