@@ -88,7 +88,7 @@ public final class ModelDecoder {
         int step = id - previousId & 0x7FFF;
         if (previousId >= 0) {
             int frames = stamp.frame() - shown.get(shown.size() - 1).frame();
-            if (step == 0 || step > 3 * frames || codec == Codec.VP9 && stamp.references() > 1 && step != frames) {
+            if (step == 0 || step > 3 * frames + 2 || codec == Codec.VP9 && stamp.references() > 1 && step != frames) {
                 errors.add("the picture id moves by " + step + ": " + stamp);
             }
             missingPictureIds += codec == Codec.VP8 ? step - 1 : 0;

@@ -5,14 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import starling.core.buffer.PacketBuffer;
 import starling.core.media.Codec;
 import starling.core.media.RtpStream;
 import starling.core.media.SendTrack;
@@ -20,6 +24,7 @@ import starling.core.media.WantedEncodings;
 import starling.core.rtcp.RtcpKind;
 import starling.core.rtcp.RtcpReader;
 import starling.core.rtp.RtpHeader;
+import starling.core.rtp.Rtx;
 import starling.media.engine.ReceivedVideo;
 import starling.media.engine.layer.FrameStamp;
 import starling.media.engine.layer.LayeredEncoder;
@@ -36,6 +41,7 @@ class LayerSelectionTest extends MovingRoom {
     private final Random random = new Random(58);
     /** The share of the sender's packets that arrive some frames late, as after a retransmission. */
     private double late;
+    private int millis;
     private final List<byte[]> underWay = new ArrayList<>();
 
     private void send(Codec of, String mode) throws IOException {
@@ -44,6 +50,7 @@ class LayerSelectionTest extends MovingRoom {
         encoder = new LayeredEncoder(of, Tracks.payloadType(of), mode);
         sender = a.node.join(false);
         sender.negotiate(List.of(Tracks.limitable(of)), List.of());
+        habits.add(this::onMillisecond);
     }
 
     private SimulatedClient watch(SimulatedClient viewer, SendTrack track) {
@@ -61,7 +68,21 @@ class LayerSelectionTest extends MovingRoom {
     private SimulatedClient weakViewer() {
         SimulatedClient viewer = watch(a.node.join(false), Tracks.numbered(sender.id, codec, SimulatedClient.FIRST_SSRC));
         new ThinLine(a.node, viewer, 320, 400);
+        habits.add(() -> {
+            if (millis % 100 == 0) {
+                askForMissing(viewer);
+            }
+        });
         return viewer;
+    }
+
+    private void askForMissing(SimulatedClient viewer) {
+        TreeSet<Integer> got = new TreeSet<>();
+        video(viewer).forEach(packet -> got.add(RtpHeader.sequenceNumber(packet, 0)));
+        if (!got.isEmpty()) {
+            IntStream.range(Math.max(got.first(), got.last() - 100), got.last()).filter(number -> !got.contains(number))
+                    .forEach(number -> nack(viewer, number));
+        }
     }
 
     private void want(SimulatedClient viewer, int size, int maxFrameRate) {
@@ -69,14 +90,18 @@ class LayerSelectionTest extends MovingRoom {
     }
 
     private void play(int frames) {
-        for (int i = 0; i < frames; i++) {
-            obeyFeedback();
-            List<byte[]> due = new ArrayList<>();
-            underWay.removeIf(packet -> (late == 0 || random.nextInt(3) == 0) && due.add(packet));
-            encoder.next().forEach(packet -> (random.nextDouble() < late ? underWay : due).add(packet));
-            due.forEach(sender::sendMedia);
-            run(FRAME_MILLIS);
+        run(frames * FRAME_MILLIS);
+    }
+
+    private void onMillisecond() {
+        if (millis++ % FRAME_MILLIS != 0) {
+            return;
         }
+        obeyFeedback();
+        List<byte[]> due = new ArrayList<>();
+        underWay.removeIf(packet -> (late == 0 || random.nextInt(3) == 0) && due.add(packet));
+        encoder.next().forEach(packet -> (random.nextDouble() < late ? underWay : due).add(packet));
+        due.forEach(sender::sendMedia);
     }
 
     private void obeyFeedback() {
@@ -94,7 +119,19 @@ class LayerSelectionTest extends MovingRoom {
     }
 
     private List<byte[]> video(SimulatedClient viewer) {
-        return viewer.media.stream().filter(packet -> RtpHeader.payloadType(packet, 0) == Tracks.payloadType(codec)).toList();
+        return viewer.media.stream().map(this::unwrapped).filter(packet -> RtpHeader.payloadType(packet, 0) == Tracks.payloadType(codec))
+                .toList();
+    }
+
+    private byte[] unwrapped(byte[] packet) {
+        if (RtpHeader.payloadType(packet, 0) != Tracks.RTX_PT) {
+            return packet;
+        }
+        PacketBuffer buffer = new PacketBuffer();
+        System.arraycopy(packet, 0, buffer.bytes, buffer.offset, packet.length);
+        buffer.length = packet.length;
+        Rtx.unwrap(buffer, Tracks.payloadType(codec), SimulatedClient.FIRST_SSRC);
+        return Arrays.copyOfRange(buffer.bytes, buffer.offset, buffer.offset + buffer.length);
     }
 
     private ModelDecoder decoded(SimulatedClient viewer) {
@@ -196,7 +233,7 @@ class LayerSelectionTest extends MovingRoom {
 
         play(450);
 
-        List<FrameStamp> shown = repaired(weak).shown;
+        List<FrameStamp> shown = new ModelDecoder(codec, video(weak)).shown;
         assertEquals(keyFrames, encoder.keyFrames);
         assertEquals(570, encoder.kbps);
         assertEquals(encoder.frames(), decoded(good).shown.size());
@@ -212,12 +249,8 @@ class LayerSelectionTest extends MovingRoom {
         play(450);
 
         assertTrue(encoder.kbps < 350, encoder.kbps + " kbit/s");
-        assertTrue(repaired(weak).shownFrom(300).size() > 120, repaired(weak).shownFrom(300).size() + " of 150 frames");
-    }
-
-    /** With what came as RTX. */
-    private ModelDecoder repaired(SimulatedClient viewer) {
-        return new ModelDecoder(codec, video(viewer));
+        int shown = new ModelDecoder(codec, video(weak)).shownFrom(300).size();
+        assertTrue(shown > 120, shown + " of 150 frames");
     }
 
     @ParameterizedTest

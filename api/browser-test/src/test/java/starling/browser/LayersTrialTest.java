@@ -1,0 +1,144 @@
+package starling.browser;
+
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Prints the tables of {@code docs/media-quality.md} about layers. {@code -Dlayers.only=REGEX} picks senders. */
+@Tag("trial")
+@Tag("media")
+@Isolated("judges how well pictures move")
+@ExtendWith(Stage.Extension.class)
+class LayersTrialTest {
+    private static final Duration LIMIT = Duration.ofMinutes(1);
+    private static final int WEAK_KBPS = 400;
+    private static final int SECONDS = 15;
+    private static final int SWITCHES = 100;
+    private static final int[] FRAME_RATES = {8, 15, 30, 15, 8, 30};
+
+    /** The counters of one stream at one viewer, from a moment on. */
+    private record Watch(Participant viewer, Participant sender, JsonNode before) {
+        Watch(Participant viewer, Participant sender) {
+            this(viewer, sender, viewer.report());
+        }
+
+        double growth(JsonNode after, String counter) {
+            return Participant.inbound(after, sender, "video").path(counter).doubleValue()
+                    - Participant.inbound(before, sender, "video").path(counter).doubleValue();
+        }
+
+        double framesPerSecond(JsonNode after) {
+            return 1_000 * growth(after, "framesDecoded") / (after.get("now").doubleValue() - before.get("now").doubleValue());
+        }
+    }
+
+    private static Participant.Join sending(Stage stage, String channel, String codecAndMode) {
+        String[] words = codecAndMode.split(" ", -1);
+        return Participant.options("sendonly", channel, stage.cluster().signalingUrl(1)).codec(words[0]).scalabilityMode(words[1]);
+    }
+
+    private static Participant.Join receiving(Stage stage, String channel) {
+        return Participant.options("recvonly", channel, stage.cluster().signalingUrl(1));
+    }
+
+    private static boolean isPicked(String sender) {
+        return sender.matches(System.getProperty("layers.only", ".*"));
+    }
+
+    private static String row(String format, Object... values) {
+        String row = String.format(Locale.ROOT, format, values);
+        System.out.println(row);
+        return row;
+    }
+
+    /** The bandwidth of one of two viewers falls in the middle of the call. */
+    @ParameterizedTest
+    @ValueSource(strings = {"VP9 L1T1", "VP8 L1T3", "VP9 L1T3", "VP9 L3T3_KEY", "AV1 L1T3", "AV1 L3T3_KEY"})
+    void shouldKeepAWeakViewerMoving(String video, Stage stage) throws Exception {
+        assumeTrue(isPicked(video));
+        LossyRelay relay = stage.closeAfterTest(new LossyRelay(stage.cluster().mediaAddresses(),
+                new LossyRelay.Impairment(LossyRelay.Direction.DOWN, 0, 0), 1));
+        String channel = stage.channel();
+        Participant good = stage.participant().join(receiving(stage, channel));
+        Participant weak = stage.participant().join(receiving(stage, channel).turn(relay.addresses()));
+        Participant sender = stage.participant().join(sending(stage, channel, video).bitRate(600).grain(640, 360, 30));
+        sender.until("target(r) > 500", LIMIT);
+        weak.untilSees(sender, weak.frames(sender) + 90, LIMIT);
+        weak.watchPauses();
+        Watch atGood = new Watch(good, sender);
+        Watch atWeak = new Watch(weak, sender);
+
+        relay.carry(LossyRelay.Direction.DOWN, WEAK_KBPS);
+        List<Integer> pauses = new ArrayList<>();
+        for (int second = 0; second < SECONDS; second++) {
+            JsonNode r = weak.watch(2).join().get(1);
+            pauses.add(weak.takePauses().get("video").intValue());
+            JsonNode v = Participant.inbound(r, sender, "video"); // DEBUG
+            System.out.println("@@   " + pauses.get(second) + " f" + v.get("framesDecoded") + " w" + v.get("frameWidth") + " lost" + v.get("packetsLost") + " pli" + v.get("pliCount") + " key" + v.get("keyFramesDecoded") + " " + stage.cluster().node(1).operation("Sora_20170529.GetStatsConnection", "{\"channel_id\":\"" + channel + "\",\"connection_id\":\"" + weak.connectionId() + "\"}").path("downlink").toString().replaceAll("\"sender_connection_id\":\"\\w+\",|\"rtc_stats\":\\{[^}]*}|\"", "")); // DEBUG
+        }
+
+        JsonNode weakReport = weak.report();
+        JsonNode goodReport = good.report();
+        int longest = pauses.stream().max(Integer::compare).orElseThrow();
+        double keyFrames = atGood.growth(goodReport, "keyFramesDecoded");
+        String row = row("| %s | %.0f kbit/s, %.1f fps, %d wide | %.1f fps, %d wide | %d ms | %.1f s | %.0f |", video,
+                atGood.growth(goodReport, "bytesReceived") / 125 / SECONDS, atGood.framesPerSecond(goodReport),
+                Participant.inbound(goodReport, sender, "video").path("frameWidth").intValue(), atWeak.framesPerSecond(weakReport),
+                Participant.inbound(weakReport, sender, "video").path("frameWidth").intValue(), longest,
+                atWeak.growth(weakReport, "totalFreezesDuration"), keyFrames) + " longest pause of each second: " + pauses;
+        if (!video.endsWith("L1T1")) {
+            assertAll(() -> assertTrue(longest <= 500, row), () -> assertTrue(atWeak.framesPerSecond(weakReport) >= 7, row),
+                    () -> assertEquals(0, keyFrames, row));
+        }
+    }
+
+    private static void choose(Stage stage, String channel, Participant viewer, String others) throws Exception {
+        stage.cluster().node(1).operation("Starling_20261226.Choose",
+                "{\"channel_id\":\"" + channel + "\",\"connection_id\":\"" + viewer.connectionId() + "\",\"others\":{" + others + "}}");
+    }
+
+    @Test
+    void shouldSwitchTemporalLayersUnnoticed(Stage stage) throws Exception {
+        String channel = stage.channel();
+        Participant viewer = stage.participant().join(receiving(stage, channel));
+        List<String> videos = List.of("VP8 L1T3", "VP9 L1T3", "AV1 L1T3", "H264 L1T3").stream().filter(LayersTrialTest::isPicked).toList();
+        List<Participant> senders = videos.stream().map(video -> stage.participant()
+                .join(sending(stage, channel, video).audio(false).bitRate(800).noise(160, 96, 30))).toList();
+        senders.forEach(sender -> viewer.untilSees(sender, 90, LIMIT));
+        List<Watch> watches = senders.stream().map(sender -> new Watch(viewer, sender)).toList();
+
+        for (int i = 0; i < SWITCHES; i++) {
+            int frameRate = FRAME_RATES[i % FRAME_RATES.length];
+            choose(stage, channel, viewer, "\"max_frame_rate\":" + frameRate);
+            viewer.untilSees(senders.get(0), viewer.frames(senders.get(0)) + frameRate / 3, LIMIT);
+        }
+
+        JsonNode after = viewer.report();
+        List<Executable> checks = new ArrayList<>();
+        for (int i = 0; i < videos.size(); i++) {
+            Watch watch = watches.get(i);
+            List<Double> counters = List.of(watch.growth(after, "keyFramesDecoded"), watch.growth(after, "pliCount"),
+                    watch.growth(after, "freezeCount"));
+            String row = row("| %s | %.1f fps | %.0f | %.0f | %.0f |", videos.get(i), watch.framesPerSecond(after), counters.get(0),
+                    counters.get(1), counters.get(2));
+            checks.add(() -> assertEquals(List.of(0.0, 0.0, 0.0), counters, row));
+            checks.add(() -> assertTrue(watch.framesPerSecond(after) < 22, row));
+        }
+        assertAll(checks);
+    }
+}
