@@ -355,11 +355,6 @@ async function join(options) {
   local = ['recvonly', 'messaging'].includes(options.role) ? null : await source(options);
   const started = performance.now();
   await connection.connect(local);
-  if (options.scalabilityMode) {
-    const parameters = senderOf('video').getParameters();
-    parameters.encodings.forEach((encoding) => { encoding.scalabilityMode = options.scalabilityMode; });
-    await senderOf('video').setParameters(parameters);
-  }
   return {
     setUpMilliseconds: Math.round(performance.now() - started),
     connectionId: connection.connectionId,

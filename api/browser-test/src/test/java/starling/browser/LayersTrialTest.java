@@ -27,7 +27,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LayersTrialTest {
     private static final Duration LIMIT = Duration.ofMinutes(1);
     private static final int WEAK_KBPS = 400;
-    private static final int SECONDS = 15;
+    private static final int SECONDS = Integer.getInteger("layers.seconds", 15);
+    /** Six seconds of the full rate: by then the sender has found its bandwidth. */
+    private static final int WARM_UP_BYTES = 430_000;
     private static final int SWITCHES = 100;
     private static final int[] FRAME_RATES = {8, 15, 30, 15, 8, 30};
 
@@ -49,11 +51,12 @@ class LayersTrialTest {
 
     private static Participant.Join sending(Stage stage, String channel, String codecAndMode) {
         String[] words = codecAndMode.split(" ", -1);
-        return Participant.options("sendonly", channel, stage.cluster().signalingUrl(1)).codec(words[0]).scalabilityMode(words[1]);
+        return Participant.options("sendonly", channel, stage.spread().signalingUrl(1)).codec(words[0]).authMetadata(
+                "{\"allowed\":true,\"simulcast\":true,\"simulcast_encodings\":[{\"rid\":\"r0\",\"scalabilityMode\":\"" + words[1] + "\"}]}");
     }
 
     private static Participant.Join receiving(Stage stage, String channel) {
-        return Participant.options("recvonly", channel, stage.cluster().signalingUrl(1));
+        return Participant.options("recvonly", channel, stage.spread().signalingUrl(1));
     }
 
     private static boolean isPicked(String sender) {
@@ -71,25 +74,25 @@ class LayersTrialTest {
     @ValueSource(strings = {"VP9 L1T1", "VP8 L1T3", "VP9 L1T3", "VP9 L3T3_KEY", "AV1 L1T3", "AV1 L3T3_KEY"})
     void shouldKeepAWeakViewerMoving(String video, Stage stage) throws Exception {
         assumeTrue(isPicked(video));
-        LossyRelay relay = stage.closeAfterTest(new LossyRelay(stage.cluster().mediaAddresses(),
+        LossyRelay relay = stage.closeAfterTest(new LossyRelay(stage.spread().mediaAddresses(),
                 new LossyRelay.Impairment(LossyRelay.Direction.DOWN, 0, 0), 1));
         String channel = stage.channel();
         Participant good = stage.participant().join(receiving(stage, channel));
         Participant weak = stage.participant().join(receiving(stage, channel).turn(relay.addresses()));
         Participant sender = stage.participant().join(sending(stage, channel, video).bitRate(600).grain(640, 360, 30));
-        sender.until("target(r) > 500", LIMIT);
-        weak.untilSees(sender, weak.frames(sender) + 90, LIMIT);
+        weak.until("r.inbound.some((s) => s.kind === 'video' && s.bytesReceived > " + WARM_UP_BYTES + ")", LIMIT);
         weak.watchPauses();
         Watch atGood = new Watch(good, sender);
         Watch atWeak = new Watch(weak, sender);
 
         relay.carry(LossyRelay.Direction.DOWN, WEAK_KBPS);
+        System.out.println("@@ T " + System.currentTimeMillis() % 1000000); // DEBUG
         List<Integer> pauses = new ArrayList<>();
         for (int second = 0; second < SECONDS; second++) {
             JsonNode r = weak.watch(2).join().get(1);
             pauses.add(weak.takePauses().get("video").intValue());
             JsonNode v = Participant.inbound(r, sender, "video"); // DEBUG
-            System.out.println("@@   " + pauses.get(second) + " f" + v.get("framesDecoded") + " w" + v.get("frameWidth") + " lost" + v.get("packetsLost") + " pli" + v.get("pliCount") + " key" + v.get("keyFramesDecoded") + " " + stage.cluster().node(1).operation("Sora_20170529.GetStatsConnection", "{\"channel_id\":\"" + channel + "\",\"connection_id\":\"" + weak.connectionId() + "\"}").path("downlink").toString().replaceAll("\"sender_connection_id\":\"\\w+\",|\"rtc_stats\":\\{[^}]*}|\"", "")); // DEBUG
+            System.out.println("@@   " + pauses.get(second) + " f" + v.get("framesDecoded") + " w" + v.get("frameWidth") + " lost" + v.get("packetsLost") + " pli" + v.get("pliCount") + " key" + v.get("keyFramesDecoded") + " " + stage.spread().node(1).operation("Sora_20170529.GetStatsConnection", "{\"channel_id\":\"" + channel + "\",\"connection_id\":\"" + weak.connectionId() + "\"}").path("downlink").toString().replaceAll("\"sender_connection_id\":\"\\w+\",|\"rtc_stats\":\\{[^}]*}|\"", "")); // DEBUG
         }
 
         JsonNode weakReport = weak.report();
@@ -108,7 +111,7 @@ class LayersTrialTest {
     }
 
     private static void choose(Stage stage, String channel, Participant viewer, String others) throws Exception {
-        stage.cluster().node(1).operation("Starling_20261226.Choose",
+        stage.spread().node(1).operation("Starling_20261226.Choose",
                 "{\"channel_id\":\"" + channel + "\",\"connection_id\":\"" + viewer.connectionId() + "\",\"others\":{" + others + "}}");
     }
 

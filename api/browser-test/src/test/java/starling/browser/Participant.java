@@ -119,12 +119,6 @@ final class Participant implements AutoCloseable {
             return this;
         }
 
-        /** Its video has these layers, such as {@code L1T3}. */
-        Join scalabilityMode(String mode) {
-            options.put("scalabilityMode", mode);
-            return this;
-        }
-
         /** Which encoding it is to get of the others. */
         Join rid(String rid) {
             options.put("simulcastRequestRid", rid);

@@ -118,6 +118,11 @@ public final class TrackShare {
         return paused;
     }
 
+    /** Whether a step down is possible without a key frame. */
+    public boolean hasLayers() {
+        return spatial || temporalLayers > 1;
+    }
+
     boolean hasOneSize() {
         return sizes.count() == 1;
     }

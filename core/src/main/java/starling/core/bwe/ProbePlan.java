@@ -121,6 +121,7 @@ final class ProbePlan {
      */
     double onReport(long number, boolean strained, long now) {
         ready |= number >= first;
+        started |= ready && strained; // the first probe does not wait for calm, and would hide the congestion
         if (!isActive() || !probe.isReported(number)) {
             return 0;
         }

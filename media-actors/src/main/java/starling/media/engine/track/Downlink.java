@@ -62,6 +62,8 @@ final class Downlink {
     private long heldUntilNanos;
     /** Since when some waited all the time; {@link #NEVER}: none does. */
     private long heldSinceNanos = NEVER;
+    /** Whether a track has layers. Dropping them needs no key frame, so it does not wait until congestion is certain. */
+    private boolean layered;
     private long reviewNanos;
     private long reviewedNanos;
     private long reviewedBps;
@@ -144,6 +146,7 @@ final class Downlink {
     /** The receiver has reported. */
     void onReport(long nowNanos) {
         long target = estimator.targetBps();
+        if (limited || estimator.isCongested(nowNanos) || estimator.isQueueing(nowNanos) || true) System.err.println("DBG " + System.currentTimeMillis() % 1000000 + " " + Integer.toHexString(hashCode()) + " rep " + target / 1000 + " c=" + estimator.isCongested(nowNanos) + " q=" + estimator.isQueueing(nowNanos) + " lim=" + limited + " taken=" + allocation.takenKbps() + " holds=" + holds); // DEBUG
         if (100 * target < LESS_PERCENT * reviewedBps || 100 * target > MORE_PERCENT * reviewedBps
                 || estimator.isCongested(nowNanos)) {
             onChanged(nowNanos);
@@ -170,8 +173,11 @@ final class Downlink {
     }
 
     private boolean isTooMuch(long nowNanos) {
-        return estimator.isCongested(nowNanos)
-                || heldSinceNanos != NEVER && nowNanos - heldSinceNanos >= TOO_LARGE_NANOS;
+        return isCongested(nowNanos) || heldSinceNanos != NEVER && nowNanos - heldSinceNanos >= TOO_LARGE_NANOS;
+    }
+
+    private boolean isCongested(long nowNanos) {
+        return estimator.isCongested(nowNanos) || layered && estimator.isQueueing(nowNanos);
     }
 
     /** One packet of each track, so that none waits for another. */
@@ -184,10 +190,12 @@ final class Downlink {
 
     private void review(long nowNanos) {
         shares.clear();
+        layered = false;
         for (OutgoingTrack track : tracks.all()) {
             if (track.share() != null && track.isWanted()) {
                 track.measure();
                 shares.add(track.share());
+                layered |= track.share().hasLayers();
             }
         }
         shares.sort(BY_PRIORITY);
@@ -223,7 +231,7 @@ final class Downlink {
     private void limit(long nowNanos) {
         long taken = Math.max(1, allocation.takenKbps());
         long target = reviewedBps / 1_000;
-        boolean thin = estimator.isCongested(nowNanos) || limited && USED_PERCENT * target < 100 * taken;
+        boolean thin = isCongested(nowNanos) || limited && USED_PERCENT * target < 100 * taken;
         usedNanos = thin ? nowNanos : usedNanos;
         freeKbps = thin && !limited ? taken : freeKbps;
         limited = thin || limited && nowNanos - usedNanos < UNUSED_NANOS;

@@ -258,6 +258,7 @@ class LayerSelectionTest extends MovingRoom {
     void shouldGoOnAfterAMigration(Codec of, String mode, int maxFrameRate, int keyFramesForIt) throws IOException {
         send(of, mode);
         encoder.kbps = 200;
+        watch(c.node.join(false)); // a node that begins to fetch a track asks for a key frame in any case
         Traveller traveller = traveller(b);
         SimulatedClient viewer = watch(traveller.client);
         want(viewer, 2, 8);
