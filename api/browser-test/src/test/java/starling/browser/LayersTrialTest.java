@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Isolated("judges how well pictures move")
 @ExtendWith(Stage.Extension.class)
 class LayersTrialTest {
-    private static final Duration LIMIT = Duration.ofMinutes(1);
+    private static final Duration LIMIT = Duration.ofSeconds(20);
     private static final int WEAK_KBPS = 400;
     private static final int SECONDS = Integer.getInteger("layers.seconds", 15);
     /** Six seconds of the full rate: by then the sender has found its bandwidth. */
@@ -51,8 +51,11 @@ class LayersTrialTest {
 
     private static Participant.Join sending(Stage stage, String channel, String codecAndMode) {
         String[] words = codecAndMode.split(" ", -1);
-        return Participant.options("sendonly", channel, stage.spread().signalingUrl(1)).codec(words[0]).authMetadata(
-                "{\"allowed\":true,\"simulcast\":true,\"simulcast_encodings\":[{\"rid\":\"r0\",\"scalabilityMode\":\"" + words[1] + "\"}]}");
+        String mode = words[0].equals("H264") // the node offers it no mode on Linux
+                ? "\"simulcast\":true,\"simulcast_encodings\":[{\"rid\":\"r0\",\"scalabilityMode\":\"" + words[1] + "\"}]"
+                : "\"starling_scalability_mode\":\"" + words[1] + "\"";
+        return Participant.options("sendonly", channel, stage.spread().signalingUrl(1)).codec(words[0])
+                .authMetadata("{\"allowed\":true," + mode + "}");
     }
 
     private static Participant.Join receiving(Stage stage, String channel) {

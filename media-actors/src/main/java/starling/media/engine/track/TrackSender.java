@@ -12,9 +12,7 @@ import starling.core.media.HeaderExtension;
 import starling.core.media.MediaKind;
 import starling.core.media.PlayoutDelay;
 import starling.core.media.SendTrack;
-import starling.core.pacing.HeldPictures;
 import starling.core.rtp.RtpExtensionWriter;
-import starling.core.rtp.RtpHeader;
 import starling.core.rtp.TransportNumber;
 import starling.core.srtp.SrtpSendContext;
 import starling.core.stream.SendState;
@@ -22,20 +20,16 @@ import starling.core.stream.SendStream;
 import starling.media.engine.ConnectionCounter;
 import starling.media.engine.LoopCounter;
 import starling.media.engine.loop.LoopTools;
-import starling.media.engine.route.Latecomer;
 import starling.media.engine.route.Source;
 import starling.media.engine.way.Outbound;
 import starling.media.engine.way.SessionTools;
 
 /**
- * The way out of one track to one receiver: copies packets, numbers and protects them, repeats what got lost, and lets pictures wait for a thin
- * line. Used by the loop's thread alone.
+ * The way out of one track to one receiver: selects the layers, copies, numbers and protects packets, and repeats what got lost. What cannot leave
+ * at once waits in a {@link SendQueue}. Used by the loop's thread alone.
  */
 final class TrackSender {
     private static final int SEQUENCE_BOUND = 1 << 15;
-
-    /** A frame that has waited for so long is sent only if it is of the base temporal layer. */
-    private static final long BACKLOG_NANOS = 150_000_000L;
 
     private final SessionTools session;
     private final SendStream stream;
@@ -51,12 +45,9 @@ final class TrackSender {
     private boolean numbered;
     /** What is forwarded; null: nothing yet. */
     private Source source;
-    /** Null while the line takes everything at once. */
-    private HeldPictures held;
-    /** Null while the receiver has got everything up to now. */
-    private Latecomer latecomer;
-    /** Whether packets leave as they come: both are null. */
-    private boolean direct = true;
+    private final SendQueue queue;
+    /** False while the queue is known to take nothing, so that it costs no memory access per packet. */
+    private boolean queued;
     /** Whether packets of the source have named a layer; until then the selector is not asked. */
     private boolean layered;
     /** Null until audio of the present source needs redundancy. */
@@ -73,6 +64,7 @@ final class TrackSender {
                 ? new SendStream(track, before.get(), tools.nowNanos())
                 : new SendStream(track, tools.random().nextInt(SEQUENCE_BOUND), tools.random().nextInt(SEQUENCE_BOUND));
         this.srtp = out.context(track.media().ssrc());
+        this.queue = new SendQueue(stream, new QueueOutput());
         take(track, line);
     }
 
@@ -100,7 +92,7 @@ final class TrackSender {
 
     /** Packets come from there now, with numbers of their own; null: none do. */
     void source(@Nullable Source from) {
-        giveUpHeld();
+        queue.source(from);
         source = from;
         selector.restart();
         layered = false;
@@ -120,38 +112,34 @@ final class TrackSender {
      * @param lost hears when that is forgotten before the receiver has it
      */
     void goBack(Runnable lost) {
-        latecomer = source.goBack(new Past(lost));
-        direct = false;
-        stream.catchUp(latecomer.time());
+        queue.replayFromKeyFrame(lost);
+        queued = true;
         tools.counters().increment(LoopCounter.LATECOMERS);
     }
 
-    private final class Past implements Latecomer.Taker {
-        private final Runnable lost;
-
-        Past(Runnable lost) {
-            this.lost = lost;
-        }
-
+    private final class QueueOutput implements SendQueue.Output {
         @Override
         public boolean admits(long nowNanos) {
             return line == null || line.admits(nowNanos);
         }
 
         @Override
-        public void takeStored(PacketBuffer stored, long nowNanos) {
-            sendStored(stored, nowNanos, nowNanos);
+        public void onHeld(long nowNanos) {
+            if (line != null) {
+                line.onHeld(nowNanos);
+                session.reschedule();
+            }
         }
 
         @Override
-        public void onForgotten() {
-            lost.run();
+        public boolean send(PacketBuffer stored, boolean backlog, long nowNanos) {
+            return sendNow(stored, backlog, nowNanos);
         }
     }
 
     /** Whether the receiver gets what comes now, though perhaps a little later. */
     boolean isUpToDate() {
-        return latecomer == null && (held == null || !held.awaitsKeyFrame());
+        return queue.isUpToDate();
     }
 
     /** Whether it can go on in this source where another node has stopped; if so {@link #sendMissed} has to follow. */
@@ -188,32 +176,13 @@ final class TrackSender {
     }
 
     void forward(PacketBuffer packet, long nowNanos) {
-        if (direct || !waits(packet, nowNanos)) {
-            sendNow(packet, false, nowNanos);
-        }
-    }
-
-    private boolean waits(PacketBuffer packet, long nowNanos) {
-        if (latecomer != null) {
-            if (latecomer.skipsTo(packet)) {
-                stream.skipTo(packet.sequence);
-                arrive();
-            } else if (latecomer.isThrough(packet)) {
-                arrive();
-            } else {
-                return latecomer.holds(packet);
+        if (queued) {
+            if (queue.holds(packet, nowNanos)) {
+                return;
             }
+            queued = queue.isActive();
         }
-        return held != null && isHeld(packet, nowNanos);
-    }
-
-    /** The receiver gets what comes from now on. */
-    private void arrive() {
-        if (latecomer != null) {
-            latecomer.end();
-            latecomer = null;
-            direct = held == null;
-        }
+        sendNow(packet, false, nowNanos);
     }
 
     private boolean sendNow(PacketBuffer packet, boolean backlog, long nowNanos) {
@@ -249,86 +218,21 @@ final class TrackSender {
 
     /** Whether pictures are to wait here when the line is busy. */
     void pace(boolean thin) {
-        if (thin && held == null) {
-            held = new HeldPictures();
-        } else if (!thin && held != null && held.isEmpty() && !held.awaitsKeyFrame()) {
-            held = null;
-        }
-        direct = held == null && latecomer == null;
+        queue.pace(thin);
+        queued = queue.isActive();
     }
 
-    private boolean isHeld(PacketBuffer packet, long nowNanos) {
-        if (held.isBehind(packet.sequence) || held.isEmpty() && stream.isLate(packet.sequence)) {
-            return false;
-        }
-        if (held.awaitsKeyFrame()) {
-            if (!held.resumes(packet.keyFrame, SendStream.MAX_WAIT_FOR_KEY_FRAME_NANOS, nowNanos)) {
-                askAfterHeld(nowNanos);
-                return true;
-            }
-            stream.skipTo(packet.sequence);
-            if (!packet.keyFrame) {
-                source.requestKeyFrame(nowNanos); // none is recognised, but the receiver needs one
-            }
-        }
-        if (held.isEmpty()) {
-            if (line.admits(nowNanos)) {
-                return false;
-            }
-            source.onHeld();
-            line.onHeld(nowNanos);
-            session.reschedule();
-        }
-        held.add(packet.sequence, RtpHeader.timestamp(packet.bytes, packet.offset), packet.keyFrame, nowNanos);
-        return true;
+    private boolean isPaced() {
+        return queued && queue.isPaced();
     }
 
-    private void askAfterHeld(long nowNanos) {
-        if (held.asksForKeyFrame(nowNanos)) {
-            source.requestKeyFrame(nowNanos);
-        }
-    }
-
-    /** Sends the next packet that waits for the line; false: none does. */
+    /** Sends the next packet that waits for bandwidth; false: none does. */
     boolean sendHeld(long nowNanos) {
-        while (held != null && !held.isEmpty()) {
-            if (held.isTooLate(nowNanos)) {
-                held.leaveOut(nowNanos);
-                if (held.isEmpty()) {
-                    askAfterHeld(nowNanos);
-                    return false;
-                }
-                stream.skipTo(held.next());
-            }
-            PacketBuffer stored = source.stored(held.next());
-            long arrivalNanos = held.arrivalNanos();
-            held.advance();
-            if (stored == null) {
-                continue; // it may come late
-            }
-            if (sendStored(stored, arrivalNanos, nowNanos)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /**
-     * Sends a packet that the source has kept, or leaves its number out if it has no media.
-     *
-     * @return whether something was sent
-     */
-    private boolean sendStored(PacketBuffer stored, long arrivalNanos, long nowNanos) {
-        stored.arrivalNanos = arrivalNanos;
-        if (stored.isEmpty()) {
-            stream.skip(stored.sequence);
-            return false;
-        }
-        return sendNow(stored, nowNanos - arrivalNanos > BACKLOG_NANOS, nowNanos);
+        return queue.sendHeld(nowNanos);
     }
 
     private void send(SrtpSendContext context, int length, int probe, long nowNanos) {
-        if (held != null) {
+        if (isPaced()) {
             line.pacer().onSent(length, nowNanos);
         }
         if (numbered) {
@@ -347,7 +251,7 @@ final class TrackSender {
      * @return false: there is nothing
      */
     boolean probe(int back, int probe, long nowNanos) {
-        if (!numbered || source == null || latecomer != null || held != null && held.awaitsKeyFrame()) {
+        if (!numbered || source == null || !queue.isUpToDate()) {
             return false;
         }
         long sequence = layered ? stream.sourceSequence(stream.newestSequence() - back) : source.highestSequence() - back;
@@ -372,14 +276,9 @@ final class TrackSender {
 
     /** The packet has no media. */
     void skip(PacketBuffer packet) {
-        if (latecomer != null && latecomer.holds(packet)) {
-            return;
+        if (!queued || !queue.holdsEmpty(packet)) {
+            leaveOut(packet.sequence);
         }
-        if (held != null && !held.isBehind(packet.sequence) && (!held.isEmpty() || held.awaitsKeyFrame())) {
-            held.skip(packet.sequence);
-            return;
-        }
-        leaveOut(packet.sequence);
     }
 
     /** The number is left out, or, when later ones went out already, filled. */
@@ -396,7 +295,7 @@ final class TrackSender {
     /** The receiver misses one of our packets. */
     void onNack(int outgoingSequence, long nowNanos) {
         boolean audio = stream.track().codec().kind() == MediaKind.AUDIO;
-        if (audio && !stream.track().nack() || held != null && !line.repeats().admits(nowNanos)) {
+        if (audio && !stream.track().nack() || isPaced() && !line.repeats().admits(nowNanos)) {
             return;
         }
         long sequence = source == null ? -1 : stream.onNack(outgoingSequence, nowNanos);
@@ -418,7 +317,7 @@ final class TrackSender {
         }
         length = withPlayoutDelay(length);
         session.counters().add(ConnectionCounter.AUDIO_DOWNLINK_RETRANSMITTED, audio ? 1 : 0);
-        if (held != null) {
+        if (isPaced()) {
             line.repeats().onSent(length, nowNanos);
         }
         tools.counters().increment(LoopCounter.RTX_SENT);
@@ -427,14 +326,6 @@ final class TrackSender {
             send(rtxSrtp, length, 0, nowNanos);
         } else {
             out.sendRtpAgain(srtp, length);
-        }
-    }
-
-    /** The packets that follow have other numbers: what waits is given up. */
-    private void giveUpHeld() {
-        arrive();
-        if (held != null) {
-            held.clear();
         }
     }
 }
