@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Prints the tables of {@code docs/media-quality.md} about layers. {@code -Dlayers.only=REGEX} picks senders. */
@@ -30,6 +31,7 @@ class LayersTrialTest {
     private static final int SECONDS = Integer.getInteger("layers.seconds", 15);
     /** Six seconds of the full rate: by then the sender has found its bandwidth. */
     private static final int WARM_UP_BYTES = 430_000;
+    private static final int MAX_FROZEN_SECONDS = 3;
     private static final int SWITCHES = 100;
     private static final int[] FRAME_RATES = {8, 15, 30, 15, 8, 30};
 
@@ -74,7 +76,7 @@ class LayersTrialTest {
 
     /** The bandwidth of one of two viewers falls in the middle of the call. */
     @ParameterizedTest
-    @ValueSource(strings = {"VP9 L1T1", "VP8 L1T3", "VP9 L1T3", "VP9 L3T3_KEY", "AV1 L1T3", "AV1 L3T3_KEY"})
+    @ValueSource(strings = {"VP9 L1T1", "VP8 L1T3", "VP9 L1T3", "VP9 L3T3", "VP9 L3T3_KEY", "AV1 L1T3", "AV1 L3T3_KEY"})
     void shouldKeepAWeakViewerMoving(String video, Stage stage) throws Exception {
         assumeTrue(isPicked(video));
         LossyRelay relay = stage.closeAfterTest(new LossyRelay(stage.spread().mediaAddresses(),
@@ -144,6 +146,52 @@ class LayersTrialTest {
                     counters.get(1), counters.get(2));
             checks.add(() -> assertEquals(List.of(0.0, 0.0, 0.0), counters, row));
             checks.add(() -> assertTrue(watch.framesPerSecond(after) < 22, row));
+        }
+        assertAll(checks);
+    }
+
+    /** All codecs at once; the viewer asks for another size and frame rate every second. */
+    @ParameterizedTest
+    @EnumSource(Browser.Kind.class)
+    void shouldNeverStayFrozenWithLossAndReordering(Browser.Kind kind, Stage stage) throws Exception {
+        assumeTrue(Files.isExecutable(kind.executable()), kind + " is not installed");
+        LossyRelay relay = stage.closeAfterTest(new LossyRelay(stage.spread().mediaAddresses(),
+                LossyRelay.Impairment.bothWays(0.05, 1, 20_000_000).withJitter(20_000_000), 58));
+        relay.loseNoMore();
+        String channel = stage.channel();
+        Participant viewer = (kind == Browser.Kind.CHROMIUM ? stage.participant() : stage.participant(stage.launch(kind, "layers")))
+                .join(receiving(stage, channel).turn(relay.addresses()));
+        List<String> videos = List.of("VP8 L1T3", "VP9 L2T3", "VP9 L2T3_KEY", "AV1 L2T3_KEY").stream().filter(LayersTrialTest::isPicked)
+                .toList();
+        List<Participant> senders = videos.stream().map(video -> stage.participant()
+                .join(sending(stage, channel, video).audio(false).bitRate(2_000).camera(480, 270, 15).turn(relay.addresses()))).toList();
+        senders.forEach(sender -> viewer.untilSees(sender, 30, LIMIT));
+        List<Watch> watches = senders.stream().map(sender -> new Watch(viewer, sender)).toList();
+
+        relay.loseAgain();
+        List<JsonNode> reports = new ArrayList<>();
+        for (int second = 0; second < SECONDS; second++) {
+            choose(stage, channel, viewer,
+                    "\"rid\":\"r" + second / 2 % 2 + "\",\"max_frame_rate\":" + FRAME_RATES[second % FRAME_RATES.length] / 2);
+            reports.add(viewer.watch(2).join().get(1));
+        }
+
+        List<Executable> checks = new ArrayList<>();
+        for (int i = 0; i < videos.size(); i++) {
+            Watch watch = watches.get(i);
+            int longest = 0;
+            for (int second = 1, frozen = 0; second < SECONDS; second++) {
+                boolean moves = watch.growth(reports.get(second), "framesDecoded") > watch.growth(reports.get(second - 1), "framesDecoded");
+                frozen = moves ? 0 : frozen + 1;
+                longest = Math.max(longest, frozen);
+            }
+            JsonNode last = reports.get(SECONDS - 1);
+            String row = row("| %s | %s | %.1f fps | %s | %d | %.0f |", kind, videos.get(i), watch.framesPerSecond(last),
+                    reports.stream().map(report -> Participant.inbound(report, watch.sender(), "video").path("frameWidth").intValue())
+                            .distinct().sorted().toList(),
+                    longest, watch.growth(last, "pliCount"));
+            boolean recovers = longest <= MAX_FROZEN_SECONDS;
+            checks.add(() -> assertTrue(recovers, row));
         }
         assertAll(checks);
     }

@@ -4,7 +4,7 @@ package starling.core.codec;
  * The layer of a video packet in one byte, the same for all codecs. 0 stands for a packet that names no layer.
  *
  * <pre>
- * |E|switch|temporal|spatial|1|   E: the packet ends the frame of its spatial layer
+ * |E|switch|temporal|spatial + 1|Z|   E: see {@link #endsFrame}; Z: see {@link #isUnusedAbove}
  * </pre>
  */
 public final class PacketLayer {
@@ -14,6 +14,7 @@ public final class PacketLayer {
     public static final int TOP = COUNT - 1;
 
     private static final int MASK = 3;
+    private static final int UNUSED_ABOVE = 1;
     private static final int SPATIAL_SHIFT = 1;
     private static final int TEMPORAL_SHIFT = 3;
     private static final int SWITCH_SHIFT = 5;
@@ -23,12 +24,12 @@ public final class PacketLayer {
 
     /** @param switchTo see {@link #switchTo}; at most {@link #TOP} */
     public static int of(int spatial, int temporal, int switchTo, boolean endsFrame) {
-        return 1 | Math.min(spatial, TOP) << SPATIAL_SHIFT | Math.min(temporal, TOP) << TEMPORAL_SHIFT
+        return Math.min(spatial, TOP) + 1 << SPATIAL_SHIFT | Math.min(temporal, TOP) << TEMPORAL_SHIFT
                 | switchTo << SWITCH_SHIFT | (endsFrame ? ENDS_FRAME : 0);
     }
 
     public static int spatial(int layer) {
-        return layer >> SPATIAL_SHIFT & MASK;
+        return Math.max(0, (layer >> SPATIAL_SHIFT & MASK) - 1);
     }
 
     public static int temporal(int layer) {
@@ -43,6 +44,17 @@ public final class PacketLayer {
         return layer >> SWITCH_SHIFT & MASK;
     }
 
+    /** The same layer, marked as {@link #isUnusedAbove}. */
+    static int unusedAbove(int layer) {
+        return layer | UNUSED_ABOVE;
+    }
+
+    /** Whether VP9 says that no higher spatial layer refers to this packet, as between the key frames of the {@code _KEY} modes. */
+    public static boolean isUnusedAbove(int layer) {
+        return (layer & UNUSED_ABOVE) != 0;
+    }
+
+    /** Whether it is the last packet of its spatial layer in this frame. */
     public static boolean endsFrame(int layer) {
         return (layer & ENDS_FRAME) != 0;
     }

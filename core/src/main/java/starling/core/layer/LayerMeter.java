@@ -22,8 +22,10 @@ public final class LayerMeter {
     private static final double FRAME_RATE_TOLERANCE = 1.15;
 
     private final long[] bytes = new long[COUNT * COUNT];
+    /** The part of them that receivers of higher spatial layers do not get. */
+    private final long[] unusedAbove = new long[COUNT * COUNT];
     private final int[] frames = new int[COUNT];
-    /** Each includes the layers below it. */
+    /** Each includes what a receiver gets of the layers below it. */
     private final int[] kbps = new int[COUNT * COUNT];
     private final double[] frameRates = new double[COUNT];
     private int spatialLayers = 1;
@@ -52,7 +54,9 @@ public final class LayerMeter {
             frames[temporal]++;
         }
         highestSequence = Math.max(highestSequence, packet.sequence);
-        bytes[spatial * COUNT + temporal] += inKeyFrame ? 1 : packet.length;
+        int length = inKeyFrame ? 1 : packet.length;
+        bytes[spatial * COUNT + temporal] += length;
+        unusedAbove[spatial * COUNT + temporal] += PacketLayer.isUnusedAbove(packet.layer) ? length : 0;
         changed |= spatial >= spatialLayers || temporal >= temporalLayers;
         spatialLayers = Math.max(spatialLayers, spatial + 1);
         temporalLayers = Math.max(temporalLayers, temporal + 1);
@@ -70,6 +74,7 @@ public final class LayerMeter {
         }
         intervalStart = now;
         Arrays.fill(bytes, 0);
+        Arrays.fill(unusedAbove, 0);
         Arrays.fill(frames, 0);
         return valid;
     }
@@ -77,13 +82,15 @@ public final class LayerMeter {
     private void evaluate(int ticks) {
         spatialLayers = 1;
         temporalLayers = 1;
+        for (int i = 0; i < bytes.length; i++) {
+            if (bytes[i] > 0) {
+                spatialLayers = i / COUNT + 1;
+                temporalLayers = Math.max(temporalLayers, i % COUNT + 1);
+            }
+        }
         for (int s = 0; s < COUNT; s++) {
             for (int t = 0; t < COUNT; t++) {
-                if (bytes[s * COUNT + t] > 0) {
-                    spatialLayers = Math.max(spatialLayers, s + 1);
-                    temporalLayers = Math.max(temporalLayers, t + 1);
-                }
-                int rate = (int) Math.max(1, bytesUpTo(s, t) * 8 * (CLOCK_RATE / 1_000) / ticks);
+                int rate = (int) Math.max(1, bytesUpTo(Math.min(s, spatialLayers - 1), t) * 8 * (CLOCK_RATE / 1_000) / ticks);
                 // A rise counts at once, a fall by half: an estimate that is too low causes congestion.
                 kbps[s * COUNT + t] = Math.max(rate, (rate + kbps[s * COUNT + t]) / 2);
             }
@@ -98,7 +105,7 @@ public final class LayerMeter {
         long sum = 0;
         for (int s = 0; s <= spatial; s++) {
             for (int t = 0; t <= temporal; t++) {
-                sum += bytes[s * COUNT + t];
+                sum += bytes[s * COUNT + t] - (s < spatial ? unusedAbove[s * COUNT + t] : 0);
             }
         }
         return sum;
@@ -112,6 +119,7 @@ public final class LayerMeter {
         spatialLayers = 1;
         temporalLayers = 1;
         Arrays.fill(bytes, 0);
+        Arrays.fill(unusedAbove, 0);
         Arrays.fill(frames, 0);
         Arrays.fill(kbps, 0);
         Arrays.fill(frameRates, 0);

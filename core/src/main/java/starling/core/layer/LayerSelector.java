@@ -12,28 +12,37 @@ import starling.core.rtp.RtpHeader;
  * down at the start of any frame, to a higher temporal layer at a switch point, and to a higher spatial layer or another encoding at a key
  * frame. A frame here is all spatial layers with one timestamp.
  *
- * <p>Lower spatial layers are forwarded even in the {@code _KEY} modes, where the higher ones do not refer to them. So a step down needs no key
- * frame, neither on congestion nor when the sender stops its top layer. Belongs to one event loop.
+ * <p>Lower spatial layers are forwarded too, so that a step down needs no key frame. The exception is VP9 in the {@code _KEY} modes: Chromium's
+ * encoder may skip the top layer of a frame and then sets no marker, and a decoder that gets the lower layer of such a frame stops. There the
+ * lower layers are dropped between key frames, and a step down needs a key frame. Belongs to one event loop.
  */
 public final class LayerSelector {
     /** Returned in place of {@link PacketEdits} for a packet that the receiver does not get. */
     public static final int DROP = -1;
     /** A sender that marks no switch point in so many dropped frames is asked for a key frame. */
     private static final int MAX_FRAMES_TO_SWITCH_POINT = 100;
+    /** So many frames in a row that end below the receiver's only layer: the sender has stopped that layer. */
+    private static final int MAX_FRAMES_WITHOUT_LAYER = 8;
     private static final long KEY_FRAME_INTERVAL_NANOS = 1_000_000_000L;
 
     private static final int SPATIAL_SHIFT = 16;
     private static final int TEMPORAL_SHIFT = 18;
+    private static final int LOWEST_SHIFT = 20;
     private static final int ALL = TOP << SPATIAL_SHIFT | TOP << TEMPORAL_SHIFT;
     private static final long NOT_STARTED = Long.MIN_VALUE;
 
     private LayerTarget target = LayerTarget.NONE;
-    /** For the newest frame: {@code | temporal | spatial | 0 | dropped frames |}. */
+    /** For the newest frame: {@code | lowest | temporal | spatial | 0 | dropped frames |}; see {@link #edits} for the lowest. */
     private int selection = ALL;
     private long highestSequence = NOT_STARTED;
     private int timestamp;
     /** Null as long as the receiver has got everything. */
     private @Nullable SelectionHistory history;
+    /** Since the latest key frame: the highest spatial layer forwarded, and whether a later frame was predicted across spatial layers. */
+    private int highestSpatial;
+    private boolean interLayer;
+    private boolean inKeyFrame;
+    private int framesWithoutLayer;
     private int framesWithoutSwitchPoint;
     private boolean needsKeyFrame;
     private long nextRequestNanos = Long.MIN_VALUE;
@@ -57,6 +66,11 @@ public final class LayerSelector {
         return temporal(selection);
     }
 
+    /** Whether the receiver gets all layers of those that are sent. */
+    public boolean forwardsAll(LayerMeter sent) {
+        return lowest(selection) == 0 && spatial() >= sent.spatialLayers() - 1 && temporal() >= sent.temporalLayers() - 1;
+    }
+
     /** Whether the receiver can change to the target encoding with this packet of another encoding than its present one. */
     public boolean isEncodingSwitch(PacketBuffer packet) {
         return packet.keyFrame && packet.encoding == target.encoding();
@@ -66,8 +80,8 @@ public final class LayerSelector {
     public void restart() {
         selection = ALL;
         highestSequence = NOT_STARTED;
-        framesWithoutSwitchPoint = 0;
-        needsKeyFrame = false;
+        onKeyFrame();
+        inKeyFrame = false;
         if (history != null) {
             history.clear();
         }
@@ -99,12 +113,21 @@ public final class LayerSelector {
         }
         highestSequence = packet.sequence;
         timestamp = packetTimestamp;
-        int edits = edits(selection, packet.layer);
-        if (edits == DROP) {
-            int spatial = PacketLayer.spatial(packet.layer);
-            needsKeyFrame |= spatial > spatial() && spatial <= target.spatial();
+        watchSpatialLayers(packet);
+        return edits(selection, packet.layer);
+    }
+
+    private void watchSpatialLayers(PacketBuffer packet) {
+        int spatial = PacketLayer.spatial(packet.layer);
+        interLayer |= !inKeyFrame && !PacketLayer.isUnusedAbove(packet.layer);
+        if (spatial > spatial()) {
+            needsKeyFrame |= spatial <= target.spatial();
+        } else if (spatial >= lowest(selection)) {
+            highestSpatial = Math.max(highestSpatial, spatial);
+            framesWithoutLayer = 0;
+        } else if (RtpHeader.marker(packet.bytes, packet.offset)) {
+            needsKeyFrame |= ++framesWithoutLayer >= MAX_FRAMES_WITHOUT_LAYER;
         }
-        return edits;
     }
 
     /** What {@link #select} has returned for a packet, or would have in its turn; {@link #DROP} if that is too long ago. */
@@ -122,19 +145,32 @@ public final class LayerSelector {
         return true;
     }
 
+    private void onKeyFrame() {
+        highestSpatial = 0;
+        interLayer = false;
+        framesWithoutLayer = 0;
+        framesWithoutSwitchPoint = 0;
+        needsKeyFrame = false;
+    }
+
     private void beginFrame(PacketBuffer packet, int frameTimestamp, boolean backlog) {
+        inKeyFrame = packet.keyFrame;
+        if (inKeyFrame) {
+            onKeyFrame();
+        }
+        int lowest = interLayer ? 0 : highestSpatial;
+        int spatial = inKeyFrame ? target.spatial() : Math.max(lowest, Math.min(spatial(), target.spatial()));
+        needsKeyFrame |= spatial > target.spatial();
         int wanted = backlog ? 0 : target.temporal();
-        int spatial = packet.keyFrame ? target.spatial() : Math.min(spatial(), target.spatial());
-        int temporal = Math.min(wanted, packet.keyFrame ? TOP : decodableTemporal(packet.layer));
+        int temporal = Math.min(wanted, inKeyFrame ? TOP : decodableTemporal(packet.layer));
         int ofFrame = PacketLayer.temporal(packet.layer);
-        if (packet.keyFrame || temporal > temporal()) {
+        if (temporal > temporal()) {
             framesWithoutSwitchPoint = 0;
-            needsKeyFrame = false;
         } else if (ofFrame > temporal && ofFrame <= wanted) {
             needsKeyFrame |= ++framesWithoutSwitchPoint > MAX_FRAMES_TO_SWITCH_POINT;
         }
         int dropped = selection + (ofFrame > temporal ? 1 : 0) & PacketEdits.DROPPED_FRAMES;
-        int next = spatial << SPATIAL_SHIFT | temporal << TEMPORAL_SHIFT | dropped;
+        int next = lowest << LOWEST_SHIFT | spatial << SPATIAL_SHIFT | temporal << TEMPORAL_SHIFT | dropped;
         if (next != selection) {
             selection = next;
             history = history == null ? new SelectionHistory() : history;
@@ -148,9 +184,11 @@ public final class LayerSelector {
         return required <= temporal() ? Math.max(switchTo, temporal()) : temporal();
     }
 
+    /** Below the lowest spatial layer, only what higher layers refer to is forwarded. */
     private static int edits(int selection, int layer) {
         int spatial = PacketLayer.spatial(layer);
-        if (spatial > spatial(selection) || PacketLayer.temporal(layer) > temporal(selection)) {
+        if (spatial > spatial(selection) || PacketLayer.temporal(layer) > temporal(selection)
+                || spatial < lowest(selection) && PacketLayer.isUnusedAbove(layer)) {
             return DROP;
         }
         boolean last = spatial == spatial(selection) && spatial < TOP && PacketLayer.endsFrame(layer);
@@ -159,6 +197,10 @@ public final class LayerSelector {
 
     private static int spatial(int selection) {
         return selection >> SPATIAL_SHIFT & 3;
+    }
+
+    private static int lowest(int selection) {
+        return selection >> LOWEST_SHIFT & 3;
     }
 
     private static int temporal(int selection) {

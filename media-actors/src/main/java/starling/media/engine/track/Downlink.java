@@ -146,7 +146,6 @@ final class Downlink {
     /** The receiver has reported. */
     void onReport(long nowNanos) {
         long target = estimator.targetBps();
-        if (limited || estimator.isCongested(nowNanos) || estimator.isQueueing(nowNanos) || true) System.err.println("DBG " + System.currentTimeMillis() % 1000000 + " " + Integer.toHexString(hashCode()) + " rep " + target / 1000 + " c=" + estimator.isCongested(nowNanos) + " q=" + estimator.isQueueing(nowNanos) + " lim=" + limited + " taken=" + allocation.takenKbps() + " holds=" + holds); // DEBUG
         if (100 * target < LESS_PERCENT * reviewedBps || 100 * target > MORE_PERCENT * reviewedBps
                 || estimator.isCongested(nowNanos)) {
             onChanged(nowNanos);

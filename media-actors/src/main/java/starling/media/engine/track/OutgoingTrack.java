@@ -155,9 +155,7 @@ final class OutgoingTrack implements TrackSubscription.Owner {
     /** The next node starts with all layers, and reads a dependency descriptor only from a key frame on. */
     private boolean isResumable() {
         LayerMeter layers = sizes.layers();
-        return !layers.hasLayers() || !LayerReader.needsKeyFrame(track.codec())
-                && sender.selector().spatial() >= layers.spatialLayers() - 1
-                && sender.selector().temporal() >= layers.temporalLayers() - 1;
+        return !layers.hasLayers() || !LayerReader.needsKeyFrame(track.codec()) && sender.selector().forwardsAll(layers);
     }
 
     /** The video that it forwards at present. */

@@ -301,7 +301,6 @@ final class TrackSender {
         long sequence = source == null ? -1 : stream.onNack(outgoingSequence, nowNanos);
         PacketBuffer stored = sequence < 0 ? null : source.stored(sequence);
         int edits = recall(stored);
-        if (stored != null && stored.layer != 0) System.err.println("DBG " + System.currentTimeMillis() % 1000000 + " " + Integer.toHexString(line.hashCode()) + " nack " + outgoingSequence + " T" + PacketLayer.temporal(stored.layer)); // DEBUG
         // On congestion the bandwidth goes to the repair of layers that the receiver still gets: no later frame refers to the others.
         if (stored == null || edits == LayerSelector.DROP || PacketLayer.temporal(stored.layer) > selector.temporal()) {
             return;

@@ -32,6 +32,8 @@ public final class LayeredEncoder {
     public int activeLayers;
     /** False: it marks no switch points. */
     public boolean marksSwitchPoints = true;
+    /** True: every eighth frame lacks its top spatial layer and so its marker, as when Chromium's VP9 encoder overshoots. */
+    public boolean skipsTopLayer;
     public int keyFrames;
     private boolean keyFrameDue = true;
     private int frame;
@@ -71,7 +73,7 @@ public final class LayeredEncoder {
         int temporal = TEMPORAL[position];
         baseFrames += temporal == 0 ? 1 : 0;
         List<byte[]> packets = new ArrayList<>();
-        for (int s = 0; s < activeLayers; s++) {
+        for (int s = 0; s < activeLayers - (skipsTopLayer && position == 7 ? 1 : 0); s++) {
             int share = (int) (200 * Math.pow(3, s) / (Math.pow(3, spatialLayers) - 1));
             int bytes = kbps * 1_000 / 8 / 30 * share / 100 * TEMPORAL_PERCENT[temporal] / 100 * (key ? 2 : 1);
             int count = 1 + bytes / PACKET_BYTES;
@@ -104,7 +106,8 @@ public final class LayeredEncoder {
             b.put((byte) (begins ? 0x90 : 0x80)).put((byte) 0xE0).putShort(pictureId).put((byte) baseFrames)
                     .put((byte) (stamp.temporal() << 6 | (sync ? 0x20 : 0))).put((byte) (key ? 0 : 1));
         } else if (codec == Codec.VP9) {
-            b.put((byte) (0xA0 | (key ? 0 : 0x40) | (begins ? 0x08 : 0) | (ends ? 0x04 : 0))).putShort(pictureId)
+            boolean unusedAbove = keyMode && !key || stamp.spatial() == activeLayers - 1;
+            b.put((byte) (0xA0 | (key ? 0 : 0x40) | (begins ? 0x08 : 0) | (ends ? 0x04 : 0) | (unusedAbove ? 1 : 0))).putShort(pictureId)
                     .put((byte) (stamp.temporal() << 5 | (switchPoint ? 0x10 : 0) | stamp.spatial() << 1)).put((byte) baseFrames);
         } else {
             byte[] descriptor = descriptor(stamp, begins, ends, first, switchPoint);

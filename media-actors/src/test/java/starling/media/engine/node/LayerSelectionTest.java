@@ -180,7 +180,7 @@ class LayerSelectionTest extends MovingRoom {
     }
 
     @ParameterizedTest
-    @CsvSource({"VP9,L3T3_KEY", "AV1,L3T3"})
+    @CsvSource({"VP9,L3T3", "AV1,L3T3_KEY"})
     void shouldGiveTheSizeAndFrameRateThatAreAskedFor(Codec of, String mode) throws IOException {
         send(of, mode);
         encoder.kbps = 200;
@@ -205,21 +205,36 @@ class LayerSelectionTest extends MovingRoom {
     }
 
     @Test
-    void shouldFollowASenderThatStopsItsTopLayer() throws IOException {
+    void shouldGiveOnlyTheSelectedLayerOfVp9BetweenKeyFrames() throws IOException {
         send(Codec.VP9, "L2T3_KEY");
+        encoder.skipsTopLayer = true;
+        SimulatedClient viewer = watch(a.node.join(false));
+        play(16);
+
+        assertEquals("14 of [1]", next(viewer, 16));
+        want(viewer, 0, 0);
+        play(16);
+        assertEquals("16 of [0]", next(viewer, 16));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"VP9,L2T3,0", "VP9,L2T3_KEY,1", "AV1,L2T3_KEY,0"})
+    void shouldFollowASenderThatStopsItsTopLayer(Codec of, String mode, int keyFramesForIt) throws IOException {
+        send(of, mode);
         encoder.kbps = 200;
         SimulatedClient viewer = watch(a.node.join(false));
         play(16);
         int keyFrames = encoder.keyFrames;
 
         encoder.activeLayers = 1;
+        play(12 * keyFramesForIt);
         assertEquals("64 of [0]", next(viewer, 64));
         assertEquals("1 > 0 by sender", viewer.switches.get(viewer.switches.size() - 1));
         encoder.activeLayers = 2;
         encoder.requestKeyFrame();
 
         assertEquals("16 of [1]", next(viewer, 16));
-        assertEquals(keyFrames + 1, encoder.keyFrames);
+        assertEquals(keyFrames + keyFramesForIt + 1, encoder.keyFrames);
     }
 
     @ParameterizedTest
@@ -254,7 +269,7 @@ class LayerSelectionTest extends MovingRoom {
     }
 
     @ParameterizedTest
-    @CsvSource({"VP8,L1T3,8,1", "VP8,L1T3,0,0", "VP9,L2T3,0,0", "AV1,L1T3,15,1"})
+    @CsvSource({"VP8,L1T3,8,1", "VP8,L1T3,0,0", "VP9,L2T3,0,0", "VP9,L2T3_KEY,0,1", "AV1,L1T3,15,1"})
     void shouldGoOnAfterAMigration(Codec of, String mode, int maxFrameRate, int keyFramesForIt) throws IOException {
         send(of, mode);
         encoder.kbps = 200;
