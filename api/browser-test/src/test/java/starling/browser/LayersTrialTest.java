@@ -54,7 +54,8 @@ class LayersTrialTest {
     private static Participant.Join sending(Stage stage, String channel, String codecAndMode) {
         String[] words = codecAndMode.split(" ", -1);
         String mode = words[0].equals("H264") // the node offers it no mode on Linux
-                ? "\"simulcast\":true,\"simulcast_encodings\":[{\"rid\":\"r0\",\"scalabilityMode\":\"" + words[1] + "\"}]"
+                ? "\"simulcast\":true,\"simulcast_encodings\":[{\"rid\":\"r0\",\"active\":true,\"scaleResolutionDownBy\":1,"
+                        + "\"scalabilityMode\":\"" + words[1] + "\"},{\"rid\":\"r1\",\"active\":false,\"scaleResolutionDownBy\":1}]"
                 : "\"starling_scalability_mode\":\"" + words[1] + "\"";
         return Participant.options("sendonly", channel, stage.spread().signalingUrl(1)).codec(words[0])
                 .authMetadata("{\"allowed\":true," + mode + "}");
@@ -91,13 +92,10 @@ class LayersTrialTest {
         Watch atWeak = new Watch(weak, sender);
 
         relay.carry(LossyRelay.Direction.DOWN, WEAK_KBPS);
-        System.out.println("@@ T " + System.currentTimeMillis() % 1000000); // DEBUG
         List<Integer> pauses = new ArrayList<>();
         for (int second = 0; second < SECONDS; second++) {
-            JsonNode r = weak.watch(2).join().get(1);
+            weak.watch(2).join();
             pauses.add(weak.takePauses().get("video").intValue());
-            JsonNode v = Participant.inbound(r, sender, "video"); // DEBUG
-            System.out.println("@@   " + pauses.get(second) + " f" + v.get("framesDecoded") + " w" + v.get("frameWidth") + " lost" + v.get("packetsLost") + " pli" + v.get("pliCount") + " key" + v.get("keyFramesDecoded") + " " + stage.spread().node(1).operation("Sora_20170529.GetStatsConnection", "{\"channel_id\":\"" + channel + "\",\"connection_id\":\"" + weak.connectionId() + "\"}").path("downlink").toString().replaceAll("\"sender_connection_id\":\"\\w+\",|\"rtc_stats\":\\{[^}]*}|\"", "")); // DEBUG
         }
 
         JsonNode weakReport = weak.report();
@@ -126,7 +124,7 @@ class LayersTrialTest {
         Participant viewer = stage.participant().join(receiving(stage, channel));
         List<String> videos = List.of("VP8 L1T3", "VP9 L1T3", "AV1 L1T3", "H264 L1T3").stream().filter(LayersTrialTest::isPicked).toList();
         List<Participant> senders = videos.stream().map(video -> stage.participant()
-                .join(sending(stage, channel, video).audio(false).bitRate(800).noise(160, 96, 30))).toList();
+                .join(sending(stage, channel, video).audio(false).bitRate(800).noise(320, 180, 30))).toList();
         senders.forEach(sender -> viewer.untilSees(sender, 90, LIMIT));
         List<Watch> watches = senders.stream().map(sender -> new Watch(viewer, sender)).toList();
 

@@ -137,6 +137,11 @@ public final class TrackShare {
         return limitKbps;
     }
 
+    /** What the sender is asked to stay within: less while layers are dropped, so that all of them fit again although encoders overshoot. */
+    public int senderLimitKbps() {
+        return hasLayers() && isReduced() ? limitKbps * NEARLY_PERCENT / 100 : limitKbps;
+    }
+
     public void limit(int kbitsPerSecond) {
         limitKbps = kbitsPerSecond;
     }

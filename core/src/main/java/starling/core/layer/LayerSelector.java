@@ -117,9 +117,13 @@ public final class LayerSelector {
         return edits(selection, packet.layer);
     }
 
+    private void watchPrediction(PacketBuffer packet) {
+        interLayer |= !inKeyFrame && !PacketLayer.isUnusedAbove(packet.layer);
+    }
+
     private void watchSpatialLayers(PacketBuffer packet) {
         int spatial = PacketLayer.spatial(packet.layer);
-        interLayer |= !inKeyFrame && !PacketLayer.isUnusedAbove(packet.layer);
+        watchPrediction(packet);
         if (spatial > spatial()) {
             needsKeyFrame |= spatial <= target.spatial();
         } else if (spatial >= lowest(selection)) {
@@ -158,6 +162,7 @@ public final class LayerSelector {
         if (inKeyFrame) {
             onKeyFrame();
         }
+        watchPrediction(packet);
         int lowest = interLayer ? 0 : highestSpatial;
         int spatial = inKeyFrame ? target.spatial() : Math.max(lowest, Math.min(spatial(), target.spatial()));
         needsKeyFrame |= spatial > target.spatial();

@@ -185,7 +185,7 @@ public final class RelayLoop implements SourceTable.Origin {
         Source source = upstream.source();
         SentEncodings encodings = RelayBody.encodings(flags);
         if (encodings.count() > 0) {
-            source.onEncodings(encodings, nowNanos);
+            source.news().onEncodings(encodings, nowNanos);
         }
         if ((flags & RelayBody.PICTURES_KEPT) != 0) {
             source.keepPictures();

@@ -120,7 +120,7 @@ final class RelayUpstream implements Upstream, TimerWheel.Expiry {
         for (int i = 0; i < kbps.length; i++) {
             kbps[i] = RelayBody.rate(b, body, i);
         }
-        source.onRates(kbps);
+        source.news().onRates(kbps);
     }
 
     /** Whether something of that generation is to be taken; a newer one is a sender that has started anew. */

@@ -51,13 +51,13 @@ final class LoopUpstream implements Upstream, LoopRing.Addressee {
 
     void onEncodings(SentEncodings encodings) {
         if (!ended) {
-            source.onEncodings(encodings, tools.nowNanos());
+            source.news().onEncodings(encodings, tools.nowNanos());
         }
     }
 
     void onRates(int[] kbps) {
         if (!ended) {
-            source.onRates(kbps);
+            source.news().onRates(kbps);
         }
     }
 

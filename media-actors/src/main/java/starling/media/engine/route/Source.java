@@ -28,7 +28,7 @@ public final class Source {
     private final ReceiverFeedback combiner;
     /** Null for sound. */
     private final KeyFrameSupply keyFrames;
-    private final Subscribers subscribers = new Subscribers();
+    private final Subscribers subscribers;
     private final PacketBatch batch;
     private final SentPackets store;
     /** Null until a receiver of this audio needs redundancy. */
@@ -45,7 +45,6 @@ public final class Source {
     /** When the latest batch began. */
     private long batchNanos = Long.MIN_VALUE;
     private @Nullable Upstream upstream;
-    private SenderClock clock;
     /** What {@link #onFeedback} told the upstream last. */
     private int feedback;
 
@@ -58,6 +57,7 @@ public final class Source {
         this.combiner = combiner;
         boolean video = key.kind() == MediaKind.VIDEO;
         this.store = new SentPackets(tools, memory, key.connection());
+        this.subscribers = new Subscribers(encoding, news);
         this.batch = new PacketBatch(subscribers, store, tools, video);
         this.keyFrames = video ? new KeyFrameSupply(this, tools, store) : null;
         this.generation = tools.random().nextInt(1 << 16);
@@ -118,12 +118,7 @@ public final class Source {
         boolean first = !hasReceivers();
         subscribers.add(receiver);
         watched(first);
-        if (clock != null) {
-            receiver.onClock(encoding, clock);
-        }
-        if (encodings().count() > 0) {
-            receiver.onEncodings(encodings(), tools.nowNanos());
-        }
+        subscribers.bringUpToDate(receiver, tools.nowNanos());
     }
 
     private void watched(boolean first) {
@@ -169,13 +164,7 @@ public final class Source {
             sink.goBack(store, highestSequence, tools);
         }
         watched(first);
-        if (clock != null) {
-            sink.onClock(clock);
-        }
-        if (encodings().count() > 0) {
-            sink.onEncodings(encodings());
-            sink.onRates(news.kbps());
-        }
+        subscribers.bringUpToDate(sink);
         if (keepsPictures()) {
             sink.onPicturesKept();
         }
@@ -256,12 +245,13 @@ public final class Source {
 
     /** When the latest packet or sender report came; {@link Long#MIN_VALUE} before the first. */
     public long heardNanos() {
+        SenderClock clock = clock();
         return clock == null ? batchNanos : Math.max(batchNanos, clock.arrivalNanos());
     }
 
     /** Null if it is not known yet. */
-    public SenderClock clock() {
-        return clock;
+    public @Nullable SenderClock clock() {
+        return subscribers.clock();
     }
 
     /**
@@ -327,41 +317,30 @@ public final class Source {
         return encodings().count() == 0 || encodings().isSent(encoding);
     }
 
+    /** What is known of its track as a whole. */
+    public TrackNews news() {
+        return news;
+    }
+
     /** Which encodings of the track are sent at present. */
     public SentEncodings encodings() {
         return news.encodings();
-    }
-
-    /** The sender, wherever it is, sends these encodings of the track from now on. */
-    public void onEncodings(SentEncodings told, long nowNanos) {
-        news.onEncodings(told, nowNanos);
     }
 
     void tellEncodings(long nowNanos) {
         if (keyFrames != null && !isSent()) {
             keyFrames.onStopped(nowNanos);
         }
-        subscribers.onEncodings(encodings(), nowNanos);
-    }
-
-    /** The sender, wherever it is, spends so much on each encoding of the track; told about once a second. */
-    public void onRates(int[] kbps) {
-        news.onRates(kbps);
+        subscribers.onEncodings(nowNanos);
     }
 
     void tellRates() {
-        subscribers.onRates(news.kbps());
-    }
-
-    /** What an encoding of the track takes, or took when it was sent last, kbit/s; 0 = unknown. */
-    public int kbps(int of) {
-        return news.kbps()[of];
+        subscribers.onRates();
     }
 
     /** From a sender report of the sender. */
     public void onClock(SenderClock told) {
-        clock = told;
-        subscribers.onClock(encoding, told);
+        subscribers.onClock(told);
     }
 
     /** The sender goes on with another SSRC and numbering, and is asked for a key frame. */
@@ -376,14 +355,13 @@ public final class Source {
     /** What follows has another numbering. Sinks see it by its generation. */
     public void renumber(long nowNanos) {
         batch.flush(nowNanos);
-        clock = null;
         store.clear();
         highestSequence = -1;
         seam = null;
         layerReader.reset();
         layers.reset();
         generation = generation + 1 & 0xFFFF;
-        subscribers.onRestarted(encoding);
+        subscribers.onRestarted();
     }
 
     void close(long nowNanos) {

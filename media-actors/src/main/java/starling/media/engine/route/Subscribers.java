@@ -1,6 +1,7 @@
 package starling.media.engine.route;
 
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 import starling.core.media.SentEncodings;
 import starling.media.engine.loop.LoopTools;
 
@@ -12,8 +13,42 @@ final class Subscribers {
     private static final Receiver[] NO_RECEIVERS = {};
     private static final Sink[] NO_SINKS = {};
 
+    private final int encoding;
+    private final TrackNews news;
+    private @Nullable SenderClock clock;
     private Receiver[] receivers = NO_RECEIVERS;
     private Sink[] sinks = NO_SINKS;
+
+    Subscribers(int encoding, TrackNews news) {
+        this.encoding = encoding;
+        this.news = news;
+    }
+
+    /** Null if it is not known yet. */
+    @Nullable
+    SenderClock clock() {
+        return clock;
+    }
+
+    /** Notifies a new receiver of what the others know. */
+    void bringUpToDate(Receiver receiver, long nowNanos) {
+        if (clock != null) {
+            receiver.onClock(encoding, clock);
+        }
+        if (news.encodings().count() > 0) {
+            receiver.onEncodings(news.encodings(), nowNanos);
+        }
+    }
+
+    void bringUpToDate(Sink sink) {
+        if (clock != null) {
+            sink.onClock(clock);
+        }
+        if (news.encodings().count() > 0) {
+            sink.onEncodings(news.encodings());
+            sink.onRates(news.kbps());
+        }
+    }
 
     Receiver[] receivers() {
         return receivers;
@@ -50,16 +85,18 @@ final class Subscribers {
         return Arrays.stream(sinks).anyMatch(Sink::asksAgain);
     }
 
-    void onClock(int encoding, SenderClock clock) {
+    void onClock(SenderClock reported) {
+        clock = reported;
         for (Receiver receiver : receivers) {
-            receiver.onClock(encoding, clock);
+            receiver.onClock(encoding, reported);
         }
         for (Sink sink : sinks) {
-            sink.onClock(clock);
+            sink.onClock(reported);
         }
     }
 
-    void onEncodings(SentEncodings encodings, long nowNanos) {
+    void onEncodings(long nowNanos) {
+        SentEncodings encodings = news.encodings();
         for (Receiver receiver : receivers) {
             receiver.onEncodings(encodings, nowNanos);
         }
@@ -68,9 +105,9 @@ final class Subscribers {
         }
     }
 
-    void onRates(int[] kbps) {
+    void onRates() {
         for (Sink sink : sinks) {
-            sink.onRates(kbps);
+            sink.onRates(news.kbps());
         }
     }
 
@@ -99,7 +136,8 @@ final class Subscribers {
         }
     }
 
-    void onRestarted(int encoding) {
+    void onRestarted() {
+        clock = null;
         for (Sink sink : sinks) {
             sink.comesAfter(-1);
         }

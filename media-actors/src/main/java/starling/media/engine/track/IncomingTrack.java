@@ -279,12 +279,12 @@ final class IncomingTrack {
             rates.onBytes(i, encodings[i].stream() == null ? 0 : encodings[i].stream().counters().bytes());
         }
         if (isVideo()) {
-            encodings[0].source().onRates(rates.kbps());
+            encodings[0].source().news().onRates(rates.kbps());
         }
     }
 
     private void tellEncodings(SentEncodings sent, long nowNanos) {
-        encodings[0].source().onEncodings(sent, nowNanos);
+        encodings[0].source().news().onEncodings(sent, nowNanos);
     }
 
     /** Somebody needs a key frame of one encoding. */

@@ -169,7 +169,7 @@ final class OutgoingTrack implements TrackSubscription.Owner {
         Source any = subscription.source(); // each knows the rates of all encodings of its track
         for (int size = 0; share != null && any != null && size < SourceKey.ENCODINGS; size++) {
             for (int temporal = 0; temporal < PacketLayer.COUNT; temporal++) {
-                share.measured(size, temporal, sizes.kbps(size, temporal, any.kbps(size)));
+                share.measured(size, temporal, sizes.kbps(size, temporal, any.news().kbps(size)));
             }
         }
     }
@@ -193,7 +193,7 @@ final class OutgoingTrack implements TrackSubscription.Owner {
     /** Its share of the bandwidth may have changed. */
     void review(long nowNanos) {
         if (share != null) {
-            feedback(share.limitKbps());
+            feedback(share.senderLimitKbps());
         }
         int possible = possible();
         if (possible != NONE) {
@@ -337,7 +337,7 @@ final class OutgoingTrack implements TrackSubscription.Owner {
         int temporalLayers = Math.min(sender.selector().temporal() + 1, sizes.layers().temporalLayers());
         int temporal = temporalLayers == sizes.layers().temporalLayers() ? PacketLayer.TOP : temporalLayers - 1;
         Source source = subscription.source();
-        int kbps = size == NONE || source == null || isSilent() ? 0 : sizes.kbps(size, temporal, source.kbps(size));
+        int kbps = size == NONE || source == null || isSilent() ? 0 : sizes.kbps(size, temporal, source.news().kbps(size));
         return new ReceivedVideo(track.source().connection(), ssrc(), sizes.sent().count() > 1, asked, size, reason(), kbps,
                 pictures.switches(), size != NONE && sizes.layers().temporalLayers() > 1 ? temporalLayers : 0);
     }

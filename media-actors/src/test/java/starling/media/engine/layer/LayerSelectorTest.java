@@ -121,7 +121,9 @@ class LayerSelectorTest {
         PacketBuffer packet = frame().get(0);
         packet.bytes[packet.offset + RtpHeader.FIXED_SIZE + 3] = (byte) 0xFF;
 
-        assertEquals(PacketLayer.of(TOP, TOP, 0, false), reader.read(codec, packet));
+        int layer = reader.read(codec, packet);
+
+        assertEquals(List.of(TOP, TOP, 0), List.of(PacketLayer.spatial(layer), PacketLayer.temporal(layer), PacketLayer.switchTo(layer)));
     }
 
     @Test

@@ -185,7 +185,7 @@ class LayerSelectionTest extends MovingRoom {
         send(of, mode);
         encoder.kbps = 200;
         SimulatedClient viewer = watch(b.node.join(false));
-        play(16);
+        play(48);
         int keyFrames = encoder.keyFrames;
 
         want(viewer, 1, 15);
