@@ -42,6 +42,8 @@ class ChoiceOperationTest {
             "'others':{'audio':'no'} | InvalidChoice | others.audio: a wrong type or value (expected: true or false)",
             "'others':{'rid':'none'} | InvalidChoice | for no picture, video: false",
             "'others':{'priority':101} | InvalidChoice | from -100 to 100",
+            "'others':{'max_frame_rate':0} | InvalidChoice | from 1 to 240; leave it out for the full frame rate",
+            "'others':{'max_frame_rate':'15'} | InvalidChoice | others.max_frame_rate",
             "'others':{'priority':1.5} | InvalidChoice | others.priority",
             "'others':{'priority':'1'} | InvalidChoice | others.priority",
             "'senders':['anna'] | InvalidChoice | senders[0]: no object",

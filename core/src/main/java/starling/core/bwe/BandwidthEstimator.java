@@ -147,6 +147,11 @@ public final class BandwidthEstimator {
         return measured.isQueueing(micros(nowNanos));
     }
 
+    /** From now on even the first probe waits until the delay is normal: during a probe, congestion is not noticed. */
+    public void probeOnlyWhenCalm() {
+        plan.waitForCalm();
+    }
+
     /** The probe for which packets are to be sent now; 0 = none. */
     public int probe() {
         return probeBytes > 0 ? probing : 0;

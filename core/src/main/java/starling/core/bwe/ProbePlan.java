@@ -78,6 +78,11 @@ final class ProbePlan {
         started = false;
     }
 
+    /** The first probe, too, is to wait for calm. */
+    void waitForCalm() {
+        started = true;
+    }
+
     /**
      * Begins and gives up probes.
      *
@@ -121,7 +126,6 @@ final class ProbePlan {
      */
     double onReport(long number, boolean strained, long now) {
         ready |= number >= first;
-        started |= ready && strained; // the first probe does not wait for calm, and would hide the congestion
         if (!isActive() || !probe.isReported(number)) {
             return 0;
         }

@@ -29,6 +29,28 @@ class LineAllocationTest {
         return tracks.stream().map(TrackShare::given).toList();
     }
 
+    /** "size/temporal layer" of a simulcast track with temporal layers after an allocation. */
+    private static String layered(TrackShare share, int targetKbps, boolean congested, int second) {
+        share.layers(false, 3, 2);
+        share.want(2, new SentEncodings(3, 0b111));
+        new LineAllocation(false).allocate(List.of(share), targetKbps, 0, congested, second * 1_000_000_000L);
+        return share.given() + "/" + share.givenTemporal();
+    }
+
+    /** The sizes take 150, 500 and 1500 kbit/s, and their lower temporal layers 50 and 70 % of that. */
+    @Test
+    void shouldLowerTheFrameRateBeforeTheSizeButNotGrowForTheBaseLayerAlone() {
+        TrackShare share = new TrackShare();
+
+        assertEquals("1/2", layered(share, 700, false, 0));
+        assertEquals("1/1", layered(share, 400, true, 20));
+        assertEquals("1/0", layered(share, 300, true, 40));
+        assertEquals("0/2", layered(share, 200, true, 60));
+        assertEquals("0/0", layered(share, 50, true, 80));
+        assertEquals("0/2", layered(share, 300, false, 100));
+        assertEquals("1/1", layered(share, 420, false, 120));
+    }
+
     @Test
     void shouldGiveWhatFitsAndNoMoreThanIsWanted() {
         track(2);

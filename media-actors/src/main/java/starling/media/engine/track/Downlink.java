@@ -213,6 +213,9 @@ final class Downlink {
                 track.review(nowNanos);
             }
         }
+        if (layered && limited) {
+            estimator.probeOnlyWhenCalm();
+        }
         long taken = allocation.takenKbps();
         long next = allocation.nextKbps();
         long all = allocation.wantedKbps();
