@@ -159,13 +159,13 @@ function grain(width, height, fps) {
 
 // Somebody draws, until told to stop.
 let drawing = 0;
-function board(width, height) {
+function board(width, height, fps, strokes = 5) {
   const canvas = Object.assign(document.createElement('canvas'), { width, height });
   const context = canvas.getContext('2d', { alpha: false });
   drawing = setInterval(() => {
     context.fillStyle = `hsl(${Math.random() * 360} 60% 50%)`;
     context.fillRect(Math.random() * width, Math.random() * height, 20, 20);
-  }, 200);
+  }, 1000 / strokes);
   return canvas.captureStream().getVideoTracks()[0];
 }
 
@@ -235,7 +235,7 @@ async function speak({ milliseconds }) {
   volume.gain.setValueAtTime(0, audio.currentTime);
 }
 
-async function source({ audio, video, picture, width, height, fps, speaks }) {
+async function source({ audio, video, picture, width, height, fps, strokes, speaks }) {
   if (speaks) {
     const stream = await source({ audio: false, video, picture, width, height, fps });
     stream.addTrack(voice());
@@ -249,7 +249,7 @@ async function source({ audio, video, picture, width, height, fps, speaks }) {
     ? await navigator.mediaDevices.getUserMedia({ audio, video: video && !paint && { width, height, frameRate: fps } })
     : new MediaStream();
   if (paint) {
-    stream.addTrack(paint(width, height, fps));
+    stream.addTrack(paint(width, height, fps, strokes));
   }
   return stream;
 }

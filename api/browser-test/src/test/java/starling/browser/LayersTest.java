@@ -23,20 +23,21 @@ class LayersTest {
                 .join(Participant.options("recvonly", channel, stage.spread().signalingUrl(1)).authMetadata(CHOOSER));
         Participant sender = stage.participant()
                 .join(Participant.options("sendonly", channel, stage.spread().signalingUrl(2)).codec("VP9").audio(false).bitRate(1_000)
-                        .board(640, 360).authMetadata("{\"allowed\":true,\"starling_scalability_mode\":\"L2T3\"}"));
-        viewer.untilShows(sender, 640, 360, LIMIT);
+                        .board(480, 272, 15).authMetadata("{\"allowed\":true,\"starling_scalability_mode\":\"L2T3\"}"));
+        viewer.untilShows(sender, 480, 272, LIMIT);
+        viewer.untilSees(sender, 20, LIMIT); // by then the node has measured the frame rates
 
         ObjectNode choice = Driver.parameters();
         choice.putObject("others").put("rid", "r0").put("max_frame_rate", 1);
         assertEquals(1, viewer.call("starling/Choose", choice).at("/result/others/max_frame_rate").intValue());
-        int decoded = Participant.inbound(viewer.untilShows(sender, 320, 180, LIMIT), sender, "video").get("framesDecoded").intValue();
+        int decoded = Participant.inbound(viewer.untilShows(sender, 240, 136, LIMIT), sender, "video").get("framesDecoded").intValue();
         int sent = framesMade(sender);
-        viewer.untilSees(sender, decoded + 4, LIMIT);
+        viewer.untilSees(sender, decoded + 8, LIMIT);
         int made = framesMade(sender) - sent;
-        assertTrue(made >= 8, "4 frames shown of " + made);
+        assertTrue(made >= 16, "8 frames shown of " + made);
 
         viewer.call("starling/Choose", Driver.parameters());
-        viewer.untilShows(sender, 640, 360, LIMIT);
+        viewer.untilShows(sender, 480, 272, LIMIT);
     }
 
     private static int framesMade(Participant sender) {

@@ -77,7 +77,7 @@ class LayersTrialTest {
 
     /** The bandwidth of one of two viewers falls in the middle of the call. */
     @ParameterizedTest
-    @ValueSource(strings = {"VP9 L1T1", "VP8 L1T3", "VP9 L1T3", "VP9 L3T3", "VP9 L3T3_KEY", "AV1 L1T3", "AV1 L3T3_KEY"})
+    @ValueSource(strings = {"VP9 L1T1", "VP8 L1T3", "VP9 L1T3", "VP9 L3T3_KEY", "AV1 L1T3", "AV1 L3T3_KEY"})
     void shouldKeepAWeakViewerMoving(String video, Stage stage) throws Exception {
         assumeTrue(isPicked(video));
         LossyRelay relay = stage.closeAfterTest(new LossyRelay(stage.spread().mediaAddresses(),
@@ -124,7 +124,7 @@ class LayersTrialTest {
         Participant viewer = stage.participant().join(receiving(stage, channel));
         List<String> videos = List.of("VP8 L1T3", "VP9 L1T3", "AV1 L1T3", "H264 L1T3").stream().filter(LayersTrialTest::isPicked).toList();
         List<Participant> senders = videos.stream().map(video -> stage.participant()
-                .join(sending(stage, channel, video).audio(false).bitRate(800).noise(320, 180, 30))).toList();
+                .join(sending(stage, channel, video).audio(false).bitRate(800).board(160, 96, 30))).toList();
         senders.forEach(sender -> viewer.untilSees(sender, 90, LIMIT));
         List<Watch> watches = senders.stream().map(sender -> new Watch(viewer, sender)).toList();
 

@@ -65,6 +65,12 @@ final class Participant implements AutoCloseable {
             return this;
         }
 
+        /** The same with so many strokes, and so frames, a second. */
+        Join board(int width, int height, int strokes) {
+            options.put("strokes", strokes);
+            return board(width, height);
+        }
+
         /** {@code metadata} for the auth webhook, JSON text. */
         Join authMetadata(String json) {
             try {

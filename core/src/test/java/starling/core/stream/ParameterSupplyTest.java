@@ -183,7 +183,7 @@ class ParameterSupplyTest {
     @Test
     void shouldHaveNoNumberForWhatIsFarTooLate() {
         receive(65_600, 0, KEY);
-        for (int i = 0; i < 40; i++) {
+        for (int i = 0; i < SequenceMap.SEGMENTS + 8; i++) {
             receive(65_602 + i, 3 * i + 3, KEY);
         }
 
