@@ -35,8 +35,8 @@ import starling.core.srtp.SrtpSender;
 import starling.core.stream.SendStream;
 
 /**
- * One VP8 packet that is sent to one of {@value #RECEIVERS} receivers: layer selection, copy and encryption, without the kernel. The cost of
- * dropped packets is charged to those that are sent.
+ * One VP8 packet that is sent to one of {@value #RECEIVERS} receivers: layer selection, copy and encryption, without the kernel. The cost
+ * of dropped packets is charged to those that are sent.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)

@@ -7,8 +7,9 @@ import starling.core.media.SentEncodings;
 import starling.core.media.SourceKey;
 
 /**
- * One track's share of a receiver's bandwidth: what is sent of it, what the receiver wants, and what it gets. A size is a simulcast encoding or
- * a spatial layer. The allocation moves in steps, {@code 3 * size + temporal layer}; -1 is nothing. Belongs to one event loop.
+ * One track's share of a receiver's bandwidth: what is sent of it, what the receiver wants, and what it gets. A size is a simulcast
+ * encoding or a spatial layer. The allocation moves in steps, {@code 3 * size + temporal layer}; -1 is nothing. Belongs to one event
+ * loop.
  */
 public final class TrackShare {
     static final int STEPS = SourceKey.ENCODINGS * COUNT;
@@ -137,7 +138,9 @@ public final class TrackShare {
         return limitKbps;
     }
 
-    /** What the sender is asked to stay within: less while layers are dropped, so that all of them fit again although encoders overshoot. */
+    /**
+     * What the sender is asked to stay within: less while layers are dropped, so that all of them fit again although encoders overshoot.
+     */
     public int senderLimitKbps() {
         return hasLayers() && isReduced() ? limitKbps * NEARLY_PERCENT / 100 : limitKbps;
     }
@@ -165,8 +168,8 @@ public final class TrackShare {
     }
 
     /**
-     * The next step. The base temporal layer alone is no reason to change the size: it is a step only of the smallest size, and of the present
-     * one, where it saves the key frames of a way down and back.
+     * The next step. The base temporal layer alone is no reason to change the size: it is a step only of the smallest size, and of the
+     * present one, where it saves the key frames of a way down and back.
      */
     int above(int step) {
         int next = step + 1;
@@ -204,8 +207,8 @@ public final class TrackShare {
     }
 
     /**
-     * Whether a step needs no spare room: the receiver has it already, or it only adds temporal layers of a sender that has come down to this
-     * receiver's limit. Such a sender fills the limit, so there would never be room to spare.
+     * Whether a step needs no spare room: the receiver has it already, or it only adds temporal layers of a sender that has come down to
+     * this receiver's limit. Such a sender fills the limit, so there would never be room to spare.
      */
     boolean keeps(int step) {
         return step <= given || step / COUNT == given() && (spatial || hasOneSize())

@@ -8,8 +8,8 @@ import starling.core.rtp.RtpExtensions;
 import starling.core.rtp.RtpHeader;
 
 /**
- * Reads the {@link PacketLayer} of the packets of one encoding: from the payload descriptor of VP8 and VP9, and from the dependency descriptor
- * of the other codecs. Not thread safe.
+ * Reads the {@link PacketLayer} of the packets of one encoding: from the payload descriptor of VP8 and VP9, and from the dependency
+ * descriptor of the other codecs. Not thread safe.
  */
 public final class LayerReader {
     /** Null until a key frame has carried a structure. */

@@ -37,8 +37,8 @@ public final class PacketLayer {
     }
 
     /**
-     * The highest temporal layer that a receiver can decode from this frame on, if it has had the layer of this frame so far. If that is the
-     * frame's own layer, the one below is enough. 0: the frame is no switch point.
+     * The highest temporal layer that a receiver can decode from this frame on, if it has had the layer of this frame so far. If that is
+     * the frame's own layer, the one below is enough. 0: the frame is no switch point.
      */
     public static int switchTo(int layer) {
         return layer >> SWITCH_SHIFT & MASK;

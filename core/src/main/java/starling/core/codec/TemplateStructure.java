@@ -3,8 +3,8 @@ package starling.core.codec;
 import java.util.Arrays;
 
 /**
- * The template dependency structure of a dependency descriptor (RTP Payload Format For AV1, A.8.2). A key frame carries it, and the packets
- * that follow name their layer by one of its templates. Only the layers and the decode target indications are read.
+ * The template dependency structure of a dependency descriptor (RTP Payload Format For AV1, A.8.2). A key frame carries it, and the
+ * packets that follow name their layer by one of its templates. Only the layers and the decode target indications are read.
  */
 final class TemplateStructure {
     private static final int MAX_TEMPLATES = 64;

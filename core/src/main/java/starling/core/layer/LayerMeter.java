@@ -9,8 +9,8 @@ import starling.core.codec.PacketLayer;
 import starling.core.rtp.RtpHeader;
 
 /**
- * Measures which layers one encoding has, and their bit rates and frame rates. An interval runs from one frame of the base layer to another, by
- * RTP time, so that neither the pattern of the layers nor network jitter shows in the result. Key frames are not counted.
+ * Measures which layers one encoding has, and their bit rates and frame rates. An interval runs from one frame of the base layer to
+ * another, by RTP time, so that neither the pattern of the layers nor network jitter shows in the result. Key frames are not counted.
  */
 public final class LayerMeter {
     private static final int CLOCK_RATE = 90_000;

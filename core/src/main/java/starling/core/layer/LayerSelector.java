@@ -8,13 +8,13 @@ import starling.core.codec.PacketLayer;
 import starling.core.rtp.RtpHeader;
 
 /**
- * Selects the packets of a track that one receiver gets, for all codecs. It moves towards a {@link LayerTarget} only where a decoder can follow:
- * down at the start of any frame, to a higher temporal layer at a switch point, and to a higher spatial layer or another encoding at a key
- * frame. A frame here is all spatial layers with one timestamp.
+ * Selects the packets of a track that one receiver gets, for all codecs. It moves towards a {@link LayerTarget} only where a decoder can
+ * follow: down at the start of any frame, to a higher temporal layer at a switch point, and to a higher spatial layer or another encoding
+ * at a key frame. A frame here is all spatial layers with one timestamp.
  *
- * <p>Lower spatial layers are forwarded too, so that a step down needs no key frame. The exception is VP9 in the {@code _KEY} modes: Chromium's
- * encoder may skip the top layer of a frame and then sets no marker, and a decoder that gets the lower layer of such a frame stops. There the
- * lower layers are dropped between key frames, and a step down needs a key frame. Belongs to one event loop.
+ * <p>Lower spatial layers are forwarded too, so that a step down needs no key frame. The exception is VP9 in the {@code _KEY} modes:
+ * Chromium's encoder may skip the top layer of a frame and then sets no marker, and a decoder that gets the lower layer of such a frame
+ * stops. There the lower layers are dropped between key frames, and a step down needs a key frame. Belongs to one event loop.
  */
 public final class LayerSelector {
     /** Returned in place of {@link PacketEdits} for a packet that the receiver does not get. */

@@ -1,8 +1,8 @@
 package starling.core.layer;
 
 /**
- * The latest changes of a receiver's selection. A late packet is treated like the rest of its frame, and a retransmission has the same bytes as
- * the first transmission: SRTP must never protect two different packets under one index.
+ * The latest changes of a receiver's selection. A late packet is treated like the rest of its frame, and a retransmission has the same
+ * bytes as the first transmission: SRTP must never protect two different packets under one index.
  */
 final class SelectionHistory {
     static final int FORGOTTEN = -1;

@@ -4,8 +4,8 @@ import starling.core.codec.PacketLayer;
 import starling.core.media.SentEncodings;
 
 /**
- * The sizes of a track, which clients call r0, r1 and r2: its simulcast encodings, or its spatial layers if it is sent as one encoding that has
- * several. Belongs to one event loop.
+ * The sizes of a track, which clients call r0, r1 and r2: its simulcast encodings, or its spatial layers if it is sent as one encoding
+ * that has several. Belongs to one event loop.
  */
 public final class TrackSizes {
     private static final SentEncodings[] SPATIAL = {SentEncodings.SINGLE, new SentEncodings(2, 0b11), new SentEncodings(3, 0b111)};

@@ -9,8 +9,8 @@ import starling.core.rtp.RtpExtensions;
 import starling.core.rtp.RtpHeader;
 
 /**
- * Copies a source's packets into the form of one receiver: its SSRC, payload type and header extensions, and {@link PictureIds} that continue
- * across a change of the source and across dropped layers. Allocates nothing per packet.
+ * Copies a source's packets into the form of one receiver: its SSRC, payload type and header extensions, and {@link PictureIds} that
+ * continue across a change of the source and across dropped layers. Allocates nothing per packet.
  */
 final class PacketRewriter {
     private final long ssrc;

@@ -8,9 +8,9 @@ import starling.core.rtp.RtpHeader;
  * The last packets of one source in their forward form, for retransmission to anybody: one store per source however many
  * receivers there are. Belongs to one event loop.
  *
- * <p>Packets, each followed by the byte of its layer, are copied into blocks of 16 KB, which are given back when their last packet is older than one
- * second; the latest two stay, so that a slow source (a still screen) is repeated, too. Memory per source: the bytes of the last
- * second and at most three blocks more, and 16 bytes for each of its packets, rounded up to a power of two (twice that while the
+ * <p>Packets, each followed by the byte of its layer, are copied into blocks of 16 KB, which are given back when their last packet is
+ * older than one second; the latest two stay, so that a slow source (a still screen) is repeated, too. Memory per source: the bytes of
+ * the last second and at most three blocks more, and 16 bytes for each of its packets, rounded up to a power of two (twice that while the
  * rate changes).
  *
  * <p>Of a sender that makes key frames when it likes and not when it is asked, {@linkplain #keepPictures everything since the latest} can

@@ -6,8 +6,8 @@ import starling.core.media.SentEncodings;
 import starling.media.engine.loop.LoopTools;
 
 /**
- * The receivers and sinks of one source, and the notifications that all of them get. The arrays are replaced on each change, so a subscriber may
- * leave while they are walked. Used by the loop's thread alone.
+ * The receivers and sinks of one source, and the notifications that all of them get. The arrays are replaced on each change, so a
+ * subscriber may leave while they are walked. Used by the loop's thread alone.
  */
 final class Subscribers {
     private static final Receiver[] NO_RECEIVERS = {};

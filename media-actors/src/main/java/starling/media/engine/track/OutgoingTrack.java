@@ -88,8 +88,8 @@ final class OutgoingTrack implements TrackSubscription.Owner {
     }
 
     /**
-     * Sets the largest size that the receiver gets, as soon as its bandwidth allows. With {@link WantedEncodings#NONE} the track subscribes to
-     * nothing: it costs nothing per packet, and nothing is fetched for it alone.
+     * Sets the largest size that the receiver gets, as soon as its bandwidth allows. With {@link WantedEncodings#NONE} the track
+     * subscribes to nothing: it costs nothing per packet, and nothing is fetched for it alone.
      */
     void want(int size, long nowNanos) {
         if (size == asked) {
@@ -126,8 +126,8 @@ final class OutgoingTrack implements TrackSubscription.Owner {
     }
 
     /**
-     * Before {@link #want}, which is going to be told that size: continues in the middle of the video that another node has forwarded, if this
-     * node has it, too. Otherwise it begins with a key frame.
+     * Before {@link #want}, which is going to be told that size: continues in the middle of the video that another node has forwarded, if
+     * this node has it, too. Otherwise it begins with a key frame.
      */
     void resume(MediaState.Outgoing state, int size, long nowNanos) {
         if (state.encoding() == NONE || size == NONE || state.stream().place().isEmpty()) {

@@ -10,8 +10,8 @@ import starling.media.engine.route.Latecomer;
 import starling.media.engine.route.Source;
 
 /**
- * The video of one receiver that cannot leave at once: frames that wait for bandwidth, and the replay for a late joiner. It holds no packets,
- * only a position in the source's store. Used by the loop's thread alone.
+ * The video of one receiver that cannot leave at once: frames that wait for bandwidth, and the replay for a late joiner. It holds no
+ * packets, only a position in the source's store. Used by the loop's thread alone.
  */
 final class SendQueue {
     /** A frame that has waited for so long is sent only if it is of the base temporal layer. */

@@ -25,8 +25,8 @@ import starling.media.engine.way.Outbound;
 import starling.media.engine.way.SessionTools;
 
 /**
- * The way out of one track to one receiver: selects the layers, copies, numbers and protects packets, and repeats what got lost. What cannot leave
- * at once waits in a {@link SendQueue}. Used by the loop's thread alone.
+ * The way out of one track to one receiver: selects the layers, copies, numbers and protects packets, and repeats what got lost. What
+ * cannot leave at once waits in a {@link SendQueue}. Used by the loop's thread alone.
  */
 final class TrackSender {
     private static final int SEQUENCE_BOUND = 1 << 15;

@@ -21,9 +21,9 @@ import starling.media.engine.route.Source;
 import starling.media.engine.route.SourceTable;
 
 /**
- * Subscribes one receiver to the sources of a track, forwards one of them, and changes to the target encoding at a key frame. It subscribes to
- * the encoding that it forwards, to the target, and to the wanted one even while that is not sent: so the sender knows that somebody would watch
- * it. Used by the loop's thread alone.
+ * Subscribes one receiver to the sources of a track, forwards one of them, and changes to the target encoding at a key frame. It
+ * subscribes to the encoding that it forwards, to the target, and to the wanted one even while that is not sent: so the sender knows that
+ * somebody would watch it. Used by the loop's thread alone.
  */
 final class TrackSubscription extends Receiver {
     private static final int NONE = WantedEncodings.NONE;
@@ -39,7 +39,9 @@ final class TrackSubscription extends Receiver {
         /** The receiver gets another encoding or spatial layer than before, or its first. */
         void onSwitched();
 
-        /** Whether the target is certain enough for a replay from its last key frame: only the next key frame leads to another encoding. */
+        /**
+         * Whether the target is certain enough for a replay from its last key frame: only the next key frame leads to another encoding.
+         */
         boolean isTargetKnown();
     }
 

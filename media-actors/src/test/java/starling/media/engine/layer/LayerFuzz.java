@@ -12,8 +12,8 @@ import starling.core.media.Codec;
 import starling.core.rtp.RtpHeader;
 
 /**
- * For the fuzzer ({@code docs/testing.md}): a codec, then packets, each behind its length and a byte for target and key frame. Their layers are
- * read, measured and selected, and the selector must remember what it has decided.
+ * For the fuzzer ({@code docs/testing.md}): a codec, then packets, each behind its length and a byte for target and key frame. Their
+ * layers are read, measured and selected, and the selector must remember what it has decided.
  */
 public final class LayerFuzz {
     private static final List<Codec> CODECS = List.of(Codec.VP8, Codec.VP9, Codec.AV1, Codec.H264);

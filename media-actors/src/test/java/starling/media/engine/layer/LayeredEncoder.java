@@ -8,8 +8,9 @@ import starling.core.media.HeaderExtension;
 import starling.core.rtp.RtpHeader;
 
 /**
- * Makes the RTP packets of a sender with three temporal layers at 30 frames a second. Each packet ends with a {@link FrameStamp}. The pattern
- * is that of libvpx, eight frames long, in which only the first half has switch points. All numbers wrap within the first seconds.
+ * Makes the RTP packets of a sender with three temporal layers at 30 frames a second. Each packet ends with a {@link FrameStamp}. The
+ * pattern is that of libvpx, eight frames long, in which only the first half has switch points. All numbers wrap within the first
+ * seconds.
  */
 public final class LayeredEncoder {
     private static final int[] TEMPORAL = {0, 2, 1, 2, 0, 2, 1, 2};

@@ -13,7 +13,10 @@ import starling.core.codec.PictureIds;
 import starling.core.media.Codec;
 import starling.core.rtp.RtpHeader;
 
-/** Decodes what a receiver has got of a {@link LayeredEncoder}, by the true references of each frame, and lists what a browser would trip over. */
+/**
+ * Decodes what a receiver has got of a {@link LayeredEncoder}, by the true references of each frame, and lists what a browser would trip
+ * over.
+ */
 public final class ModelDecoder {
     /** The last packet of each frame that was shown, which tells its layers. */
     public final List<FrameStamp> shown = new ArrayList<>();
