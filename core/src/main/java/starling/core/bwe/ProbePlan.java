@@ -78,6 +78,11 @@ final class ProbePlan {
         started = false;
     }
 
+    /** The first probe, too, is to wait for calm. */
+    void waitForCalm() {
+        started = true;
+    }
+
     /**
      * Begins and gives up probes.
      *

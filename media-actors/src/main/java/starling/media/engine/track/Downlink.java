@@ -62,6 +62,8 @@ final class Downlink {
     private long heldUntilNanos;
     /** Since when some waited all the time; {@link #NEVER}: none does. */
     private long heldSinceNanos = NEVER;
+    /** Whether a track has layers. Dropping them needs no key frame, so it does not wait until congestion is certain. */
+    private boolean layered;
     private long reviewNanos;
     private long reviewedNanos;
     private long reviewedBps;
@@ -170,8 +172,11 @@ final class Downlink {
     }
 
     private boolean isTooMuch(long nowNanos) {
-        return estimator.isCongested(nowNanos)
-                || heldSinceNanos != NEVER && nowNanos - heldSinceNanos >= TOO_LARGE_NANOS;
+        return isCongested(nowNanos) || heldSinceNanos != NEVER && nowNanos - heldSinceNanos >= TOO_LARGE_NANOS;
+    }
+
+    private boolean isCongested(long nowNanos) {
+        return estimator.isCongested(nowNanos) || layered && estimator.isQueueing(nowNanos);
     }
 
     /** One packet of each track, so that none waits for another. */
@@ -184,10 +189,12 @@ final class Downlink {
 
     private void review(long nowNanos) {
         shares.clear();
+        layered = false;
         for (OutgoingTrack track : tracks.all()) {
             if (track.share() != null && track.isWanted()) {
                 track.measure();
                 shares.add(track.share());
+                layered |= track.share().hasLayers();
             }
         }
         shares.sort(BY_PRIORITY);
@@ -206,6 +213,9 @@ final class Downlink {
                 track.review(nowNanos);
             }
         }
+        if (layered && limited) {
+            estimator.probeOnlyWhenCalm();
+        }
         long taken = allocation.takenKbps();
         long next = allocation.nextKbps();
         long all = allocation.wantedKbps();
@@ -223,7 +233,7 @@ final class Downlink {
     private void limit(long nowNanos) {
         long taken = Math.max(1, allocation.takenKbps());
         long target = reviewedBps / 1_000;
-        boolean thin = estimator.isCongested(nowNanos) || limited && USED_PERCENT * target < 100 * taken;
+        boolean thin = isCongested(nowNanos) || limited && USED_PERCENT * target < 100 * taken;
         usedNanos = thin ? nowNanos : usedNanos;
         freeKbps = thin && !limited ? taken : freeKbps;
         limited = thin || limited && nowNanos - usedNanos < UNUSED_NANOS;
