@@ -40,7 +40,7 @@ public final class SendStream {
     private final SenderReports reports;
     private final SendCounters counters = new SendCounters();
     /**
-     * Numbers below this one were another node's, whose copy of a packet may have had other bytes. They leave here only as RTX: two packets
+     * Numbers below this one may have been sent with other bytes, as by another node. They leave here only as RTX: two packets
      * under one index break the cipher.
      */
     private long ownFrom;
@@ -229,6 +229,11 @@ public final class SendStream {
         RtpHeader.writeFixed(out, outOff, track.media().payloadType(), false, (int) outgoing, timeline.last(), ssrc);
         counters.packets++;
         return RtpHeader.FIXED_SIZE;
+    }
+
+    /** SRTP has refused a packet, as after a jump of the source's numbers. Sent again, it would reuse the index of another one. */
+    public void onRefused() {
+        ownFrom = sequence.firstOutgoing() + sequence.used();
     }
 
     /** The source was replaced: another SSRC, another numbering. Video waits for a key frame again. */

@@ -239,8 +239,8 @@ final class TrackSender {
             int number = line.estimator().onSent(length + TransportNumber.SIZE, probe, nowNanos);
             TransportNumber.insert(tools.scratch(), PacketBuffer.HEADROOM, number);
             out.sendNumberedRtp(context, length + TransportNumber.SIZE);
-        } else {
-            out.sendRtp(context, length);
+        } else if (!out.sendRtp(context, length)) {
+            stream.onRefused();
         }
     }
 

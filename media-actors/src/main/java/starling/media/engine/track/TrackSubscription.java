@@ -61,6 +61,7 @@ final class TrackSubscription extends Receiver {
     private int wanted = NONE;
     private SentEncodings sent = SentEncodings.UNKNOWN;
     private int feedback;
+    private long subscribedNanos;
     /** When to ask for a key frame of the target. */
     private long askNanos = Long.MAX_VALUE;
 
@@ -164,6 +165,7 @@ final class TrackSubscription extends Receiver {
             if (needs(i) && present == null) {
                 Source added = table.subscribe(new SourceKey(track.source(), i));
                 sources[i] = added;
+                subscribedNanos = tools.nowNanos();
                 added.codec(track.codec());
                 added.add(this);
             } else if (!needs(i) && present != null) {
@@ -256,7 +258,8 @@ final class TrackSubscription extends Receiver {
     /** Whether the track continues with this packet of another encoding than before. */
     private boolean switchesAt(PacketBuffer packet, long nowNanos) {
         int encoding = packet.encoding;
-        if (sources[encoding] == null) {
+        // The node may have delayed audio for its repair. What was said before the subscription is not for this receiver.
+        if (sources[encoding] == null || track.codec().kind() == MediaKind.AUDIO && packet.arrivalNanos < subscribedNanos) {
             return false;
         }
         if (current == NONE) {

@@ -109,10 +109,13 @@ public final class Outbound {
         return sentPackets + (path == null ? 0 : path.touch());
     }
 
-    public void sendRtp(SrtpSendContext context, int length) {
+    /** Returns false if SRTP has refused the packet, because its index is used. */
+    public boolean sendRtp(SrtpSendContext context, int length) {
         byte[] out = tools.scratch();
         attend(out, PacketBuffer.HEADROOM, length);
-        sendSrtp(out, PacketBuffer.HEADROOM, context.protect(out, PacketBuffer.HEADROOM, length));
+        int sealed = context.protect(out, PacketBuffer.HEADROOM, length);
+        sendSrtp(out, PacketBuffer.HEADROOM, sealed);
+        return sealed >= 0;
     }
 
     /** One that has a transport-wide number, so it begins earlier. */

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import starling.core.media.Codec;
 import starling.core.media.MediaKind;
 import starling.core.media.MediaOptions;
 import starling.core.media.TrackKey;
@@ -122,15 +123,20 @@ class AudioRepairTest extends MovingRoom {
         listener(a.node.join(false), true); // keeps the source's store filled
         Listener listener = listener(a.node.join(false), true);
         listener.loses = loss(20, 1, 4);
-        run(3_000);
+        speaker.loses = loss(10, 3, 7);
+        run(7_000);
+        assertTrue(counted(speaker.client, ConnectionCounter.AUDIO_UPLINK_DELAY_MS) > 0);
 
         for (int round = 0; round < 4; round++) {
             listener.client.session().orders().block(Set.of(new TrackKey(speaker.client.id, MediaKind.AUDIO)), a.node.nowNanos());
             int first = speaker.frames;
             run(250);
             int end = speaker.frames;
+            speaker.loses = NO_LOSS;
+            run(100); // for the retransmissions: to the node they are as new as any packet
             listener.client.session().orders().block(Set.of(), a.node.nowNanos());
-            run(1_000);
+            speaker.loses = loss(10, 3, round);
+            run(1_200);
             IntStream.range(0, 100).forEach(back -> nack(listener.client, listener.newestSequence - back));
             run(20);
 
@@ -193,6 +199,24 @@ class AudioRepairTest extends MovingRoom {
         run(1);
 
         assertEquals(100 + 100, listener.client.numbers().size());
+    }
+
+    /** The receiver's 16-bit number comes round to one that SRTP has used. */
+    @Test
+    void shouldNotRetransmitUnderAUsedIndexAfterASendersNumbersJump() {
+        Listener listener = listener(a.node.join(false), false);
+        habits.clear();
+        run(10);
+
+        for (int sequence : new int[]{100, 30_100, 60_100, 100 + 65_536 + 2}) {
+            boolean padding = sequence > 100 && sequence < 65_536;
+            speaker.client.sendMedia(Tracks.packet(Codec.OPUS, sequence, false, Tracks.SSRC, padding ? 12 : 84));
+            run(1);
+        }
+        nack(listener.client, RtpHeader.sequenceNumber(listener.client.media.getFirst(), 0));
+        run(1);
+
+        assertEquals(0, listener.retransmissions);
     }
 
     @Test
