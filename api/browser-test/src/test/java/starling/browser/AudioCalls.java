@@ -43,9 +43,11 @@ final class AudioCalls implements AutoCloseable {
         Path wav = Directories.module().resolve("target/speech.wav");
         // With the noise of a room in the pauses, as a microphone has.
         Process ffmpeg = new ProcessBuilder("ffmpeg", "-nostdin", "-loglevel", "error", "-y", "-f", "lavfi", "-i",
-                "flite=voice=slt:text='" + TEXT + "'", "-af", "aresample=48000,aeval=val(0)+0.002*(random(0)-0.5)", wav.toString())
+                "flite=voice=slt:text='" + TEXT + "'", "-af", "aresample=48000,aeval=val(0)+0.002*(random(0)-0.5)",
+                wav.toString())
                 .inheritIO().start();
-        assertTrue(ffmpeg.waitFor(1, TimeUnit.MINUTES) && ffmpeg.exitValue() == 0, "needs an ffmpeg with the flite filter, as Debian's");
+        assertTrue(ffmpeg.waitFor(1, TimeUnit.MINUTES) && ffmpeg.exitValue() == 0,
+                "needs an ffmpeg with the flite filter, as Debian's");
         call("speak", Driver.parameters().put("wav", Files.readAllBytes(wav)));
     }
 
@@ -53,7 +55,8 @@ final class AudioCalls implements AutoCloseable {
     void callThrough(NodeAddress node, Link link, String channel) throws IOException {
         LossyRelay relay = relay(link, IntStream.range(0, NodeAddress.MEDIA_LOOPS)
                 .mapToObj(loop -> new InetSocketAddress(node.host(), node.mediaPort() + loop)).toList());
-        ObjectNode argument = named(link).put("url", node.signalingUrl()).put("channel", channel).put("lossyLeg", link.leg());
+        ObjectNode argument = named(link).put("url", node.signalingUrl()).put("channel", channel).put("lossyLeg",
+                link.leg());
         relay.addresses().forEach(argument.putObject("turn")::put);
         call("callThroughNode", argument);
     }
@@ -72,7 +75,8 @@ final class AudioCalls implements AutoCloseable {
         JsonNode before = call("statsAfter", Driver.parameters().put("seconds", warmUpSeconds));
         JsonNode after = call("statsAfter", Driver.parameters().put("seconds", seconds));
         Map<Link, AudioFigures> figures = new LinkedHashMap<>();
-        relays.keySet().forEach(link -> figures.put(link, new AudioFigures(before.get(link.name()), after.get(link.name()))));
+        relays.keySet()
+                .forEach(link -> figures.put(link, new AudioFigures(before.get(link.name()), after.get(link.name()))));
         return figures;
     }
 

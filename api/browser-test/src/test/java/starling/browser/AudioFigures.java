@@ -11,7 +11,8 @@ record AudioFigures(JsonNode before, JsonNode after) {
     private static final int SAMPLES_PER_SECOND = 48_000;
 
     double concealedPercent() {
-        return 100 * (received("concealedSamples") - received("silentConcealedSamples")) / received("totalSamplesReceived");
+        return 100 * (received("concealedSamples") - received("silentConcealedSamples"))
+                / received("totalSamplesReceived");
     }
 
     double bufferMillis() {
@@ -28,18 +29,23 @@ record AudioFigures(JsonNode before, JsonNode after) {
     }
 
     String summary() {
-        return String.format(Locale.ROOT, "%.1f %% (%.0f ms, %.0f kbit/s)", concealedPercent(), bufferMillis(), receivedKbps());
+        return String.format(Locale.ROOT, "%.1f %% (%.0f ms, %.0f kbit/s)", concealedPercent(), bufferMillis(),
+                receivedKbps());
     }
 
     /** Chromium names Opus as the codec while it sends RED, which shows only in the size of the payload. Packets include padding. */
     String row(String name) {
         return String.format(Locale.ROOT,
-                "| %s | %.2f | %.2f | %.0f | %.1f | %.1f | %.1f | %.0f | %.0f | %.0f | %.0f | %.0f | %.0f | %.0f | %s | %.0f |", name,
-                concealedPercent(), 100 * received("concealedSamples") / received("totalSamplesReceived"), bufferMillis(),
+                "| %s | %.2f | %.2f | %.0f | %.1f | %.1f | %.1f | %.0f | %.0f | %.0f | %.0f | %.0f | %.0f | %.0f | %s | %.0f |",
+                name,
+                concealedPercent(), 100 * received("concealedSamples") / received("totalSamplesReceived"),
+                bufferMillis(),
                 receivedKbps(), 8 * (sent("bytesSent") + sent("headerBytesSent")) / sent("timestamp"),
                 perSecond("packetsReceived"), playedPercent(),
-                10 * Math.log10(received("totalAudioEnergy") / received("totalSamplesDuration")), received("packetsLost"),
-                received("nackCount"), received("fecPacketsReceived"), sent("nackCount"), sent("retransmittedPacketsSent"),
+                10 * Math.log10(received("totalAudioEnergy") / received("totalSamplesDuration")),
+                received("packetsLost"),
+                received("nackCount"), received("fecPacketsReceived"), sent("nackCount"),
+                sent("retransmittedPacketsSent"),
                 after.at("/sent/codec").asText(), sent("bytesSent") / sent("packetsSent")).replace("NaN", "-");
     }
 

@@ -73,7 +73,8 @@ class AudioLossTest {
 
         if (results.containsKey(WITH) && results.containsKey(DIRECT)) {
             for (String leg : List.of("sender", "receiver")) {
-                checkBelow(leg + ": mean concealed %", meanConcealed(WITH, leg), meanConcealed(DIRECT, leg) + CONCEALED_NOISE_PERCENT);
+                checkBelow(leg + ": mean concealed %", meanConcealed(WITH, leg),
+                        meanConcealed(DIRECT, leg) + CONCEALED_NOISE_PERCENT);
             }
         }
         assertAll(checks);
@@ -100,19 +101,22 @@ class AudioLossTest {
         List<Link> links = links(Pattern.compile(property("cases", "")));
         try (Driver driver = Driver.start(); PageServer pages = PageServer.start()) {
             for (String column : property("columns", columns).split(",", -1)) {
-                assertTrue(List.of(WITHOUT, WITH, DIRECT).contains(column), "column " + column + ": expected without, with or direct");
+                assertTrue(List.of(WITHOUT, WITH, DIRECT).contains(column),
+                        "column " + column + ": expected without, with or direct");
                 measureColumn(driver, pages, kind, column, links);
             }
         }
-        System.out.println("\n" + kind + ": concealed speech\n\n| case | " + String.join(" | ", results.keySet()) + " |\n"
-                + "|---".repeat(results.size() + 1) + "|");
+        System.out
+                .println("\n" + kind + ": concealed speech\n\n| case | " + String.join(" | ", results.keySet()) + " |\n"
+                        + "|---".repeat(results.size() + 1) + "|");
         for (Link link : results.values().iterator().next().keySet()) {
             System.out.println(results.values().stream().map(column -> column.get(link).summary())
                     .collect(Collectors.joining(" | ", "| " + link.name() + " | ", " |")));
         }
     }
 
-    private void measureColumn(Driver driver, PageServer pages, Browser.Kind kind, String column, List<Link> links) throws Exception {
+    private void measureColumn(Driver driver, PageServer pages, Browser.Kind kind, String column, List<Link> links)
+            throws Exception {
         int pairs = Integer.parseInt(property("pairs", "8"));
         NodeProcess node = column.equals(DIRECT) ? null : startNode(column);
         try {
@@ -148,7 +152,8 @@ class AudioLossTest {
         System.out.println("\n" + title + "\n\n" + AudioFigures.HEADER);
         batch.forEach((link, figures) -> System.out.println(figures.row(link.name())));
         checkBelow(title + ": clean, concealed % (lower starling.audio.pairs)", batch.get(CLEAN).concealedPercent(), 1);
-        batch.forEach((link, figures) -> checkBelow(title + ": " + link.name() + ", % not played", 100 - figures.playedPercent(), 10));
+        batch.forEach((link, figures) -> checkBelow(title + ": " + link.name() + ", % not played",
+                100 - figures.playedPercent(), 10));
         results.computeIfAbsent(column, name -> new LinkedHashMap<>()).putAll(batch);
     }
 
@@ -171,7 +176,8 @@ class AudioLossTest {
         Cluster.delete(directory);
         String more = (column.equals(WITHOUT) ? REPAIR_OFF : "") + property("conf", "").replace(';', '\n') + "\n";
         return NodeProcess.start(new NodeAddress(1, HOST, FreePorts.freePorts(1, HOST), FreePorts.freePorts(1, HOST),
-                FreePorts.freePorts(Cluster.PORTS, HOST), FreePorts.freePorts(NodeAddress.MEDIA_LOOPS, HOST), more), directory);
+                FreePorts.freePorts(Cluster.PORTS, HOST), FreePorts.freePorts(NodeAddress.MEDIA_LOOPS, HOST), more),
+                directory);
     }
 
     private static String property(String name, String byDefault) {

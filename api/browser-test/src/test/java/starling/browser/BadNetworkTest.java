@@ -43,10 +43,14 @@ class BadNetworkTest {
     @Test
     void shouldRepairAudioOnBothLegsAndSetTheHeaderExtensions(Stage stage) throws Exception {
         String channel = stage.channel();
-        Participant receiver = stage.participant().join(Participant.options("recvonly", channel, stage.spread().signalingUrl(1))
-                .authMetadata("{\"allowed\":true,\"rtp_packet_loss_simulator_outgoing\":10,\"playout_delay_min_delay\":1500}"));
-        Participant sender = stage.participant().join(Participant.options("sendonly", channel, stage.spread().signalingUrl(2))
-                .codec("VP8").camera(160, 120, 10).authMetadata("{\"allowed\":true,\"rtp_packet_loss_simulator_incoming\":10}"));
+        Participant receiver = stage.participant().join(Participant
+                .options("recvonly", channel, stage.spread().signalingUrl(1))
+                .authMetadata(
+                        "{\"allowed\":true,\"rtp_packet_loss_simulator_outgoing\":10,\"playout_delay_min_delay\":1500}"));
+        Participant sender = stage.participant()
+                .join(Participant.options("sendonly", channel, stage.spread().signalingUrl(2))
+                        .codec("VP8").camera(160, 120, 10)
+                        .authMetadata("{\"allowed\":true,\"rtp_packet_loss_simulator_incoming\":10}"));
         receiver.untilHears(sender, LIMIT);
 
         awaitRepair(stage.spread().node(2), channel, sender, "total_uplink_recovered_by_nack");
@@ -55,14 +59,19 @@ class BadNetworkTest {
         awaitRepair(stage.spread().node(1), channel, receiver, "total_downlink_red_packets");
 
         double energy = Participant.inbound(receiver.report(), sender, "audio").path("totalAudioEnergy").doubleValue();
-        receiver.until("r.inbound.some((s) => s.kind === 'audio' && s.totalAudioEnergy > " + energy + " && s.packetsDiscarded + s.fecPacketsDiscarded > 0)", LIMIT);
-        receiver.until("r.inbound.some((s) => s.kind === 'video' && s.jitterBufferDelay > 0.5 * s.jitterBufferEmittedCount)", LIMIT);
+        receiver.until("r.inbound.some((s) => s.kind === 'audio' && s.totalAudioEnergy > " + energy
+                + " && s.packetsDiscarded + s.fecPacketsDiscarded > 0)", LIMIT);
+        receiver.until(
+                "r.inbound.some((s) => s.kind === 'video' && s.jitterBufferDelay > 0.5 * s.jitterBufferEmittedCount)",
+                LIMIT);
         receiver.until("r.captured.length === 2", LIMIT);
     }
 
-    private static void awaitRepair(NodeProcess node, String channel, Participant client, String counter) throws Exception {
+    private static void awaitRepair(NodeProcess node, String channel, Participant client, String counter)
+            throws Exception {
         String body = "{\"channel_id\": \"" + channel + "\", \"connection_id\": \"" + client.connectionId() + "\"}";
-        node.await("count " + counter, () -> node.operation("Sora_20170529.GetStatsConnection", body).at("/audio_repair/" + counter).longValue() > 0);
+        node.await("count " + counter, () -> node.operation("Sora_20170529.GetStatsConnection", body)
+                .at("/audio_repair/" + counter).longValue() > 0);
     }
 
     @Test

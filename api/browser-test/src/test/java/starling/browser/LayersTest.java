@@ -22,7 +22,8 @@ class LayersTest {
         Participant viewer = stage.participant()
                 .join(Participant.options("recvonly", channel, stage.spread().signalingUrl(1)).authMetadata(CHOOSER));
         Participant sender = stage.participant()
-                .join(Participant.options("sendonly", channel, stage.spread().signalingUrl(2)).codec("VP9").audio(false).bitRate(1_000)
+                .join(Participant.options("sendonly", channel, stage.spread().signalingUrl(2)).codec("VP9").audio(false)
+                        .bitRate(1_000)
                         .board(480, 272, 15).authMetadata("{\"allowed\":true,\"starling_scalability_mode\":\"L2T3\"}"));
         viewer.untilShows(sender, 480, 272, LIMIT);
         viewer.untilSees(sender, 20, LIMIT); // by then the node has measured the frame rates
@@ -30,7 +31,8 @@ class LayersTest {
         ObjectNode choice = Driver.parameters();
         choice.putObject("others").put("rid", "r0").put("max_frame_rate", 1);
         assertEquals(1, viewer.call("starling/Choose", choice).at("/result/others/max_frame_rate").intValue());
-        int decoded = Participant.inbound(viewer.untilShows(sender, 240, 136, LIMIT), sender, "video").get("framesDecoded").intValue();
+        int decoded = Participant.inbound(viewer.untilShows(sender, 240, 136, LIMIT), sender, "video")
+                .get("framesDecoded").intValue();
         int sent = framesMade(sender);
         viewer.untilSees(sender, decoded + 8, LIMIT);
         int made = framesMade(sender) - sent;

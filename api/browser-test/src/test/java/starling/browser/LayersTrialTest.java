@@ -47,7 +47,8 @@ class LayersTrialTest {
         }
 
         double framesPerSecond(JsonNode after) {
-            return 1_000 * growth(after, "framesDecoded") / (after.get("now").doubleValue() - before.get("now").doubleValue());
+            return 1_000 * growth(after, "framesDecoded")
+                    / (after.get("now").doubleValue() - before.get("now").doubleValue());
         }
     }
 
@@ -55,7 +56,8 @@ class LayersTrialTest {
         String[] words = codecAndMode.split(" ", -1);
         String mode = words[0].equals("H264") // the node offers it no mode on Linux
                 ? "\"simulcast\":true,\"simulcast_encodings\":[{\"rid\":\"r0\",\"active\":true,\"scaleResolutionDownBy\":1,"
-                        + "\"scalabilityMode\":\"" + words[1] + "\"},{\"rid\":\"r1\",\"active\":false,\"scaleResolutionDownBy\":1}]"
+                        + "\"scalabilityMode\":\"" + words[1]
+                        + "\"},{\"rid\":\"r1\",\"active\":false,\"scaleResolutionDownBy\":1}]"
                 : "\"starling_scalability_mode\":\"" + words[1] + "\"";
         return Participant.options("sendonly", channel, stage.spread().signalingUrl(1)).codec(words[0])
                 .authMetadata("{\"allowed\":true," + mode + "}");
@@ -104,25 +106,30 @@ class LayersTrialTest {
         double keyFrames = atGood.growth(goodReport, "keyFramesDecoded");
         String row = row("| %s | %.0f kbit/s, %.1f fps, %d wide | %.1f fps, %d wide | %d ms | %.1f s | %.0f |", video,
                 atGood.growth(goodReport, "bytesReceived") / 125 / SECONDS, atGood.framesPerSecond(goodReport),
-                Participant.inbound(goodReport, sender, "video").path("frameWidth").intValue(), atWeak.framesPerSecond(weakReport),
+                Participant.inbound(goodReport, sender, "video").path("frameWidth").intValue(),
+                atWeak.framesPerSecond(weakReport),
                 Participant.inbound(weakReport, sender, "video").path("frameWidth").intValue(), longest,
-                atWeak.growth(weakReport, "totalFreezesDuration"), keyFrames) + " longest pause of each second: " + pauses;
+                atWeak.growth(weakReport, "totalFreezesDuration"), keyFrames) + " longest pause of each second: "
+                + pauses;
         if (!video.endsWith("L1T1")) {
-            assertAll(() -> assertTrue(longest <= 500, row), () -> assertTrue(atWeak.framesPerSecond(weakReport) >= 7, row),
+            assertAll(() -> assertTrue(longest <= 500, row),
+                    () -> assertTrue(atWeak.framesPerSecond(weakReport) >= 7, row),
                     () -> assertEquals(0, keyFrames, row));
         }
     }
 
     private static void choose(Stage stage, String channel, Participant viewer, String others) throws Exception {
         stage.spread().node(1).operation("Starling_20261226.Choose",
-                "{\"channel_id\":\"" + channel + "\",\"connection_id\":\"" + viewer.connectionId() + "\",\"others\":{" + others + "}}");
+                "{\"channel_id\":\"" + channel + "\",\"connection_id\":\"" + viewer.connectionId() + "\",\"others\":{"
+                        + others + "}}");
     }
 
     @Test
     void shouldSwitchTemporalLayersUnnoticed(Stage stage) throws Exception {
         String channel = stage.channel();
         Participant viewer = stage.participant().join(receiving(stage, channel));
-        List<String> videos = List.of("VP8 L1T3", "VP9 L1T3", "AV1 L1T3", "H264 L1T3").stream().filter(LayersTrialTest::isPicked).toList();
+        List<String> videos = List.of("VP8 L1T3", "VP9 L1T3", "AV1 L1T3", "H264 L1T3").stream()
+                .filter(LayersTrialTest::isPicked).toList();
         List<Participant> senders = videos.stream().map(video -> stage.participant()
                 .join(sending(stage, channel, video).audio(false).bitRate(800).board(160, 96, 30))).toList();
         senders.forEach(sender -> viewer.untilSees(sender, 90, LIMIT));
@@ -140,7 +147,8 @@ class LayersTrialTest {
             Watch watch = watches.get(i);
             List<Double> counters = List.of(watch.growth(after, "keyFramesDecoded"), watch.growth(after, "pliCount"),
                     watch.growth(after, "freezeCount"));
-            String row = row("| %s | %.1f fps | %.0f | %.0f | %.0f |", videos.get(i), watch.framesPerSecond(after), counters.get(0),
+            String row = row("| %s | %.1f fps | %.0f | %.0f | %.0f |", videos.get(i), watch.framesPerSecond(after),
+                    counters.get(0),
                     counters.get(1), counters.get(2));
             checks.add(() -> assertEquals(List.of(0.0, 0.0, 0.0), counters, row));
             checks.add(() -> assertTrue(watch.framesPerSecond(after) < 22, row));
@@ -157,12 +165,17 @@ class LayersTrialTest {
                 LossyRelay.Impairment.bothWays(0.05, 1, 20_000_000).withJitter(20_000_000), 58));
         relay.loseNoMore();
         String channel = stage.channel();
-        Participant viewer = (kind == Browser.Kind.CHROMIUM ? stage.participant() : stage.participant(stage.launch(kind, "layers")))
+        Participant viewer = (kind == Browser.Kind.CHROMIUM
+                ? stage.participant()
+                : stage.participant(stage.launch(kind, "layers")))
                 .join(receiving(stage, channel).turn(relay.addresses()));
-        List<String> videos = List.of("VP8 L1T3", "VP9 L2T3", "VP9 L2T3_KEY", "AV1 L2T3_KEY").stream().filter(LayersTrialTest::isPicked)
+        List<String> videos = List.of("VP8 L1T3", "VP9 L2T3", "VP9 L2T3_KEY", "AV1 L2T3_KEY").stream()
+                .filter(LayersTrialTest::isPicked)
                 .toList();
         List<Participant> senders = videos.stream().map(video -> stage.participant()
-                .join(sending(stage, channel, video).audio(false).bitRate(2_000).camera(480, 270, 15).turn(relay.addresses()))).toList();
+                .join(sending(stage, channel, video).audio(false).bitRate(2_000).camera(480, 270, 15)
+                        .turn(relay.addresses())))
+                .toList();
         senders.forEach(sender -> viewer.untilSees(sender, 30, LIMIT));
         List<Watch> watches = senders.stream().map(sender -> new Watch(viewer, sender)).toList();
 
@@ -170,7 +183,8 @@ class LayersTrialTest {
         List<JsonNode> reports = new ArrayList<>();
         for (int second = 0; second < SECONDS; second++) {
             choose(stage, channel, viewer,
-                    "\"rid\":\"r" + second / 2 % 2 + "\",\"max_frame_rate\":" + FRAME_RATES[second % FRAME_RATES.length] / 2);
+                    "\"rid\":\"r" + second / 2 % 2 + "\",\"max_frame_rate\":"
+                            + FRAME_RATES[second % FRAME_RATES.length] / 2);
             reports.add(viewer.watch(2).join().get(1));
         }
 
@@ -179,13 +193,17 @@ class LayersTrialTest {
             Watch watch = watches.get(i);
             int longest = 0;
             for (int second = 1, frozen = 0; second < SECONDS; second++) {
-                boolean moves = watch.growth(reports.get(second), "framesDecoded") > watch.growth(reports.get(second - 1), "framesDecoded");
+                boolean moves = watch.growth(reports.get(second), "framesDecoded") > watch
+                        .growth(reports.get(second - 1), "framesDecoded");
                 frozen = moves ? 0 : frozen + 1;
                 longest = Math.max(longest, frozen);
             }
             JsonNode last = reports.get(SECONDS - 1);
-            String row = row("| %s | %s | %.1f fps | %s | %d | %.0f |", kind, videos.get(i), watch.framesPerSecond(last),
-                    reports.stream().map(report -> Participant.inbound(report, watch.sender(), "video").path("frameWidth").intValue())
+            String row = row("| %s | %s | %.1f fps | %s | %d | %.0f |", kind, videos.get(i),
+                    watch.framesPerSecond(last),
+                    reports.stream()
+                            .map(report -> Participant.inbound(report, watch.sender(), "video").path("frameWidth")
+                                    .intValue())
                             .distinct().sorted().toList(),
                     longest, watch.growth(last, "pliCount"));
             boolean recovers = longest <= MAX_FROZEN_SECONDS;

@@ -63,7 +63,9 @@ class LossyRelayTest {
             for (List<Integer> arrived : List.of(up, down)) {
                 List<Integer> sorted = arrived.stream().sorted().toList();
                 assertNotEquals(sorted, arrived);
-                assertTrue(IntStream.range(1, sorted.size()).allMatch(i -> (sorted.get(i) - sorted.get(i - 1) - 1) % 3 == 0),
+                assertTrue(
+                        IntStream.range(1, sorted.size())
+                                .allMatch(i -> (sorted.get(i) - sorted.get(i - 1) - 1) % 3 == 0),
                         sorted::toString);
                 assertEquals(0.2, 1 - (double) arrived.size() / PACKETS, 0.1);
             }

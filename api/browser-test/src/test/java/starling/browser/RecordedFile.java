@@ -61,7 +61,8 @@ final class RecordedFile {
 
     /** The width of each frame that FFmpeg shows, and its complaints. */
     List<String> frameWidths() throws IOException {
-        Process probe = new ProcessBuilder("ffprobe", "-v", "error", "-select_streams", "v", "-show_entries", "frame=width", "-of",
+        Process probe = new ProcessBuilder("ffprobe", "-v", "error", "-select_streams", "v", "-show_entries",
+                "frame=width", "-of",
                 "default=nw=1:nk=1", file.toString()).redirectErrorStream(true).start();
         return new String(probe.getInputStream().readAllBytes(), StandardCharsets.UTF_8).lines().toList();
     }

@@ -52,9 +52,10 @@ class RecordingTest {
     void shouldRecordTheHighestSpatialLayer(Stage stage) throws Exception {
         assumeTrue(RecordedFile.canBeRead(), "FFmpeg is not installed");
         String channel = stage.channel();
-        Participant sender = stage.participant().join(Participant.options("sendonly", channel, stage.spread().signalingUrl(1))
-                .codec("VP9").bitRate(1000).board(480, 270)
-                .authMetadata("{\"allowed\":true,\"starling_scalability_mode\":\"L2T3_KEY\"}"));
+        Participant sender = stage.participant()
+                .join(Participant.options("sendonly", channel, stage.spread().signalingUrl(1))
+                        .codec("VP9").bitRate(1000).board(480, 270)
+                        .authMetadata("{\"allowed\":true,\"starling_scalability_mode\":\"L2T3_KEY\"}"));
         String video = "r.outbound.find((stream) => stream.kind === 'video')";
         sender.until(video + "?.scalabilityMode === 'L2T3_KEY' && " + video + ".frameWidth === 480", LIMIT);
         NodeProcess node = stage.spread().nodeOf(sender.served());

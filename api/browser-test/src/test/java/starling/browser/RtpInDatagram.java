@@ -20,7 +20,8 @@ final class RtpInDatagram {
         ByteBuffer bytes = ByteBuffer.wrap(datagram);
         int rtp = payload(bytes);
         // RFC 5761 4: 192-223 in the second byte is RTCP.
-        if (datagram.length < rtp + RTP_HEADER || (datagram[rtp] & 0xC0) != 0x80 || (datagram[rtp + 1] & 0xE0) == 0xC0) {
+        if (datagram.length < rtp + RTP_HEADER || (datagram[rtp] & 0xC0) != 0x80
+                || (datagram[rtp + 1] & 0xE0) == 0xC0) {
             return OptionalLong.empty();
         }
         return OptionalLong.of(Integer.toUnsignedLong(bytes.getInt(rtp + RTP_SSRC)));

@@ -11,8 +11,10 @@ import starling.core.terms.PlayoutDelayReader;
 
 /** Applies the operator's {@link ClaimRules} to the claims of a token whose signature is valid. */
 final class TokenClaims {
-    private static final List<String> OWN = Stream.concat(Stream.of("channel_id", "role", "rights", "connection_lifetime", "scalability_mode",
-            Rights.KEY), PlayoutDelayReader.KEYS.stream()).toList();
+    private static final List<String> OWN = Stream
+            .concat(Stream.of("channel_id", "role", "rights", "connection_lifetime", "scalability_mode",
+                    Rights.KEY), PlayoutDelayReader.KEYS.stream())
+            .toList();
 
     private TokenClaims() {}
 

@@ -104,8 +104,9 @@ class InvitationsTest {
 
     @Test
     void shouldGiveWhatTheClaimsSayAndNoOtherItems() {
-        Overrides terms = allowed(with("'sub':'ada','name':'Ada Ö','connection_lifetime':60,'bundle_id':'b','playout_delay_min_delay':400,"
-                + "'rights':{'send_video':false,'moderate':true}"));
+        Overrides terms = allowed(with(
+                "'sub':'ada','name':'Ada Ö','connection_lifetime':60,'bundle_id':'b','playout_delay_min_delay':400,"
+                        + "'rights':{'send_video':false,'moderate':true}"));
 
         assertEquals("ada", terms.clientId().orElseThrow().value());
         assertEquals("{\"name\":\"Ada Ö\"}", terms.metadata().notified().toString());

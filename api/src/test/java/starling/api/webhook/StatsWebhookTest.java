@@ -77,7 +77,8 @@ class StatsWebhookTest {
             return lines.add(read(line));
         };
         webhook = new StatsWebhook(new WebhookSource("label", "node-01@127.0.0.1", "2026.1.0"), url.isPresent(),
-                delivery, writes ? Optional.of(log) : Optional.empty(), new ClientLines("rtc_stats.jsonl", 1, () -> 0, new Random(1)));
+                delivery, writes ? Optional.of(log) : Optional.empty(),
+                new ClientLines("rtc_stats.jsonl", 1, () -> 0, new Random(1)));
     }
 
     private static void await(CountDownLatch latch) {

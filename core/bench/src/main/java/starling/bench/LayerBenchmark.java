@@ -70,10 +70,13 @@ public class LayerBenchmark {
         packet.length = 1_100;
         packet.sequence = -1;
         for (int i = 0; i < RECEIVERS; i++) {
-            streams[i] = new SendStream(new SendTrack(source, "1", Codec.VP8, new RtpStream(120, i + 1), RtpStream.NONE, true, 0xFFFF), i, i);
+            streams[i] = new SendStream(
+                    new SendTrack(source, "1", Codec.VP8, new RtpStream(120, i + 1), RtpStream.NONE, true, 0xFFFF), i,
+                    i);
             selectors[i] = new LayerSelector();
             selectors[i].target(new LayerTarget(0, PacketLayer.TOP, Math.max(0, layers - 1)));
-            contexts[i] = new SrtpSender(profile, new byte[profile.keyLength()], new byte[profile.saltLength()]).context(i + 1);
+            contexts[i] = new SrtpSender(profile, new byte[profile.keyLength()], new byte[profile.saltLength()])
+                    .context(i + 1);
         }
     }
 
@@ -88,7 +91,8 @@ public class LayerBenchmark {
                 if (edits == LayerSelector.DROP) {
                     streams[i].skip(packet.sequence);
                 } else {
-                    bytes += contexts[i].protect(out, PacketBuffer.HEADROOM, streams[i].rewrite(packet, edits, out, PacketBuffer.HEADROOM));
+                    bytes += contexts[i].protect(out, PacketBuffer.HEADROOM,
+                            streams[i].rewrite(packet, edits, out, PacketBuffer.HEADROOM));
                     sent++;
                 }
             }
@@ -100,7 +104,8 @@ public class LayerBenchmark {
         long number = ++packet.sequence;
         long frame = number / PACKETS_PER_FRAME;
         packet.keyFrame = number == 0;
-        RtpHeader.writeFixed(packet.bytes, packet.offset, 96, number % PACKETS_PER_FRAME == PACKETS_PER_FRAME - 1, (int) number,
+        RtpHeader.writeFixed(packet.bytes, packet.offset, 96, number % PACKETS_PER_FRAME == PACKETS_PER_FRAME - 1,
+                (int) number,
                 frame * 3_000, 7);
         int at = packet.offset + RtpHeader.FIXED_SIZE;
         BigEndian.put16(packet.bytes, at, layers == 0 ? 0x9080 : 0x90E0);

@@ -28,7 +28,8 @@ public final class AudioGaps {
             missing += stream.lacksBefore(packet, back) ? 1 : 0;
         }
         int timestamp = (int) RtpHeader.timestamp(b, packet.offset);
-        int samples = OpusLength.samples(b, RtpHeader.payloadOffset(b, packet.offset), RtpHeader.payloadLength(b, packet.offset, packet.length));
+        int samples = OpusLength.samples(b, RtpHeader.payloadOffset(b, packet.offset),
+                RtpHeader.payloadLength(b, packet.offset, packet.length));
         int audio = samples == 0 ? missing : Math.max(0, Math.min(missing, (timestamp - end) / samples));
         lostPadding += missing - audio;
         newestSequence = packet.sequence;

@@ -42,7 +42,8 @@ public final class RepairDelay {
     public void onSecond(long retransmissions, long rttNanos) {
         retransmitted = FADE * retransmitted + retransmissions;
         double share = uncovered / Math.max(packets, MIN_PACKETS);
-        boolean helps = share >= (targetNanos > 0 ? STOP : START) && retransmitted >= uncovered / 4 && rttNanos < MAX_NANOS;
+        boolean helps = share >= (targetNanos > 0 ? STOP : START) && retransmitted >= uncovered / 4
+                && rttNanos < MAX_NANOS;
         targetNanos = helps ? Math.max(targetNanos, Math.min(MAX_NANOS, 2 * rttNanos + PACER_NANOS)) : 0;
         delayNanos += Math.max(-STEP_NANOS, Math.min(STEP_NANOS, targetNanos - delayNanos));
         packets *= FADE;

@@ -99,7 +99,8 @@ final class Vp9 {
         }
         int temporal = b[off + at] >> 5 & 0x07;
         boolean switchesUp = (b[off + at] & 0x10) != 0 && temporal < PacketLayer.TOP;
-        int layer = PacketLayer.of(b[off + at] >> 1 & 0x07, temporal, switchesUp ? PacketLayer.TOP : 0, endsFrame(b, off));
+        int layer = PacketLayer.of(b[off + at] >> 1 & 0x07, temporal, switchesUp ? PacketLayer.TOP : 0,
+                endsFrame(b, off));
         return (b[off] & 0x01) != 0 ? PacketLayer.unusedAbove(layer) : layer;
     }
 

@@ -112,7 +112,8 @@ public final class SettingsReader {
                 new LogSettings(conf.get(SettingKeys.RTC_STATS_LOG), conf.get(SettingKeys.LOG_ROTATE_MAX_SIZE),
                         conf.get(SettingKeys.LOG_ROTATE_DAILY), conf.get(SettingKeys.LOG_ROTATE_MAX_BACKUPS)),
                 new ApiReadSettings(conf.find(SettingKeys.API_READ_NETWORKS).orElse(List.of())),
-                new CaptureSettings(conf.get(SettingKeys.CAPTURE_DECRYPTED)), audioStreaming(), InvitationReader.read(conf),
+                new CaptureSettings(conf.get(SettingKeys.CAPTURE_DECRYPTED)), audioStreaming(),
+                InvitationReader.read(conf),
                 conf.find(SettingKeys.CALL_PAGE).orElse(conf.get(SettingKeys.DEVTOOLS)));
     }
 
@@ -309,8 +310,10 @@ public final class SettingsReader {
                         SimulcastTerms.wanted(conf.get(SettingKeys.DEFAULT_SPOTLIGHT_UNFOCUS_RID)),
                         conf.get(SettingKeys.SPOTLIGHT_FOCUS_DELAY)),
                 new MediaOptions(conf.get(SettingKeys.AUDIO_NACK), conf.get(SettingKeys.AUDIO_RED_TO_RECEIVERS),
-                        conf.get(SettingKeys.AUDIO_RED_FROM_SENDERS), conf.get(SettingKeys.RTP_HDREXT_ABS_CAPTURE_TIME), Optional.empty()),
-                conf.get(SettingKeys.RTP_HDREXT_PLAYOUT_DELAY), ScalabilityMode.valueOf(conf.get(SettingKeys.DEFAULT_SCALABILITY_MODE)));
+                        conf.get(SettingKeys.AUDIO_RED_FROM_SENDERS), conf.get(SettingKeys.RTP_HDREXT_ABS_CAPTURE_TIME),
+                        Optional.empty()),
+                conf.get(SettingKeys.RTP_HDREXT_PLAYOUT_DELAY),
+                ScalabilityMode.valueOf(conf.get(SettingKeys.DEFAULT_SCALABILITY_MODE)));
         ConnectRules connect = new ConnectRules(conf.get(SettingKeys.SIGNALING_BUNDLE_ID),
                 conf.get(SettingKeys.SIGNALING_METADATA_MAX_BYTES), conf.get(SettingKeys.SIGNALING_VP9_PARAMS),
                 conf.get(SettingKeys.SIGNALING_AV1_PARAMS), conf.get(SettingKeys.SIGNALING_H264_PARAMS),

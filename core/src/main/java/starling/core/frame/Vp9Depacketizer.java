@@ -90,6 +90,7 @@ final class Vp9Depacketizer extends Depacketizer {
 
     @Override
     boolean begins(byte[] b, int off, int len) {
-        return PayloadDescriptors.beginsFrame(codec, b, off) && PayloadDescriptors.spatialLayer(codec, b, off, len) == 0;
+        return PayloadDescriptors.beginsFrame(codec, b, off)
+                && PayloadDescriptors.spatialLayer(codec, b, off, len) == 0;
     }
 }

@@ -43,7 +43,8 @@ final class DiagnosisText {
                                     ? " " + affected.who("hears", "hear") + " gaps"
                                     : see + (lost < HEAVY_PERCENT ? " the picture falter" : " the picture stand still"))
                                     + ", and it is not their line."
-                            : "") + repair(first);
+                            : "")
+                    + repair(first);
             case CLIENT_OVERLOADED ->
                 who + "'s machine is overloaded" + since + ": it makes fewer and smaller pictures.";
             case NO_KEY_FRAME -> who + "'s browser has made no key frame" + since

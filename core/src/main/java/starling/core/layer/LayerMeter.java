@@ -90,7 +90,8 @@ public final class LayerMeter {
         }
         for (int s = 0; s < COUNT; s++) {
             for (int t = 0; t < COUNT; t++) {
-                int rate = (int) Math.max(1, bytesUpTo(Math.min(s, spatialLayers - 1), t) * 8 * (CLOCK_RATE / 1_000) / ticks);
+                int rate = (int) Math.max(1,
+                        bytesUpTo(Math.min(s, spatialLayers - 1), t) * 8 * (CLOCK_RATE / 1_000) / ticks);
                 // A rise counts at once, a fall by half: an estimate that is too low causes congestion.
                 kbps[s * COUNT + t] = Math.max(rate, (rate + kbps[s * COUNT + t]) / 2);
             }

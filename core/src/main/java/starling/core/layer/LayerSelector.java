@@ -68,7 +68,8 @@ public final class LayerSelector {
 
     /** Whether the receiver gets all layers of those that are sent. */
     public boolean forwardsAll(LayerMeter sent) {
-        return lowest(selection) == 0 && spatial() >= sent.spatialLayers() - 1 && temporal() >= sent.temporalLayers() - 1;
+        return lowest(selection) == 0 && spatial() >= sent.spatialLayers() - 1
+                && temporal() >= sent.temporalLayers() - 1;
     }
 
     /** Whether the receiver can change to the target encoding with this packet of another encoding than its present one. */

@@ -8,7 +8,8 @@ import starling.core.media.SentEncodings;
  * that has several. Belongs to one event loop.
  */
 public final class TrackSizes {
-    private static final SentEncodings[] SPATIAL = {SentEncodings.SINGLE, new SentEncodings(2, 0b11), new SentEncodings(3, 0b111)};
+    private static final SentEncodings[] SPATIAL = {SentEncodings.SINGLE, new SentEncodings(2, 0b11),
+            new SentEncodings(3, 0b111)};
     private static final LayerMeter NO_LAYERS = new LayerMeter();
 
     private SentEncodings encodings = SentEncodings.UNKNOWN;
@@ -58,6 +59,7 @@ public final class TrackSizes {
         if (areSpatial() || encodings.count() == 1) {
             return layers.kbps(size, temporal);
         }
-        return (int) ((long) encodingKbps * layers.kbps(PacketLayer.TOP, temporal) / layers.kbps(PacketLayer.TOP, PacketLayer.TOP));
+        return (int) ((long) encodingKbps * layers.kbps(PacketLayer.TOP, temporal)
+                / layers.kbps(PacketLayer.TOP, PacketLayer.TOP));
     }
 }

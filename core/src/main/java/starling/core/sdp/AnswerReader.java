@@ -117,7 +117,8 @@ final class AnswerReader {
         RtcpFeedback feedback = new RtcpFeedback(nack,
                 theirs.hasFeedback(accepted, "transport-cc"), theirs.hasFeedback(accepted, "goog-remb"));
         return Optional.of(new ReceiveTrack(section.mid, format.codec(), media, rtx, feedback,
-                section.kind == MediaKind.VIDEO ? own.videoBitRateKbps() * 1000L : 0, theirs.extensionBits(), rids, ParameterSets.NONE, section.acceptsRed ? payloadTypes.red(pair.media()) : 0));
+                section.kind == MediaKind.VIDEO ? own.videoBitRateKbps() * 1000L : 0, theirs.extensionBits(), rids,
+                ParameterSets.NONE, section.acceptsRed ? payloadTypes.red(pair.media()) : 0));
     }
 
     /** Of the encodings that the client sends. The C SDK tells them at the end of its answer, whichever section that is. */
@@ -138,7 +139,8 @@ final class AnswerReader {
         int repair = section.rtxSsrc >= 0 ? theirs.rtxPayloadType(payloadType) : -1;
         RtpStream rtx = repair >= 0 ? new RtpStream(repair, section.rtxSsrc) : RtpStream.NONE;
         return Optional.of(new SendTrack(section.source, section.mid, section.format().codec(), media, rtx,
-                theirs.hasFeedback(payloadType, "nack"), theirs.extensionBits()).with(own.options(), theirs.redPayloadType(payloadType)));
+                theirs.hasFeedback(payloadType, "nack"), theirs.extensionBits())
+                .with(own.options(), theirs.redPayloadType(payloadType)));
     }
 
     private int payloadType(Section section, ClientSection theirs) {

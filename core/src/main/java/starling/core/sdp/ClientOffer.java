@@ -129,7 +129,8 @@ public final class ClientOffer {
             OfferedEncodings encodings = own.encodings().isEmpty() || !section.encodings().areSeveral()
                     ? OfferedEncodings.NONE
                     : section.encodings();
-            Map<HeaderExtension, Integer> extensions = agree(section, wanted(codec.get(), encodings, own.options()), ids);
+            Map<HeaderExtension, Integer> extensions = agree(section, wanted(codec.get(), encodings, own.options()),
+                    ids);
             answered.add(new AnsweredSection(section, format, payloadType, extensions, encodings));
         }
         List<ReceiveTrack> receives = answered.stream().filter(section -> section.format().isPresent())
@@ -153,11 +154,14 @@ public final class ClientOffer {
             if (codecs.isEmpty()) {
                 return Optional.empty();
             }
-            Map<HeaderExtension, Integer> extensions = agree(section, PlayedSection.wanted(section.kind, own.options()), ids);
+            Map<HeaderExtension, Integer> extensions = agree(section, PlayedSection.wanted(section.kind, own.options()),
+                    ids);
             boolean wanted = section.kind == MediaKind.AUDIO ? own.receivesAudio() : own.receivesVideo();
             answered.add(new AnsweredSection(section, Optional.empty(), section.payloadType(codecs.get(0)), extensions,
                     OfferedEncodings.NONE,
-                    wanted ? PlayedSection.tracks(section, codecs, extensions.keySet(), player, own.options()) : List.of()));
+                    wanted
+                            ? PlayedSection.tracks(section, codecs, extensions.keySet(), player, own.options())
+                            : List.of()));
         }
         return Optional.of(new PlayerAnswer(AnswerBuilder.build(answered, bundled, transport.roles(), own, local),
                 transport, answered.stream().flatMap(section -> section.plays().stream()).toList(),
@@ -215,6 +219,7 @@ public final class ClientOffer {
                 section.offered().kind == MediaKind.VIDEO ? own.videoBitRateKbps() * 1000L : 0, bits,
                 section.encodings().forwarded(),
                 SpropParameters.read(section.format().orElseThrow().codec(),
-                        section.offered().parameters(payloadType)), 0);
+                        section.offered().parameters(payloadType)),
+                0);
     }
 }

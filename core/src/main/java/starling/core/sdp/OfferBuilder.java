@@ -43,7 +43,8 @@ final class OfferBuilder {
      */
     static String build(LocalTransport transport, PayloadTypes payloadTypes, OwnMedia own, List<Section> sections,
             long sessionId, long version) {
-        OfferBuilder builder = new OfferBuilder(transport, payloadTypes, own, sections.size() > MAX_SECTIONS_WITH_OPTIONS ? MediaOptions.NONE : own.options());
+        OfferBuilder builder = new OfferBuilder(transport, payloadTypes, own,
+                sections.size() > MAX_SECTIONS_WITH_OPTIONS ? MediaOptions.NONE : own.options());
         builder.session(sections, sessionId, version);
         boolean first = true;
         for (Section section : sections) {

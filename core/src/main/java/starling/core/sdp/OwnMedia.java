@@ -27,7 +27,8 @@ public record OwnMedia(List<CodecFormat> formats, boolean receivesAudio, boolean
     /** Without optional features. */
     public OwnMedia(List<CodecFormat> formats, boolean receivesAudio, boolean receivesVideo, int videoBitRateKbps,
             boolean dataChannels, List<OfferedEncoding> encodings) {
-        this(formats, receivesAudio, receivesVideo, videoBitRateKbps, dataChannels, encodings, MediaOptions.NONE, false);
+        this(formats, receivesAudio, receivesVideo, videoBitRateKbps, dataChannels, encodings, MediaOptions.NONE,
+                false);
     }
 
     /** Without data channels and simulcast. */
@@ -54,6 +55,7 @@ public record OwnMedia(List<CodecFormat> formats, boolean receivesAudio, boolean
                 ? this
                 : new OwnMedia(formats.stream()
                         .map(format -> format.codec().kind() == MediaKind.VIDEO ? format.startingAt(start) : format)
-                        .toList(), receivesAudio, receivesVideo, videoBitRateKbps, dataChannels, encodings, options, layered);
+                        .toList(), receivesAudio, receivesVideo, videoBitRateKbps, dataChannels, encodings, options,
+                        layered);
     }
 }

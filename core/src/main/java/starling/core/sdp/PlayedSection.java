@@ -24,7 +24,8 @@ final class PlayedSection {
      * between, and clients do without it.
      */
     static Set<HeaderExtension> wanted(MediaKind kind, MediaOptions options) {
-        Set<HeaderExtension> wanted = EnumSet.of(kind == MediaKind.AUDIO ? HeaderExtension.AUDIO_LEVEL : HeaderExtension.TRANSPORT_CC);
+        Set<HeaderExtension> wanted = EnumSet
+                .of(kind == MediaKind.AUDIO ? HeaderExtension.AUDIO_LEVEL : HeaderExtension.TRANSPORT_CC);
         if (options.absCaptureTime()) {
             wanted.add(HeaderExtension.ABS_CAPTURE_TIME);
         }

@@ -100,7 +100,8 @@ final class NackTracker {
     /** Whether a packet that arrives now is probably a retransmission: it was first requested about a round trip ago. */
     boolean isAnswer(long seq, long nowNanos) {
         int index = Arrays.binarySearch(seqs, 0, size, seq);
-        return index >= 0 && tries[index] > 0 && nowNanos - missingSince[index] - patienceNanos >= roundTrip.nanos() / 2;
+        return index >= 0 && tries[index] > 0
+                && nowNanos - missingSince[index] - patienceNanos >= roundTrip.nanos() / 2;
     }
 
     /** A key frame began at {@code seq}: giving up what is older needs no new one. */

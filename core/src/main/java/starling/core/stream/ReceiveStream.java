@@ -276,7 +276,8 @@ public final class ReceiveStream {
         int fraction = expectedNow <= 0 || lostNow <= 0 ? 0 : (int) Math.min(255, (lostNow << 8) / expectedNow);
         long lastReport = senderReported ? NtpTime.middle(senderReportNtp) : 0;
         long delay = senderReported ? NtpTime.toUnits(nowNanos - senderReportAt) : 0;
-        return ReportBlock.write(b, off, ssrc, Math.max(fraction, leastFraction), packetsLost(), highestReceived - FIRST_CYCLE, jitter.value(),
+        return ReportBlock.write(b, off, ssrc, Math.max(fraction, leastFraction), packetsLost(),
+                highestReceived - FIRST_CYCLE, jitter.value(),
                 lastReport, delay);
     }
 

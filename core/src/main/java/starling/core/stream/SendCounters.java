@@ -32,7 +32,8 @@ public final class SendCounters {
         long unsent = numbers - packets;
         long neverSentShare = 256 * (unsent - neverSent) / Math.max(1, numbers - reportedNumbers);
         long repairedShare = 256 * (repaired - reportedRepaired) / Math.max(1, numbers - reportedNumbers);
-        fractionLost = (int) Math.min(255, Math.max(0, ReportBlock.fractionLost(b, blockOff) - neverSentShare) + repairedShare);
+        fractionLost = (int) Math.min(255,
+                Math.max(0, ReportBlock.fractionLost(b, blockOff) - neverSentShare) + repairedShare);
         reportedRepaired = repaired;
         onReportedLosses((int) (ReportBlock.cumulativeLost(b, blockOff) - unsent));
         reportedNumbers = numbers;

@@ -93,7 +93,8 @@ public final class SendStream {
                 ? sequence.place(timeline.regularFrom(), timeline.offset(), rewriter.pictureIdStep())
                 : Optional.empty();
         return new SendState(sequence.firstOutgoing(), sequence.firstOutgoing() + sequence.used(), rtxSequence,
-                timeline.last(), nowNanos - timeline.lastArrivalNanos(), frameEnded, rewriter.pictureIds(), counters.packets,
+                timeline.last(), nowNanos - timeline.lastArrivalNanos(), frameEnded, rewriter.pictureIds(),
+                counters.packets,
                 counters.octets, place);
     }
 

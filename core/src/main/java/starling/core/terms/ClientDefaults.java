@@ -26,5 +26,6 @@ public record ClientDefaults(int audioBitRate, Codec videoCodec, int videoBitRat
         ScalabilityMode scalabilityMode) {
     /** The defaults of {@code sora.conf}. */
     public static final ClientDefaults STANDARD = new ClientDefaults(0, Codec.VP9, 500, 600, false, false,
-            SimulcastTerms.STANDARD.wanted(), true, SpotlightSettings.STANDARD, MediaOptions.STANDARD, true, ScalabilityMode.L1T1);
+            SimulcastTerms.STANDARD.wanted(), true, SpotlightSettings.STANDARD, MediaOptions.STANDARD, true,
+            ScalabilityMode.L1T1);
 }

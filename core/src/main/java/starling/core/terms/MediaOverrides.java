@@ -15,9 +15,11 @@ import starling.core.sdp.OpusParameters;
  */
 record MediaOverrides(Optional<Boolean> audio, Optional<OpusParameters> opus, Optional<Integer> audioBitRate,
         Optional<Boolean> video, Optional<Codec> videoCodec, VideoParameters videoParameters,
-        Optional<Integer> videoBitRate, Optional<PlayoutDelay> playoutDelay, Optional<ScalabilityMode> scalabilityMode) {
+        Optional<Integer> videoBitRate, Optional<PlayoutDelay> playoutDelay,
+        Optional<ScalabilityMode> scalabilityMode) {
     static final MediaOverrides NONE = new MediaOverrides(Optional.empty(), Optional.empty(), Optional.empty(),
-            Optional.empty(), Optional.empty(), VideoParameters.NONE, Optional.empty(), Optional.empty(), Optional.empty());
+            Optional.empty(), Optional.empty(), VideoParameters.NONE, Optional.empty(), Optional.empty(),
+            Optional.empty());
 
     /** What becomes of what the client asked for. */
     MediaTerms applyTo(MediaTerms asked) {

@@ -21,7 +21,9 @@ public final class PlayoutDelayReader {
         int min = answer.has(MIN) ? millis(answer.any(MIN)) : 0;
         int max = answer.has(MAX) ? millis(answer.any(MAX)) : Math.max(min, DEFAULT_MAX_MILLIS);
         boolean valid = 0 <= min && min <= max && max <= PlayoutDelay.MAX_MILLIS;
-        return valid && (answer.has(MIN) || answer.has(MAX)) ? Optional.of(new PlayoutDelay(min, max)) : Optional.empty();
+        return valid && (answer.has(MIN) || answer.has(MAX))
+                ? Optional.of(new PlayoutDelay(min, max))
+                : Optional.empty();
     }
 
     private static int millis(JsonNode value) {

@@ -95,7 +95,8 @@ public record SimulcastEncodings(JsonText json, List<OfferedEncoding> offered) {
     }
 
     boolean hasLayers() {
-        return json.objects(offered.size()).stream().anyMatch(encoding -> !encoding.tree().path(MODE_KEY).asText("L1T1").equals("L1T1"));
+        return json.objects(offered.size()).stream()
+                .anyMatch(encoding -> !encoding.tree().path(MODE_KEY).asText("L1T1").equals("L1T1"));
     }
 
     /** Gives temporal layers to the encodings that name no mode. */

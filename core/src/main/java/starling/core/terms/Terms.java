@@ -46,7 +46,8 @@ public record Terms(ConnectRequest request, Overrides overrides) {
         return new OwnMedia(member.formats(), receives && member.audio(), receives && member.video(),
                 request.media().videoBitRate(), member.capabilities().dataChannelSignaling(),
                 encodings.map(SimulcastEncodings::offered).orElse(List.of()),
-                settings.defaults().options().with(overrides.playoutDelay().filter(delay -> settings.defaults().playoutDelay())),
+                settings.defaults().options()
+                        .with(overrides.playoutDelay().filter(delay -> settings.defaults().playoutDelay())),
                 layered);
     }
 
@@ -76,7 +77,8 @@ public record Terms(ConnectRequest request, Overrides overrides) {
         ScalabilityMode mode = scalabilityMode(member, settings);
         return overrides.spotlight().encodings().filter(encodings -> spotlight).or(overrides.simulcast()::encodings)
                 .map(given -> given.withDefault(mode))
-                .or(() -> Optional.of(SimulcastEncodings.standard(!spotlight || isLargestWanted(settings.defaults().spotlight()), mode)));
+                .or(() -> Optional.of(SimulcastEncodings
+                        .standard(!spotlight || isLargestWanted(settings.defaults().spotlight()), mode)));
     }
 
     /**

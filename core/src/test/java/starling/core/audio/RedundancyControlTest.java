@@ -67,7 +67,8 @@ class RedundancyControlTest {
     private static PacketBuffer withLevel(int level) {
         PacketBuffer packet = new PacketBuffer();
         RtpHeader.writeFixed(packet.bytes, packet.offset, 109, false, 0, 0, 1);
-        new RtpExtensionWriter().begin(packet.bytes, packet.offset).add(HeaderExtension.AUDIO_LEVEL.id(), 0x80 | level, 1).finish();
+        new RtpExtensionWriter().begin(packet.bytes, packet.offset)
+                .add(HeaderExtension.AUDIO_LEVEL.id(), 0x80 | level, 1).finish();
         return packet;
     }
 }

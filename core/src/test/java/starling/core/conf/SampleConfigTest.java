@@ -19,7 +19,8 @@ class SampleConfigTest {
     private static final boolean WRITE = "1".equals(System.getenv("STARLING_WRITE"));
     private static final int WIDTH = 120;
     /** What a new node had better have, while the default is the original's. */
-    private static final Map<String, String> SET = Map.of("media_udp_port", "20000", "default_scalability_mode", "L1T3");
+    private static final Map<String, String> SET = Map.of("media_udp_port", "20000", "default_scalability_mode",
+            "L1T3");
 
     @Test
     void shouldDescribeEveryKeyOfTheCodeAndNoOther() throws IOException {

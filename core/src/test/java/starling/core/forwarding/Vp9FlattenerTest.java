@@ -60,7 +60,8 @@ public class Vp9FlattenerTest {
         for (int round = 0; round < Repetitions.of(20_000); round++) {
             byte[] packet = packet("fe0400023002800168050002d0 " + (round % 2 == 0 ? UPPER : KEY));
             for (int i = 0; i < 3; i++) {
-                packet[RtpHeader.FIXED_SIZE + random.nextInt(packet.length - RtpHeader.FIXED_SIZE)] = (byte) random.nextInt();
+                packet[RtpHeader.FIXED_SIZE + random.nextInt(packet.length - RtpHeader.FIXED_SIZE)] = (byte) random
+                        .nextInt();
             }
             rewriteTwice(Arrays.copyOf(packet, packet.length - random.nextInt(20)));
         }
@@ -78,7 +79,8 @@ public class Vp9FlattenerTest {
         return payloads.stream().map(payload -> {
             byte[] packet = packet(payload);
             int length = flattener.rewrite(packet, packet.length, false);
-            return (RtpHeader.marker(packet, 0) ? "*" : "") + HexFormat.of().formatHex(packet, RtpHeader.FIXED_SIZE, length);
+            return (RtpHeader.marker(packet, 0) ? "*" : "")
+                    + HexFormat.of().formatHex(packet, RtpHeader.FIXED_SIZE, length);
         }).toList();
     }
 

@@ -66,7 +66,8 @@ class EncodedStreamTest {
 
         List<String> all = TestEncoder.shownOfVp9(encoded, directory.resolve("all.ivf"));
         assertEquals(IntStream.range(0, 6).mapToObj(i -> all.get(3 * i + 2)).toList(), TestEncoder
-                .shownOfVp9(sender.taken.stream().map(TrackSender.Taken::bytes).toList(), directory.resolve("layered.ivf")));
+                .shownOfVp9(sender.taken.stream().map(TrackSender.Taken::bytes).toList(),
+                        directory.resolve("layered.ivf")));
     }
 
     private static List<Packet> packets(Codec codec, List<byte[]> frames) {

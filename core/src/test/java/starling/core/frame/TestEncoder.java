@@ -38,7 +38,8 @@ final class TestEncoder {
     /** VP9 whose frames do not depend on which ones are shown, as with spatial layers. */
     static List<byte[]> resilientVp9(String options) throws IOException, InterruptedException {
         assumeTrue(Files.isExecutable(FFMPEG), "needs " + FFMPEG);
-        return ivf(run(PICTURE + "-frames:v 18 -c:v libvpx-vp9 -deadline realtime -cpu-used 8 -lag-in-frames 0 -error-resilient 1 "
+        return ivf(run(PICTURE
+                + "-frames:v 18 -c:v libvpx-vp9 -deadline realtime -cpu-used 8 -lag-in-frames 0 -error-resilient 1 "
                 + options + " -f ivf"), 0);
     }
 
@@ -51,7 +52,8 @@ final class TestEncoder {
             out.putInt(frames.get(i).length).putLong(i).put(frames.get(i));
         }
         Files.write(file, out.array());
-        return new String(run("-c:v vp9 -i " + file + " -vsync passthrough -f framemd5"), StandardCharsets.US_ASCII).lines()
+        return new String(run("-c:v vp9 -i " + file + " -vsync passthrough -f framemd5"), StandardCharsets.US_ASCII)
+                .lines()
                 .filter(line -> !line.startsWith("#")).map(line -> line.substring(line.lastIndexOf(' '))).toList();
     }
 

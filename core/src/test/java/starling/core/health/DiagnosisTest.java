@@ -56,7 +56,9 @@ class DiagnosisTest {
         call.track(ANNA, sound(ANNA), usual -> new Second(SentState.ofRecovered(85), 10, usual.kbps(), usual.rate()));
         call.line(BEN, usual -> new Second(usual.state() | LineState.ofRedDepth(3), 10, usual.kbps(), usual.rate()));
 
-        assertEquals(List.of("The node recovers about 85 % of the lost audio.", "To repair the audio, the node sends each packet 4 times (RED)."),
+        assertEquals(
+                List.of("The node recovers about 85 % of the lost audio.",
+                        "To repair the audio, the node sends each packet 4 times (RED)."),
                 call.judge().stream().map(found -> found.text().replaceFirst(".*\\. ", "")).toList());
     }
 

@@ -12,7 +12,8 @@ import starling.core.buffer.PacketBuffer;
 
 class RedReaderTest {
     /** Marker, timestamp 2000, an audio level and a transport-wide number; then blocks of 1920 and 960 ticks ago. */
-    static final byte[] TWO_BLOCKS = bytes("90bf0005 000007d0 00000001 bede0002 4085 310007 000000 ed1e0001 ed0f0002 6d aa bbbb cccccc");
+    static final byte[] TWO_BLOCKS = bytes(
+            "90bf0005 000007d0 00000001 bede0002 4085 310007 000000 ed1e0001 ed0f0002 6d aa bbbb cccccc");
 
     private final RedReader reader = new RedReader();
 
@@ -28,7 +29,8 @@ class RedReaderTest {
     }
 
     private static void assertBytes(String hex, PacketBuffer packet) {
-        assertEquals(hex.replace(" ", ""), HexFormat.of().formatHex(packet.bytes, packet.offset, packet.offset + packet.length));
+        assertEquals(hex.replace(" ", ""),
+                HexFormat.of().formatHex(packet.bytes, packet.offset, packet.offset + packet.length));
     }
 
     /** Whatever a valid RTP packet holds, its blocks are valid RTP packets. */
@@ -61,7 +63,8 @@ class RedReaderTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "ed", "ed0f00", "ed0f0002", "ed0f0003 6d aabb", "ed0f03ff 6d aa", "80 0f0001 6d aabb", "ed0f0001 00 aabb", "3f aa"})
+    @ValueSource(strings = {"", "ed", "ed0f00", "ed0f0002", "ed0f0003 6d aabb", "ed0f03ff 6d aa", "80 0f0001 6d aabb",
+            "ed0f0001 00 aabb", "3f aa"})
     void shouldRefuseMalformedBlocksAndOtherCodecs(String payload) {
         assertFalse(reader.read(packet(bytes("803f0005 000007d0 00000001" + payload)), 109));
     }

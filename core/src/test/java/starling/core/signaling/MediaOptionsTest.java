@@ -35,17 +35,20 @@ import starling.core.terms.AuthAnswerTest;
 
 /** How audio repair, the playout delay and the capture time are negotiated. */
 class MediaOptionsTest {
-    private static final Map<TrackKey, CodecFormat> ALICE = Map.of(new TrackKey(Sdps.ALICE, MediaKind.AUDIO), CodecFormat.standard(Codec.OPUS));
+    private static final Map<TrackKey, CodecFormat> ALICE = Map.of(new TrackKey(Sdps.ALICE, MediaKind.AUDIO),
+            CodecFormat.standard(Codec.OPUS));
 
     private static Negotiation negotiation(MediaOptions options) {
-        OwnMedia own = new OwnMedia(List.of(OpusParameters.STANDARD.withBitRate(32).format()), true, true, 500, false, List.of(), options, false);
+        OwnMedia own = new OwnMedia(List.of(OpusParameters.STANDARD.withBitRate(32).format()), true, true, 500, false,
+                List.of(), options, false);
         Negotiation negotiation = new Negotiation(Sdps.transport(), own, new Random(1));
         negotiation.update(ALICE);
         return negotiation;
     }
 
     private static List<String> audioFormats(String sdp) {
-        return sdp.lines().filter(line -> line.startsWith("m=audio")).map(line -> line.replaceFirst(".*SAVPF ", "")).toList();
+        return sdp.lines().filter(line -> line.startsWith("m=audio")).map(line -> line.replaceFirst(".*SAVPF ", ""))
+                .toList();
     }
 
     private static String sdp(Conversation client) {
@@ -60,9 +63,11 @@ class MediaOptionsTest {
         assertEquals(List.of("109 63", "98 62"), audioFormats(offer));
         assertTrue(offer.contains("a=rtcp-fb:98 nack\r\na=rtpmap:62 red/48000/2\r\na=fmtp:62 98/98\r\n"), offer);
 
-        NegotiatedMedia media = negotiation.answer(Sdps.answer(offer).replaceAll("a=rtcp-fb:\\d+ nack\r\n", "")).orElseThrow().media();
+        NegotiatedMedia media = negotiation.answer(Sdps.answer(offer).replaceAll("a=rtcp-fb:\\d+ nack\r\n", ""))
+                .orElseThrow().media();
 
-        assertEquals(List.of(63, 62), List.of(media.receives().get(0).redPayloadType(), media.sends().get(0).redPayloadType()));
+        assertEquals(List.of(63, 62),
+                List.of(media.receives().get(0).redPayloadType(), media.sends().get(0).redPayloadType()));
         assertTrue(media.receives().get(0).feedback().nack() && media.sends().get(0).nack());
     }
 
@@ -70,7 +75,8 @@ class MediaOptionsTest {
     void shouldKeepPlainOpusForAClientWithoutRed() {
         Negotiation negotiation = negotiation(MediaOptions.STANDARD);
 
-        NegotiatedMedia media = negotiation.answer(Sdps.answer(negotiation.offer()).replaceAll("a=.*:6[23] .*\r\n", "")).orElseThrow().media();
+        NegotiatedMedia media = negotiation.answer(Sdps.answer(negotiation.offer()).replaceAll("a=.*:6[23] .*\r\n", ""))
+                .orElseThrow().media();
 
         assertEquals(0, media.receives().get(0).redPayloadType() + media.sends().get(0).redPayloadType());
         assertFalse(negotiation.protectAudio(true), "a re-offer would change nothing");
@@ -85,7 +91,8 @@ class MediaOptionsTest {
                 rtp_hdrext_abs_capture_time = false
                 """, "1").settings().signaling().defaults().options();
 
-        assertEquals(List.of(), negotiation(off).offer().lines().filter(line -> line.matches(".*(nack|red/|capture|playout).*")).toList());
+        assertEquals(List.of(), negotiation(off).offer().lines()
+                .filter(line -> line.matches(".*(nack|red/|capture|playout).*")).toList());
     }
 
     @ParameterizedTest
@@ -120,7 +127,8 @@ class MediaOptionsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"sendrecv, '', true", "sendonly, Sora JavaScript SDK 2026.1.0, true", "sendonly, Sora C SDK 2024.1.0, false"})
+    @CsvSource({"sendrecv, '', true", "sendonly, Sora JavaScript SDK 2026.1.0, true",
+            "sendonly, Sora C SDK 2024.1.0, false"})
     void shouldAskALossySenderForRedIfItKnowsReOffers(String role, String sdk, boolean asked) {
         Conversation client = Conversation.answered(
                 Conversation.CONNECT.replace("sendrecv", role).replace("}", ",\"sora_client\":\"" + sdk + "\"}"));
@@ -145,7 +153,8 @@ class MediaOptionsTest {
         Conversation client = new Conversation().says(Conversation.CONNECT).enters(AuthAnswerTest.allowed(items));
         client.note(client.session.onOpened(Sdps.transport(), Conversation.SESSION, client.now));
 
-        client.answers().sees(Conversation.track(Sdps.ALICE, Codec.OPUS), Conversation.track(Sdps.ALICE, Codec.VP8)).waits(20).answers();
+        client.answers().sees(Conversation.track(Sdps.ALICE, Codec.OPUS), Conversation.track(Sdps.ALICE, Codec.VP8))
+                .waits(20).answers();
 
         List<Effect.Negotiate> negotiated = client.all(Effect.Negotiate.class);
         assertEquals(List.of(Optional.empty(), Optional.of(new PlayoutDelay(min, max))),
@@ -156,7 +165,8 @@ class MediaOptionsTest {
     @ParameterizedTest
     @CsvSource({"-1, 100", "200, 100", "0, 40960", "0.5, 100", "true, 100"})
     void shouldLetInAndNameAPlayoutDelayThatIsNoRange(String min, String max) {
-        AuthAnswer answer = AuthAnswer.read("{\"allowed\":true,\"playout_delay_min_delay\":" + min + ",\"playout_delay_max_delay\":" + max + "}");
+        AuthAnswer answer = AuthAnswer.read(
+                "{\"allowed\":true,\"playout_delay_min_delay\":" + min + ",\"playout_delay_max_delay\":" + max + "}");
 
         assertEquals("", answer.problem());
         assertEquals(List.of("playout_delay_min_delay", "playout_delay_max_delay"), answer.ignored());
@@ -164,9 +174,11 @@ class MediaOptionsTest {
 
     @Test
     void shouldAnswerAWhepPlayerWithItsOwnRedAndPlayoutDelay() {
-        OwnMedia own = new OwnMedia(List.of(), true, true, 0, false, List.of(), MediaOptions.STANDARD.with(Optional.of(new PlayoutDelay(400, 400))), false);
+        OwnMedia own = new OwnMedia(List.of(), true, true, 0, false, List.of(),
+                MediaOptions.STANDARD.with(Optional.of(new PlayoutDelay(400, 400))), false);
 
-        String offer = Sdps.player(Codec.OPUS, Codec.VP8) + "a=extmap:12 " + HeaderExtension.PLAYOUT_DELAY.uri() + "\r\n";
+        String offer = Sdps.player(Codec.OPUS, Codec.VP8) + "a=extmap:12 " + HeaderExtension.PLAYOUT_DELAY.uri()
+                + "\r\n";
 
         PlayerAnswer answer = ClientOffer.parse(offer).orElseThrow().play(own, Sdps.transport(), Sdps.ALICE)
                 .orElseThrow();

@@ -364,8 +364,10 @@ class SendStreamTest {
 
             assertEquals(7 + (leaves - SECOND) * 9 / 100_000, RtpHeader.timestamp(out, OFF), 2, "picture " + i);
         }
-        assertEquals(16, stream.rewriteAgain(Tracks.packet(77, Tracks.SSRC, 1_040, first + 120_000 & 0xFFFFFFFFL, true), PacketEdits.NONE,
-                out, OFF));
+        assertEquals(16,
+                stream.rewriteAgain(Tracks.packet(77, Tracks.SSRC, 1_040, first + 120_000 & 0xFFFFFFFFL, true),
+                        PacketEdits.NONE,
+                        out, OFF));
         assertEquals(7 + 9 * 90_000 + 30_000, RtpHeader.timestamp(out, OFF), 2);
     }
 

@@ -27,7 +27,9 @@ class ScalabilityModeTest {
     private static ObjectNode offer(String setting, String client, String connect, String items) throws Exception {
         Conversation conversation = new Conversation(
                 SettingsReader.read("default_scalability_mode = " + setting, "1").settings().signaling());
-        conversation.says(("{'type':'connect','channel_id':'sora'," + CLIENTS.get(client) + "," + connect + "}").replace('\'', '"'))
+        conversation
+                .says(("{'type':'connect','channel_id':'sora'," + CLIENTS.get(client) + "," + connect + "}")
+                        .replace('\'', '"'))
                 .enters(AuthAnswerTest.allowed(items.replace('\'', '"')));
         conversation.note(conversation.session.onOpened(Sdps.transport(), Conversation.SESSION, conversation.now));
         return conversation.last();
@@ -44,12 +46,14 @@ class ScalabilityModeTest {
             "L3T3, chrome, H264, false, L1T3, true", "L1T3, chrome, H265, false, '', false",
             "L3T3, chrome, AV1, true, L1T3 L1T3 L1T3, true", "L1T3, chrome, H264, true, L1T3 L1T3 L1T3, true",
             "L1T3, android, VP9, false, L1T3, false", "L1T3, android, H264, false, '', false",
-            "L1T3, old, VP9, false, '', false", "L1T3, firefox, VP8, false, '', false", "L1T3, native, VP9, false, '', false",
+            "L1T3, old, VP9, false, '', false", "L1T3, firefox, VP8, false, '', false",
+            "L1T3, native, VP9, false, '', false",
             "L1T3, native, AV1, true, L1T1 L1T1 L1T1, false", "L1T1, chrome, H264, false, '', false"})
     void shouldAskForTheNearestModeThatTheSenderHas(String setting, String client, String codec, boolean simulcast,
             String modes, boolean described) throws Exception {
         ObjectNode offer = offer(setting, client,
-                "'role':'sendonly','simulcast':" + simulcast + ",'video':{'codec_type':'" + codec + "'}", "'audio':true");
+                "'role':'sendonly','simulcast':" + simulcast + ",'video':{'codec_type':'" + codec + "'}",
+                "'audio':true");
 
         assertEquals(modes, String.join(" ", modes(offer)));
         assertEquals(!modes.isEmpty(), offer.get("simulcast").booleanValue());
@@ -58,7 +62,8 @@ class ScalabilityModeTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '"', value = {"L1T1 | 'starling_scalability_mode':'l2t3_key' | L2T3_KEY",
+    @CsvSource(delimiter = '|', quoteCharacter = '"', value = {
+            "L1T1 | 'starling_scalability_mode':'l2t3_key' | L2T3_KEY",
             "L1T3 | 'starling_scalability_mode':'L1T1' | \"\"",
             "L1T3 | 'video_codec_type':'H264','video_h264_params':{'profile_level_id':'640c1f'} | \"\"",
             "L3T3 | 'simulcast':true,'simulcast_encodings':[{'rid':'r0','scalabilityMode':'L1T1'},{'rid':'r1'}] | L1T1 L1T3"})

@@ -81,7 +81,8 @@ class SimulcastEncodingsTest {
             String unfocused, boolean sent) {
         ClientDefaults defaults = new ClientDefaults(0, Codec.VP9, 500, 600, false, false, 2, true,
                 new SpotlightSettings(1, SimulcastTerms.wanted(focused), SimulcastTerms.wanted(unfocused),
-                        Duration.ZERO), MediaOptions.STANDARD, true, ScalabilityMode.L1T1);
+                        Duration.ZERO),
+                MediaOptions.STANDARD, true, ScalabilityMode.L1T1);
         SignalingSettings settings = new SignalingSettings("1", defaults, ConnectRules.STANDARD, true, false, true,
                 true, KeepAliveSettings.STANDARD, SignalingLimits.STANDARD);
 

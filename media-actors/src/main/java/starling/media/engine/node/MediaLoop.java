@@ -76,7 +76,8 @@ final class MediaLoop implements Runnable {
         this.thread = new Thread(this, "media-loop-" + index);
         this.thread.setPriority(Thread.MAX_PRIORITY);
         this.tools = new LoopTools(index, thread, counters, host.newRandom(), this::wakeUp, nowNanos);
-        this.sources = new SourceTable(tools, host.sentPackets(), new ReceiverFeedback(host.settings().senders().weakestKbps(), host.settings().senders().fecMaxReceivers()));
+        this.sources = new SourceTable(tools, host.sentPackets(), new ReceiverFeedback(
+                host.settings().senders().weakestKbps(), host.settings().senders().fecMaxReceivers()));
         this.exchange = new LoopExchange(tools, sources, host, host.settings().loops());
         this.sources.fetchFrom(exchange);
         this.streams = new TcpPort(selector, counters);

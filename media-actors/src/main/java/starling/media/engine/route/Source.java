@@ -48,7 +48,8 @@ public final class Source {
     /** What {@link #onFeedback} told the upstream last. */
     private int feedback;
 
-    Source(SourceKey key, TrackNews news, LoopTools tools, DutyCycle cycle, SentPacketsMemory memory, ReceiverFeedback combiner) {
+    Source(SourceKey key, TrackNews news, LoopTools tools, DutyCycle cycle, SentPacketsMemory memory,
+            ReceiverFeedback combiner) {
         this.key = key;
         this.encoding = key.encoding();
         this.news = news;

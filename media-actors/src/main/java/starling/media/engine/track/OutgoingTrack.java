@@ -155,12 +155,15 @@ final class OutgoingTrack implements TrackSubscription.Owner {
     /** The next node starts with all layers, and reads a dependency descriptor only from a key frame on. */
     private boolean isResumable() {
         LayerMeter layers = sizes.layers();
-        return !layers.hasLayers() || !LayerReader.needsKeyFrame(track.codec()) && sender.selector().forwardsAll(layers);
+        return !layers.hasLayers()
+                || !LayerReader.needsKeyFrame(track.codec()) && sender.selector().forwardsAll(layers);
     }
 
     /** The video that it forwards at present. */
     Optional<Source> picture() {
-        return isVideo() && subscription.current() != NONE ? Optional.ofNullable(subscription.source()) : Optional.empty();
+        return isVideo() && subscription.current() != NONE
+                ? Optional.ofNullable(subscription.source())
+                : Optional.empty();
     }
 
     /** Tells its share what there is to allocate, and what that takes. */
@@ -177,7 +180,8 @@ final class OutgoingTrack implements TrackSubscription.Owner {
     private void updateShare() {
         updateSizes();
         if (share != null) {
-            share.layers(sizes.areSpatial(), sizes.layers().temporalLayers(), sizes.layers().temporalLayerFor(maxFrameRate));
+            share.layers(sizes.areSpatial(), sizes.layers().temporalLayers(),
+                    sizes.layers().temporalLayerFor(maxFrameRate));
             share.want(asked, sizes.sent());
         }
     }
@@ -237,7 +241,8 @@ final class OutgoingTrack implements TrackSubscription.Owner {
         pictures.onEncodings(before);
         updateSizes();
         if (isSubscribed()) {
-            select(subscription.wanted(), false, before.count() == 0 ? nowNanos : nowNanos + FIRST_KEY_FRAME_NANOS, nowNanos);
+            select(subscription.wanted(), false, before.count() == 0 ? nowNanos : nowNanos + FIRST_KEY_FRAME_NANOS,
+                    nowNanos);
             onLineChanged(nowNanos);
         }
     }
@@ -337,8 +342,11 @@ final class OutgoingTrack implements TrackSubscription.Owner {
         int temporalLayers = Math.min(sender.selector().temporal() + 1, sizes.layers().temporalLayers());
         int temporal = temporalLayers == sizes.layers().temporalLayers() ? PacketLayer.TOP : temporalLayers - 1;
         Source source = subscription.source();
-        int kbps = size == NONE || source == null || isSilent() ? 0 : sizes.kbps(size, temporal, source.news().kbps(size));
-        return new ReceivedVideo(track.source().connection(), ssrc(), sizes.sent().count() > 1, asked, size, reason(), kbps,
+        int kbps = size == NONE || source == null || isSilent()
+                ? 0
+                : sizes.kbps(size, temporal, source.news().kbps(size));
+        return new ReceivedVideo(track.source().connection(), ssrc(), sizes.sent().count() > 1, asked, size, reason(),
+                kbps,
                 pictures.switches(), size != NONE && sizes.layers().temporalLayers() > 1 ? temporalLayers : 0);
     }
 }

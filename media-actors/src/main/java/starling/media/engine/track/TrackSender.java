@@ -102,7 +102,8 @@ final class TrackSender {
     /** Lets the audio of the present source have as much redundancy as the control says. */
     void addRedundancy(RedundancyControl control) {
         if (red == null && source != null && control.depth() > 0) {
-            red = new RedSender(control, source.redBlocks(), stream.track().redPayloadType(), stream.nextSourceSequence());
+            red = new RedSender(control, source.redBlocks(), stream.track().redPayloadType(),
+                    stream.nextSourceSequence());
         }
     }
 
@@ -212,7 +213,8 @@ final class TrackSender {
         }
         int moved = PacketBuffer.HEADROOM + RtpExtensionWriter.PREPENDED;
         System.arraycopy(tools.scratch(), PacketBuffer.HEADROOM, tools.scratch(), moved, length);
-        RtpExtensionWriter.prepend(tools.scratch(), moved, HeaderExtension.PLAYOUT_DELAY.id(), playoutDelay, PlayoutDelay.SIZE);
+        RtpExtensionWriter.prepend(tools.scratch(), moved, HeaderExtension.PLAYOUT_DELAY.id(), playoutDelay,
+                PlayoutDelay.SIZE);
         return length + RtpExtensionWriter.PREPENDED;
     }
 
@@ -254,7 +256,9 @@ final class TrackSender {
         if (!numbered || source == null || !queue.isUpToDate()) {
             return false;
         }
-        long sequence = layered ? stream.sourceSequence(stream.newestSequence() - back) : source.highestSequence() - back;
+        long sequence = layered
+                ? stream.sourceSequence(stream.newestSequence() - back)
+                : source.highestSequence() - back;
         PacketBuffer stored = sequence < 0 ? null : source.stored(sequence);
         int edits = recall(stored);
         int length = stored == null || edits == LayerSelector.DROP

@@ -259,7 +259,8 @@ final class TrackSubscription extends Receiver {
     private boolean switchesAt(PacketBuffer packet, long nowNanos) {
         int encoding = packet.encoding;
         // The node may have delayed audio for its repair. What was said before the subscription is not for this receiver.
-        if (sources[encoding] == null || track.codec().kind() == MediaKind.AUDIO && packet.arrivalNanos < subscribedNanos) {
+        if (sources[encoding] == null
+                || track.codec().kind() == MediaKind.AUDIO && packet.arrivalNanos < subscribedNanos) {
             return false;
         }
         if (current == NONE) {

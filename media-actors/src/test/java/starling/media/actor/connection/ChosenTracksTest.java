@@ -105,7 +105,8 @@ class ChosenTracksTest {
         choose(Taken.ALL, Map.of(ALICE, SOUND));
         streams.negotiated(
                 new NegotiatedMedia(List.of(), List.of(new SendTrack(new TrackKey(ALICE, MediaKind.VIDEO), "0",
-                        Codec.VP8, new RtpStream(96, 1), new RtpStream(97, 2), true, 0, "cname", 0, Optional.empty()))));
+                        Codec.VP8, new RtpStream(96, 1), new RtpStream(97, 2), true, 0, "cname", 0,
+                        Optional.empty()))));
 
         peers();
         assertBlocked(ALICE + "-video");

@@ -25,9 +25,11 @@ public final class LayerFuzz {
     public static List<byte[]> seeds() {
         List<byte[]> seeds = new ArrayList<>();
         for (Codec codec : CODECS) {
-            LayeredEncoder encoder = new LayeredEncoder(codec, 96, codec == Codec.VP9 || codec == Codec.AV1 ? "L3T3_KEY" : "L1T3");
+            LayeredEncoder encoder = new LayeredEncoder(codec, 96,
+                    codec == Codec.VP9 || codec == Codec.AV1 ? "L3T3_KEY" : "L1T3");
             encoder.kbps = 1;
-            ByteBuffer seed = ByteBuffer.allocate(1 + 10 * encoder.activeLayers * 102).put((byte) CODECS.indexOf(codec));
+            ByteBuffer seed = ByteBuffer.allocate(1 + 10 * encoder.activeLayers * 102)
+                    .put((byte) CODECS.indexOf(codec));
             for (int frame = 0; frame < 10; frame++) {
                 for (byte[] packet : encoder.next()) {
                     seed.put((byte) packet.length).put((byte) (seed.position() == 2 ? KEY_FRAME : frame)).put(packet);

@@ -81,7 +81,8 @@ class LayerSelectorTest {
         assertEquals(2_000, meter.kbps(TOP, TOP), 60);
         assertEquals(800, meter.kbps(TOP, 0), 30);
         assertEquals(2 * 2_000 / (Math.pow(3, spatialLayers) - 1), meter.kbps(0, TOP), 30);
-        assertEquals(List.of(TOP, 0, 0, 1, 1, TOP), List.of(0, 1, 8, 15, 20, 30).stream().map(meter::temporalLayerFor).toList());
+        assertEquals(List.of(TOP, 0, 0, 1, 1, TOP),
+                List.of(0, 1, 8, 15, 20, 30).stream().map(meter::temporalLayerFor).toList());
     }
 
     @Test
@@ -123,7 +124,8 @@ class LayerSelectorTest {
 
         int layer = reader.read(codec, packet);
 
-        assertEquals(List.of(TOP, TOP, 0), List.of(PacketLayer.spatial(layer), PacketLayer.temporal(layer), PacketLayer.switchTo(layer)));
+        assertEquals(List.of(TOP, TOP, 0),
+                List.of(PacketLayer.spatial(layer), PacketLayer.temporal(layer), PacketLayer.switchTo(layer)));
     }
 
     @Test

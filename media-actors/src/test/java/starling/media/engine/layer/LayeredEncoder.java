@@ -84,7 +84,8 @@ public final class LayeredEncoder {
             }
             references |= s > 0 && (key || !keyMode) ? 1 : 0;
             for (int i = 0; i < count; i++) {
-                packets.add(packet(new FrameStamp(frame, s, temporal, i, count, references), key, position, bytes / count));
+                packets.add(
+                        packet(new FrameStamp(frame, s, temporal, i, count, references), key, position, bytes / count));
             }
             descriptorNumber++;
         }
@@ -97,7 +98,8 @@ public final class LayeredEncoder {
         boolean ends = stamp.index() == stamp.count() - 1;
         boolean first = key && begins && stamp.spatial() == 0;
         ByteBuffer b = ByteBuffer.allocate(Math.max(bytes, 100));
-        RtpHeader.writeFixed(b.array(), 0, payloadType, ends && stamp.spatial() == activeLayers - 1, sequence++ & 0xFFFF,
+        RtpHeader.writeFixed(b.array(), 0, payloadType, ends && stamp.spatial() == activeLayers - 1,
+                sequence++ & 0xFFFF,
                 -90_000L + 3_000L * frame & 0xFFFF_FFFFL, 5);
         b.position(RtpHeader.FIXED_SIZE);
         short pictureId = (short) (0x8000 | 32_700 + frame);
@@ -108,8 +110,10 @@ public final class LayeredEncoder {
                     .put((byte) (stamp.temporal() << 6 | (sync ? 0x20 : 0))).put((byte) (key ? 0 : 1));
         } else if (codec == Codec.VP9) {
             boolean unusedAbove = keyMode && !key || stamp.spatial() == activeLayers - 1;
-            b.put((byte) (0xA0 | (key ? 0 : 0x40) | (begins ? 0x08 : 0) | (ends ? 0x04 : 0) | (unusedAbove ? 1 : 0))).putShort(pictureId)
-                    .put((byte) (stamp.temporal() << 5 | (switchPoint ? 0x10 : 0) | stamp.spatial() << 1)).put((byte) baseFrames);
+            b.put((byte) (0xA0 | (key ? 0 : 0x40) | (begins ? 0x08 : 0) | (ends ? 0x04 : 0) | (unusedAbove ? 1 : 0)))
+                    .putShort(pictureId)
+                    .put((byte) (stamp.temporal() << 5 | (switchPoint ? 0x10 : 0) | stamp.spatial() << 1))
+                    .put((byte) baseFrames);
         } else {
             byte[] descriptor = descriptor(stamp, begins, ends, first, switchPoint);
             int words = (2 + descriptor.length + 3) / 4;

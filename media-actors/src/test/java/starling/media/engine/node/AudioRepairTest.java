@@ -87,8 +87,10 @@ class AudioRepairTest extends MovingRoom {
 
         run(15_000);
 
-        assertTrue(listener.redPackets > 400 && listener.retransmissions > 50, listener.redPackets + " " + listener.retransmissions);
-        assertEquals(listener.retransmissions, counted(listener.client, ConnectionCounter.AUDIO_DOWNLINK_RETRANSMITTED));
+        assertTrue(listener.redPackets > 400 && listener.retransmissions > 50,
+                listener.redPackets + " " + listener.retransmissions);
+        assertEquals(listener.retransmissions,
+                counted(listener.client, ConnectionCounter.AUDIO_DOWNLINK_RETRANSMITTED));
         assertEquals(15, 100.0 * counted(listener.client, ConnectionCounter.AUDIO_DOWNLINK_LOST) / speaker.frames, 5,
                 "retransmissions do not hide the loss");
     }
@@ -128,7 +130,8 @@ class AudioRepairTest extends MovingRoom {
         assertTrue(counted(speaker.client, ConnectionCounter.AUDIO_UPLINK_DELAY_MS) > 0);
 
         for (int round = 0; round < 4; round++) {
-            listener.client.session().orders().block(Set.of(new TrackKey(speaker.client.id, MediaKind.AUDIO)), a.node.nowNanos());
+            listener.client.session().orders().block(Set.of(new TrackKey(speaker.client.id, MediaKind.AUDIO)),
+                    a.node.nowNanos());
             int first = speaker.frames;
             run(250);
             int end = speaker.frames;
@@ -166,7 +169,8 @@ class AudioRepairTest extends MovingRoom {
         long byRed = counted(speaker.client, ConnectionCounter.AUDIO_UPLINK_RECOVERED_BY_RED);
         long lost = counted(speaker.client, ConnectionCounter.AUDIO_UPLINK_LOST);
         assertEquals(takesRed, byRed > 0);
-        assertEquals(lost, byRed + counted(speaker.client, ConnectionCounter.AUDIO_UPLINK_RECOVERED_BY_NACK), 0.1 * lost);
+        assertEquals(lost, byRed + counted(speaker.client, ConnectionCounter.AUDIO_UPLINK_RECOVERED_BY_NACK),
+                0.1 * lost);
     }
 
     @Test
@@ -191,7 +195,8 @@ class AudioRepairTest extends MovingRoom {
 
         for (int i = 0; i < 100; i++) {
             ByteBuffer red = ByteBuffer.allocate(12 + 16 * 4 + 1 + 17).position(12);
-            IntStream.range(0, 16).forEach(block -> red.putInt((0x80 | Tracks.AUDIO_PT) << 24 | (16 - block) * 960 << 10 | 1));
+            IntStream.range(0, 16)
+                    .forEach(block -> red.putInt((0x80 | Tracks.AUDIO_PT) << 24 | (16 - block) * 960 << 10 | 1));
             red.put((byte) Tracks.AUDIO_PT);
             RtpHeader.writeFixed(red.array(), 0, LossyAudio.RED_PT, false, 17 * i, 17 * 960L * i, Tracks.SSRC);
             speaker.client.sendMedia(red.array());
@@ -253,7 +258,8 @@ class AudioRepairTest extends MovingRoom {
             run(20);
         }
 
-        assertTrue(listener.retransmissions > 0 && listener.retransmissions <= 512 + 100, listener.retransmissions + " answers");
+        assertTrue(listener.retransmissions > 0 && listener.retransmissions <= 512 + 100,
+                listener.retransmissions + " answers");
         assertEquals(0, turnedOff.retransmissions);
     }
 

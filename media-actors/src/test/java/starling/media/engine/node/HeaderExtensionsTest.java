@@ -22,12 +22,14 @@ class HeaderExtensionsTest extends MovingRoom {
         SimulatedClient sender = a.node.join(false).sends(Codec.VP8);
         SimulatedClient viewer = b.node.join(false);
         SendTrack track = Tracks.numbered(sender.id, Codec.VP8, SimulatedClient.FIRST_SSRC);
-        viewer.negotiate(List.of(), List.of(new SendTrack(track.source(), "1", Codec.VP8, track.media(), track.rtx(), true,
-                track.extensionBits() | HeaderExtension.PLAYOUT_DELAY.bit())
-                .with(MediaOptions.STANDARD.with(Optional.of(new PlayoutDelay(400, 2_000))), 0)));
+        viewer.negotiate(List.of(),
+                List.of(new SendTrack(track.source(), "1", Codec.VP8, track.media(), track.rtx(), true,
+                        track.extensionBits() | HeaderExtension.PLAYOUT_DELAY.bit())
+                        .with(MediaOptions.STANDARD.with(Optional.of(new PlayoutDelay(400, 2_000))), 0)));
         run(100);
         byte[] packet = Tracks.vp8(0, true);
-        int payload = new RtpExtensionWriter().begin(packet, 0).add(HeaderExtension.ABS_CAPTURE_TIME.id(), new byte[16], 0, 16).finish();
+        int payload = new RtpExtensionWriter().begin(packet, 0)
+                .add(HeaderExtension.ABS_CAPTURE_TIME.id(), new byte[16], 0, 16).finish();
         packet[payload] = 0x10;
         packet[payload + 1] = 0;
 

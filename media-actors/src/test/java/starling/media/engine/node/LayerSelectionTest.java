@@ -62,11 +62,13 @@ class LayerSelectionTest extends MovingRoom {
     /** Without RTX, so that a retransmission has to be the same packet. */
     private SimulatedClient watch(SimulatedClient viewer) {
         SendTrack track = Tracks.received(sender.id, codec, SimulatedClient.FIRST_SSRC);
-        return watch(viewer, new SendTrack(track.source(), "1", codec, track.media(), RtpStream.NONE, true, track.extensionBits()));
+        return watch(viewer,
+                new SendTrack(track.source(), "1", codec, track.media(), RtpStream.NONE, true, track.extensionBits()));
     }
 
     private SimulatedClient weakViewer() {
-        SimulatedClient viewer = watch(a.node.join(false), Tracks.numbered(sender.id, codec, SimulatedClient.FIRST_SSRC));
+        SimulatedClient viewer = watch(a.node.join(false),
+                Tracks.numbered(sender.id, codec, SimulatedClient.FIRST_SSRC));
         new ThinLine(a.node, viewer, 320, 400);
         habits.add(() -> {
             if (millis % 100 == 0) {
@@ -86,7 +88,8 @@ class LayerSelectionTest extends MovingRoom {
     }
 
     private void want(SimulatedClient viewer, int size, int maxFrameRate) {
-        viewer.session().orders().want(new WantedEncodings(size, Map.of(), Map.of(), maxFrameRate, Map.of()), a.node.nowNanos());
+        viewer.session().orders().want(new WantedEncodings(size, Map.of(), Map.of(), maxFrameRate, Map.of()),
+                a.node.nowNanos());
     }
 
     private void play(int frames) {
@@ -119,7 +122,8 @@ class LayerSelectionTest extends MovingRoom {
     }
 
     private List<byte[]> video(SimulatedClient viewer) {
-        return viewer.media.stream().map(this::unwrapped).filter(packet -> RtpHeader.payloadType(packet, 0) == Tracks.payloadType(codec))
+        return viewer.media.stream().map(this::unwrapped)
+                .filter(packet -> RtpHeader.payloadType(packet, 0) == Tracks.payloadType(codec))
                 .toList();
     }
 
@@ -149,7 +153,8 @@ class LayerSelectionTest extends MovingRoom {
     }
 
     @ParameterizedTest
-    @CsvSource({"VP8,L1T3,0", "VP8,L1T3,0.1", "VP9,L1T3,0.1", "H264,L1T3,0.1", "VP9,L3T3,0", "VP9,L3T3_KEY,0.1", "AV1,L2T3,0.1",
+    @CsvSource({"VP8,L1T3,0", "VP8,L1T3,0.1", "VP9,L1T3,0.1", "H264,L1T3,0.1", "VP9,L3T3,0", "VP9,L3T3_KEY,0.1",
+            "AV1,L2T3,0.1",
             "AV1,L3T3_KEY,0"})
     void shouldStayDecodableHoweverTheTargetChanges(Codec of, String mode, double lateShare) throws IOException {
         send(of, mode);
@@ -194,7 +199,8 @@ class LayerSelectionTest extends MovingRoom {
         assertEquals("2 of [0]", next(viewer, 8));
         assertEquals(keyFrames, encoder.keyFrames, "none on the way down");
         ReceivedVideo video = viewer.session().videos().get(0);
-        assertEquals("true 0 1 asked", video.simulcast() + " " + video.current() + " " + video.temporalLayers() + " " + video.reason().text());
+        assertEquals("true 0 1 asked",
+                video.simulcast() + " " + video.current() + " " + video.temporalLayers() + " " + video.reason().text());
         want(viewer, 2, 0);
         play(16);
 
@@ -253,7 +259,8 @@ class LayerSelectionTest extends MovingRoom {
         assertEquals(570, encoder.kbps);
         assertEquals(encoder.frames(), decoded(good).shown.size());
         assertEquals(Set.of(), SimulatedClient.upTo(440).stream().filter(frame -> shown.stream()
-                .noneMatch(stamp -> stamp.frame() >= frame && stamp.frame() < frame + 8)).collect(Collectors.toSet()), "frozen at");
+                .noneMatch(stamp -> stamp.frame() >= frame && stamp.frame() < frame + 8)).collect(Collectors.toSet()),
+                "frozen at");
     }
 
     @Test
@@ -289,7 +296,8 @@ class LayerSelectionTest extends MovingRoom {
         move.resume().leave().tell();
         play(32);
 
-        assertEquals((maxFrameRate == 0 ? 16 : maxFrameRate == 8 ? 4 : 8) + " of [" + (encoder.activeLayers - 1) + "]", next(viewer, 16));
+        assertEquals((maxFrameRate == 0 ? 16 : maxFrameRate == 8 ? 4 : 8) + " of [" + (encoder.activeLayers - 1) + "]",
+                next(viewer, 16));
         assertEquals(keyFrames + keyFramesForIt, encoder.keyFrames);
         assertEquals(0, decoded(viewer).missingPictureIds);
     }

@@ -92,8 +92,9 @@ final class LossyAudio {
             ByteArrayOutputStream payload = new ByteArrayOutputStream();
             boolean red = sendsRed && frames > 0;
             if (red) {
-                payload.writeBytes(ByteBuffer.allocate(5).putInt((0x80 | Tracks.AUDIO_PT) << 24 | SAMPLES << 10 | FRAME_BYTES)
-                        .put((byte) Tracks.AUDIO_PT).array());
+                payload.writeBytes(
+                        ByteBuffer.allocate(5).putInt((0x80 | Tracks.AUDIO_PT) << 24 | SAMPLES << 10 | FRAME_BYTES)
+                                .put((byte) Tracks.AUDIO_PT).array());
                 payload.writeBytes(frame(frames - 1));
             }
             payload.writeBytes(frame(frames));
@@ -108,7 +109,8 @@ final class LossyAudio {
 
         private byte[] seal(int payloadType, byte[] payload) {
             byte[] packet = ByteBuffer.allocate(12 + payload.length).put(12, payload).array();
-            RtpHeader.writeFixed(packet, 0, payloadType, false, ++sequence, (long) frames * SAMPLES - 500_000, Tracks.SSRC);
+            RtpHeader.writeFixed(packet, 0, payloadType, false, ++sequence, (long) frames * SAMPLES - 500_000,
+                    Tracks.SSRC);
             return client.sealed(packet);
         }
 
@@ -127,12 +129,14 @@ final class LossyAudio {
             };
             while (rtcp.next()) {
                 if (rtcp.kind() == RtcpKind.RECEIVER_REPORT) {
-                    reportedLossPercent = Math.round(ReportBlock.fractionLost(rtcp.bytes(), rtcp.blockOffset(0)) / 2.56f);
+                    reportedLossPercent = Math
+                            .round(ReportBlock.fractionLost(rtcp.bytes(), rtcp.blockOffset(0)) / 2.56f);
                 }
                 for (int i = 0; rtcp.kind() == RtcpKind.NACK && i < rtcp.nackCount(); i++) {
                     int first = rtcp.nackSequence(i);
                     int mask = rtcp.nackBitmask(i) << 1 | 1;
-                    IntStream.range(0, 17).filter(bit -> (mask >> bit & 1) != 0).forEach(bit -> resend.accept(first + bit));
+                    IntStream.range(0, 17).filter(bit -> (mask >> bit & 1) != 0)
+                            .forEach(bit -> resend.accept(first + bit));
                 }
             }
         }
@@ -161,7 +165,8 @@ final class LossyAudio {
         Listener(SimulatedClient client, Speaker of, boolean takesRed, MediaOptions options) {
             this.client = client;
             client.negotiate(List.of(), List.of(
-                    Tracks.received(of.client.id, Codec.OPUS, SimulatedClient.FIRST_SSRC).with(options, takesRed ? RED_PT : 0)));
+                    Tracks.received(of.client.id, Codec.OPUS, SimulatedClient.FIRST_SSRC).with(options,
+                            takesRed ? RED_PT : 0)));
             client.wire = client.wire.andThen(this::onWire);
         }
 
@@ -192,7 +197,8 @@ final class LossyAudio {
             if (++millis % 5_000 == 0) {
                 byte[] report = new byte[RtcpWriter.RECEIVER_REPORT_SIZE + ReportBlock.SIZE];
                 RtcpWriter.receiverReport(report, 0, 1, 1);
-                ReportBlock.write(report, RtcpWriter.RECEIVER_REPORT_SIZE, SimulatedClient.FIRST_SSRC, 0, expected - received, newestSequence, 0, 0, 0);
+                ReportBlock.write(report, RtcpWriter.RECEIVER_REPORT_SIZE, SimulatedClient.FIRST_SSRC, 0,
+                        expected - received, newestSequence, 0, 0, 0);
                 client.sendMedia(report);
             }
         }
