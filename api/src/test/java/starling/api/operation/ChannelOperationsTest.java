@@ -229,7 +229,7 @@ class ChannelOperationsTest {
     private static final List<String> STATS_MEMBERS = List.of("timestamp", "channel_id", "group_id", "session_id",
             "client_id", "bundle_id", "connection_id", "name", "rtp", "rtp_hdrext", "dtls", "ice_connection_state",
             "turn",
-            "sctp", "data_channel", "network_status", "simulcast_auto", "spotlight", "downlink");
+            "sctp", "data_channel", "network_status", "simulcast_auto", "spotlight", "audio_repair", "downlink");
 
     @Test
     void shouldTellWhatAConnectionHasSentAndReceived() {

@@ -54,7 +54,7 @@ public final class LineAllocation {
         int[] chosen = new int[tracks.size()];
         for (int i = 0; i < chosen.length; i++) {
             TrackShare track = tracks.get(i);
-            boolean waits = i > 0 && track.hasOneSize() && (mayPause || paused && track.givenStep() < 0);
+            boolean waits = i > 0 && track.isSingleEncoding() && (mayPause || paused && track.givenStep() < 0);
             int least = waits ? -1 : track.least();
             chosen[i] = mayFall ? least : Math.max(least, Math.min(track.givenStep(), track.wanted()));
             total += track.kbps(chosen[i]);
@@ -108,7 +108,7 @@ public final class LineAllocation {
     }
 
     private static int least(TrackShare track, boolean paused) {
-        return paused && track.hasOneSize() ? -1 : track.least();
+        return paused && track.isSingleEncoding() ? -1 : track.least();
     }
 
     private static boolean fits(TrackShare track, int step, long total, long targetKbps, long nowNanos) {

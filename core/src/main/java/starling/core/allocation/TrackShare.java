@@ -27,6 +27,7 @@ public final class TrackShare {
     private final int[] kbps = new int[STEPS];
     private SentEncodings sizes = SentEncodings.SINGLE;
     private boolean spatial;
+    private boolean keepsLayers;
     private int temporalLayers = 1;
     private int wantedTemporal = TOP;
     /** The highest step that the receiver wants, and the one it gets. */
@@ -73,6 +74,11 @@ public final class TrackShare {
         sizes = of;
         given = wanted < 0 ? -1 : follows ? Math.max(given, wanted) : given;
         paused = paused && wanted >= 0;
+    }
+
+    /** Whether a single encoding keeps all its layers, because the estimate is no more than a guess. */
+    public void keepLayers(boolean keeps) {
+        keepsLayers = keeps;
     }
 
     /** The line has carried this size from another node. */
@@ -124,8 +130,8 @@ public final class TrackShare {
         return spatial || temporalLayers > 1;
     }
 
-    boolean hasOneSize() {
-        return sizes.count() == 1;
+    boolean isSingleEncoding() {
+        return spatial || sizes.count() == 1;
     }
 
     /** What it takes now, kbit/s. */
@@ -152,7 +158,7 @@ public final class TrackShare {
     /** Whether the receiver would get more of it by a better line: a higher step or, where there is only one size, more of that. */
     boolean isShort() {
         boolean bound = limitKbps > 0 && 100 * givenKbps() >= NEARLY_PERCENT * limitKbps;
-        return isReduced() || given >= 0 && hasOneSize() && bound;
+        return isReduced() || given >= 0 && isSingleEncoding() && bound;
     }
 
     int givenStep() {
@@ -199,7 +205,7 @@ public final class TrackShare {
 
     /** The lowest step that is to be had, which the receiver gets in any case. */
     int least() {
-        return wanted < 0 ? -1 : above(step(leastSize(), 0) - 1);
+        return wanted < 0 || keepsLayers && isSingleEncoding() ? wanted : above(step(leastSize(), 0) - 1);
     }
 
     private int leastSize() {
@@ -211,7 +217,7 @@ public final class TrackShare {
      * this receiver's limit. Such a sender fills the limit, so there would never be room to spare.
      */
     boolean keeps(int step) {
-        return step <= given || step / COUNT == given() && (spatial || hasOneSize())
+        return step <= given || step / COUNT == given() && isSingleEncoding()
                 && 100L * kbps(wanted) <= (long) OBEYED_PERCENT * limitKbps;
     }
 

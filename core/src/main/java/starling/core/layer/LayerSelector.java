@@ -61,6 +61,11 @@ public final class LayerSelector {
         return spatial(selection);
     }
 
+    /** The same, but before the first packet the one that it will begin with. */
+    public int shownSpatial() {
+        return highestSequence == NOT_STARTED ? target.spatial() : spatial();
+    }
+
     /** The highest temporal layer that is forwarded. */
     public int temporal() {
         return temporal(selection);
@@ -101,6 +106,10 @@ public final class LayerSelector {
      */
     public int select(PacketBuffer packet, boolean backlog) {
         if (packet.sequence <= highestSequence) {
+            if (packet.keyFrame) { // the rest of this key frame has looked like prediction across layers
+                interLayer = false;
+                inKeyFrame |= timestamp(packet) == timestamp;
+            }
             return recall(packet);
         }
         int packetTimestamp = timestamp(packet);

@@ -77,8 +77,13 @@ public final class Negotiation {
      * @param lossy whether its uplink loses packets
      */
     public boolean protectAudio(boolean lossy) {
+        return plan.preferRed(wantsRed(lossy));
+    }
+
+    /** Whether the settings ask the client for redundancy on such an uplink. */
+    public boolean wantsRed(boolean lossy) {
         SenderRed when = own.options().redFromSender();
-        return plan.preferRed(when == SenderRed.ALWAYS || when == SenderRed.ON_LOSS && lossy);
+        return when == SenderRed.ALWAYS || when == SenderRed.ON_LOSS && lossy;
     }
 
     /** With the next offer ICE begins anew (RFC 8839 section 4.4.3): these are the server's credentials from then on. */

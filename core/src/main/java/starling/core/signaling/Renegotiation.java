@@ -154,7 +154,7 @@ final class Renegotiation {
     Optional<Effect> stay(long nowNanos) {
         Optional<Effect> back = relocation == null ? Optional.empty() : relocation.callBack();
         relocation = null;
-        changed = true; // the offer towards the other node has ended pauses and RED
+        changed |= !paused.isEmpty() || negotiation.wantsRed(lossyUplink); // the offer towards the other node has ended both
         schedule(nowNanos);
         return back;
     }

@@ -66,7 +66,7 @@ class RelayBodyTest {
                         RelayBody.MESSAGES));
         assertEquals(List.of(1, 2, 4, 1, 3 << 1 | 5 << 3), List.of(RelayBody.BEGINS_KEY_FRAME, RelayBody.SKIPPED,
                 RelayBody.AGAIN, RelayBody.REPORT, RelayBody.flags(new SentEncodings(3, 5))));
-        assertEquals(List.of(4, 5, 6), Arrays.stream(HeaderExtension.values()).filter(HeaderExtension::forwarded)
+        assertEquals(List.of(4, 5, 6, 9), Arrays.stream(HeaderExtension.values()).filter(HeaderExtension::forwarded)
                 .map(HeaderExtension::id).toList());
     }
 

@@ -11,6 +11,8 @@ final class PacketBatch {
     private static final int CAPACITY = 32;
     /** Receivers whose memory is fetched together: about 3 KB each, to fit the processor's first cache. */
     private static final int AT_ONCE = 8;
+    /** A sender can change its layers with every packet, and each change may be a message to every receiver. */
+    private static final long NOTIFY_INTERVAL_NANOS = 200_000_000L;
 
     private final Subscribers subscribers;
     private final SentPackets store;
@@ -23,6 +25,7 @@ final class PacketBatch {
     /** Packets without media are stored too: of video, as receivers get old packets, and while a sink asks for what it misses. */
     private boolean storesEmpty;
     private boolean layersChanged;
+    private long notifiesFromNanos = Long.MIN_VALUE;
     /** Means nothing: so that the reads of {@link Receiver#touch} are not optimised away. */
     private long touched;
 
@@ -52,7 +55,7 @@ final class PacketBatch {
         storesEmpty = video || subscribers.asksAgain();
     }
 
-    /** The receivers are notified after the next flush. */
+    /** The receivers are notified after a flush. */
     void onLayersChanged() {
         layersChanged = true;
     }
@@ -90,7 +93,8 @@ final class PacketBatch {
             tools.packets().give(packets[i]);
             packets[i] = null;
         }
-        if (layersChanged) {
+        if (layersChanged && nowNanos >= notifiesFromNanos) {
+            notifiesFromNanos = nowNanos + NOTIFY_INTERVAL_NANOS;
             layersChanged = false;
             subscribers.onLayers(nowNanos);
         }

@@ -70,6 +70,7 @@ final class Downlink {
     /** Whether senders are told what it carries, and when it was needed last. */
     private boolean limited;
     private long usedNanos;
+    private boolean everLimited;
     /** What the tracks took before they were limited. */
     private long freeKbps;
 
@@ -136,6 +137,10 @@ final class Downlink {
     /** Whether it was too thin lately; an estimate that is low without that has only not grown yet. */
     boolean isThin() {
         return limited;
+    }
+
+    boolean wasEverThin() {
+        return everLimited;
     }
 
     /** Tracks, wishes or what is sent of them have changed. */
@@ -237,6 +242,7 @@ final class Downlink {
         usedNanos = thin ? nowNanos : usedNanos;
         freeKbps = thin && !limited ? taken : freeKbps;
         limited = thin || limited && nowNanos - usedNanos < UNUSED_NANOS;
+        everLimited |= limited;
         long usable = target * (holds ? CATCH_UP_PERCENT : USABLE_PERCENT) / 100;
         for (TrackShare share : shares) {
             share.limit(

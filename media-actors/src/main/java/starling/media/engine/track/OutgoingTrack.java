@@ -183,6 +183,8 @@ final class OutgoingTrack implements TrackSubscription.Owner {
             share.layers(sizes.areSpatial(), sizes.layers().temporalLayers(),
                     sizes.layers().temporalLayerFor(maxFrameRate));
             share.want(asked, sizes.sent());
+            // Without TWCC the estimate starts low and grows slowly: only loss shows that the downlink is too thin.
+            share.keepLayers(!sender.isNumbered() && line != null && !line.wasEverThin());
         }
     }
 
@@ -314,7 +316,7 @@ final class OutgoingTrack implements TrackSubscription.Owner {
     }
 
     private int currentSize() {
-        return sizes.of(subscription.current(), sender.selector().spatial());
+        return sizes.of(subscription.current(), sender.selector().shownSpatial());
     }
 
     private int targetSize() {

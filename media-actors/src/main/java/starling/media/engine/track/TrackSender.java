@@ -6,6 +6,7 @@ import starling.core.audio.RedSender;
 import starling.core.audio.RedundancyControl;
 import starling.core.buffer.PacketBuffer;
 import starling.core.codec.PacketLayer;
+import starling.core.codec.PictureIds;
 import starling.core.layer.LayerSelector;
 import starling.core.layer.PacketEdits;
 import starling.core.media.HeaderExtension;
@@ -296,6 +297,20 @@ final class TrackSender {
         }
     }
 
+    /**
+     * On congestion the bandwidth goes to the repair of the layers that the receiver still gets. But a receiver that finds a frame's
+     * references by sequence numbers alone, as with H.264, would wait at the gap.
+     */
+    private boolean isNoLongerNeeded(PacketBuffer stored) {
+        return PacketLayer.temporal(stored.layer) > selector.temporal()
+                && PictureIds.areIn(stream.track().codec(), stream.track().extensionBits());
+    }
+
+    /** Whether the receiver reports when each packet arrived. */
+    boolean isNumbered() {
+        return numbered;
+    }
+
     /** The receiver misses one of our packets. */
     void onNack(int outgoingSequence, long nowNanos) {
         boolean audio = stream.track().codec().kind() == MediaKind.AUDIO;
@@ -305,8 +320,7 @@ final class TrackSender {
         long sequence = source == null ? -1 : stream.onNack(outgoingSequence, nowNanos);
         PacketBuffer stored = sequence < 0 ? null : source.stored(sequence);
         int edits = recall(stored);
-        // On congestion the bandwidth goes to the repair of layers that the receiver still gets: no later frame refers to the others.
-        if (stored == null || edits == LayerSelector.DROP || PacketLayer.temporal(stored.layer) > selector.temporal()) {
+        if (stored == null || edits == LayerSelector.DROP || isNoLongerNeeded(stored)) {
             return;
         }
         int length = rtxSrtp != null

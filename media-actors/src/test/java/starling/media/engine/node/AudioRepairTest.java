@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +26,7 @@ import starling.media.engine.node.LossyAudio.Listener;
 import starling.media.engine.node.LossyAudio.Speaker;
 
 /** Audio over lossy links, in virtual time. Each listener also checks the content of every block, and that retransmissions are identical. */
+@Tag("slow")
 class AudioRepairTest extends MovingRoom {
     private static final int PLAIN_BYTES = 12 + LossyAudio.FRAME_BYTES;
     private static final Sending MUTED = new Sending(false, true, true);

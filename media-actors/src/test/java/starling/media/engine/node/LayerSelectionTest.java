@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -13,6 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,6 +33,7 @@ import starling.media.engine.layer.LayeredEncoder;
 import starling.media.engine.layer.ModelDecoder;
 
 /** A sender with spatial and temporal layers, and what a model of the decoder makes of the packets that each receiver gets. */
+@Tag("slow")
 class LayerSelectionTest extends MovingRoom {
     private static final int FRAME_MILLIS = 33;
     private static final int[] FRAME_RATES = {8, 15, 0};
@@ -41,6 +44,8 @@ class LayerSelectionTest extends MovingRoom {
     private final Random random = new Random(58);
     /** The share of the sender's packets that arrive some frames late, as after a retransmission. */
     private double late;
+    /** Whether the first two packets of the next key frame change places. */
+    private boolean reordersKeyFrame;
     private int millis;
     private final List<byte[]> underWay = new ArrayList<>();
 
@@ -103,7 +108,11 @@ class LayerSelectionTest extends MovingRoom {
         obeyFeedback();
         List<byte[]> due = new ArrayList<>();
         underWay.removeIf(packet -> (late == 0 || random.nextInt(3) == 0) && due.add(packet));
+        int keyFrames = encoder.keyFrames;
         encoder.next().forEach(packet -> (random.nextDouble() < late ? underWay : due).add(packet));
+        if (reordersKeyFrame && encoder.keyFrames > keyFrames) {
+            Collections.swap(due, 0, 1);
+        }
         due.forEach(sender::sendMedia);
     }
 
@@ -207,7 +216,13 @@ class LayerSelectionTest extends MovingRoom {
         assertEquals("8 of [2]", next(viewer, 8));
         assertEquals(keyFrames + 1, encoder.keyFrames);
         assertEquals(List.of("2 > 1 by receiver", "1 > 0 by receiver", "0 > 2 by receiver"),
-                viewer.switches.subList(viewer.switches.size() - 3, viewer.switches.size()));
+                viewer.switches);
+
+        viewer.switches.clear();
+        want(viewer, WantedEncodings.NONE, 0);
+        want(viewer, 0, 0);
+        play(40);
+        assertEquals(List.of("2 > 0 by receiver"), viewer.switches);
     }
 
     @Test
@@ -221,6 +236,50 @@ class LayerSelectionTest extends MovingRoom {
         want(viewer, 0, 0);
         play(16);
         assertEquals("16 of [0]", next(viewer, 16));
+    }
+
+    @Test
+    void shouldDropTheLowerLayerOfVp9AgainAfterAReorderedKeyFrame() throws IOException {
+        send(Codec.VP9, "L2T3_KEY");
+        encoder.kbps = 1_500;
+        SimulatedClient viewer = watch(a.node.join(false));
+        play(20);
+
+        reordersKeyFrame = true;
+        encoder.requestKeyFrame();
+        play(8);
+        viewer.media.clear();
+        play(8);
+
+        assertEquals(Set.of(1), video(viewer).stream().map(packet -> FrameStamp.of(packet).spatial()).collect(Collectors.toSet()));
+    }
+
+    @Test
+    void shouldGiveAllLayersToAReceiverWithoutTwccThatLosesNothing() throws IOException {
+        send(Codec.VP8, "L1T3");
+        encoder.kbps = 2_500;
+        watch(a.node.join(false));
+        SimulatedClient viewer = watch(a.node.join(false));
+        play(100);
+
+        assertEquals("8 of [0]", next(viewer, 8));
+    }
+
+    @Test
+    void shouldNotLetASenderFloodItsReceiversWithChangesOfItsLayers() throws IOException {
+        send(Codec.VP9, "L1T3");
+        habits.clear();
+        SimulatedClient viewer = watch(a.node.join(false));
+
+        for (int i = 0; i < 1_000; i++) {
+            byte[] packet = new byte[60];
+            RtpHeader.writeFixed(packet, 0, Tracks.payloadType(codec), true, i, 90_000L * i, Tracks.SSRC);
+            System.arraycopy(new byte[]{(byte) (i == 0 ? 0xAC : 0xEC), (byte) 0x80, (byte) i, (byte) (i % 3 == 2 ? 4 : 0)}, 0, packet, 12, 4);
+            sender.sendMedia(packet);
+            run(1);
+        }
+
+        assertTrue(viewer.switches.size() <= 6, viewer.switches.size() + " in a second");
     }
 
     @ParameterizedTest
