@@ -251,7 +251,8 @@ class LayerSelectionTest extends MovingRoom {
         viewer.media.clear();
         play(8);
 
-        assertEquals(Set.of(1), video(viewer).stream().map(packet -> FrameStamp.of(packet).spatial()).collect(Collectors.toSet()));
+        assertEquals(Set.of(1),
+                video(viewer).stream().map(packet -> FrameStamp.of(packet).spatial()).collect(Collectors.toSet()));
     }
 
     @Test
@@ -274,7 +275,9 @@ class LayerSelectionTest extends MovingRoom {
         for (int i = 0; i < 1_000; i++) {
             byte[] packet = new byte[60];
             RtpHeader.writeFixed(packet, 0, Tracks.payloadType(codec), true, i, 90_000L * i, Tracks.SSRC);
-            System.arraycopy(new byte[]{(byte) (i == 0 ? 0xAC : 0xEC), (byte) 0x80, (byte) i, (byte) (i % 3 == 2 ? 4 : 0)}, 0, packet, 12, 4);
+            System.arraycopy(
+                    new byte[]{(byte) (i == 0 ? 0xAC : 0xEC), (byte) 0x80, (byte) i, (byte) (i % 3 == 2 ? 4 : 0)}, 0,
+                    packet, 12, 4);
             sender.sendMedia(packet);
             run(1);
         }
