@@ -299,7 +299,7 @@ class ChannelOperationsTest {
         assertEquals(2, stats.get("rtp").get("total_received_bytes").longValue());
         assertEquals(0, stats.get("rtp").get("total_sent_rtcp_psfb_pli").longValue());
         assertEquals(3, stats.get("turn").get("total_sent_channel_data").longValue());
-        assertEquals(16, stats.get("rtp_hdrext").size());
+        assertEquals(17, stats.get("rtp_hdrext").size());
     }
 
     /** The members and types that the open exporter reads. */

@@ -143,7 +143,8 @@ public final class Vp9Headers {
         position++; // allow_high_precision_mv
         skipUnless(2); // interpolation_filter
         position += (errorResilient ? 0 : 2) + 2 + 9; // frame contexts, loop filter level and sharpness
-        if (flag() && flag()) {
+        boolean deltasEnabled = flag();
+        if (deltasEnabled && flag()) {
             skipOptional(6, 7); // loop filter deltas
         }
         position += 8; // base_q_idx

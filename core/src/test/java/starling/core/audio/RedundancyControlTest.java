@@ -61,7 +61,7 @@ class RedundancyControlTest {
         }
 
         assertEquals(500, protectedSpeech);
-        assertTrue(control.bytes() * 8 / 10 <= 1.05 * RedundancyControl.BUDGET_BPS, control.bytes() + " bytes in 10 s");
+        assertTrue(control.bytes() * 0.8 <= 1.05 * RedundancyControl.BUDGET_BPS, control.bytes() + " bytes in 10 s");
     }
 
     private static PacketBuffer withLevel(int level) {

@@ -27,6 +27,7 @@ final class PacketBatch {
     private boolean layersChanged;
     private long notifiesFromNanos = Long.MIN_VALUE;
     /** Means nothing: so that the reads of {@link Receiver#touch} are not optimised away. */
+    @SuppressWarnings("UnusedVariable") // writing it is its purpose
     private long touched;
 
     PacketBatch(Subscribers subscribers, SentPackets store, LoopTools tools, boolean video) {

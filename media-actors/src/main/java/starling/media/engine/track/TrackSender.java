@@ -225,8 +225,9 @@ final class TrackSender {
         queued = queue.isActive();
     }
 
-    private boolean isPaced() {
-        return queued && queue.isPaced();
+    /** Null unless packets are paced. */
+    private @Nullable Downlink paced() {
+        return queued && queue.isPaced() ? line : null;
     }
 
     /** Sends the next packet that waits for bandwidth; false: none does. */
@@ -235,8 +236,9 @@ final class TrackSender {
     }
 
     private void send(SrtpSendContext context, int length, int probe, long nowNanos) {
-        if (isPaced()) {
-            line.pacer().onSent(length, nowNanos);
+        Downlink paced = paced();
+        if (paced != null) {
+            paced.pacer().onSent(length, nowNanos);
         }
         if (numbered) {
             int number = line.estimator().onSent(length + TransportNumber.SIZE, probe, nowNanos);
@@ -314,7 +316,8 @@ final class TrackSender {
     /** The receiver misses one of our packets. */
     void onNack(int outgoingSequence, long nowNanos) {
         boolean audio = stream.track().codec().kind() == MediaKind.AUDIO;
-        if (audio && !stream.track().nack() || isPaced() && !line.repeats().admits(nowNanos)) {
+        Downlink paced = paced();
+        if (audio && !stream.track().nack() || paced != null && !paced.repeats().admits(nowNanos)) {
             return;
         }
         long sequence = source == null ? -1 : stream.onNack(outgoingSequence, nowNanos);
@@ -334,8 +337,8 @@ final class TrackSender {
         }
         length = withPlayoutDelay(length);
         session.counters().add(ConnectionCounter.AUDIO_DOWNLINK_RETRANSMITTED, audio ? 1 : 0);
-        if (isPaced()) {
-            line.repeats().onSent(length, nowNanos);
+        if (paced != null) {
+            paced.repeats().onSent(length, nowNanos);
         }
         tools.counters().increment(LoopCounter.RTX_SENT);
         session.counters().increment(ConnectionCounter.SENT_RTP_RTX);
