@@ -29,7 +29,7 @@ final class OutgoingTracks {
     private final ToIntFunction<TrackKey> priority;
     private final ToIntFunction<TrackKey> maxFrameRate;
     /** Null until it receives video. */
-    private Downlink line;
+    private @Nullable Downlink line;
     private OutgoingTrack[] all = NONE;
     private final AudioDownlink audio;
 
@@ -53,6 +53,7 @@ final class OutgoingTracks {
     }
 
     /** Null while it receives no video. */
+    @Nullable
     Downlink line() {
         return line;
     }

@@ -39,13 +39,13 @@ final class TrackSender {
     private final SrtpSendContext srtp;
     private final LoopTools tools;
     /** Null without RTX. */
-    private SrtpSendContext rtxSrtp;
+    private @Nullable SrtpSendContext rtxSrtp;
     /** Null for sound, and where nobody asks what lines carry. */
     private @Nullable Downlink line;
     /** Whether the receiver reports when each packet arrived; repeats without RTX have to stay as they were. */
     private boolean numbered;
     /** What is forwarded; null: nothing yet. */
-    private Source source;
+    private @Nullable Source source;
     private final SendQueue queue;
     /** False while the queue is known to take nothing, so that it costs no memory access per packet. */
     private boolean queued;
@@ -161,8 +161,9 @@ final class TrackSender {
 
     /** What has come since the other node stopped. */
     void sendMissed(SendState.Place place, long nowNanos) {
-        for (long sequence = place.highest() + 1; sequence <= source.highestSequence(); sequence++) {
-            PacketBuffer missed = source.stored(sequence);
+        Source from = source;
+        for (long sequence = place.highest() + 1; from != null && sequence <= from.highestSequence(); sequence++) {
+            PacketBuffer missed = from.stored(sequence);
             if (missed != null && missed.isEmpty()) {
                 skip(missed);
             } else if (missed != null) {
@@ -194,7 +195,7 @@ final class TrackSender {
         int edits = layered ? selector.select(packet, backlog) : PacketEdits.NONE;
         if (edits == LayerSelector.DROP) {
             leaveOut(packet.sequence);
-            if (selector.pollKeyFrameRequest(nowNanos)) {
+            if (source != null && selector.pollKeyFrameRequest(nowNanos)) {
                 source.requestKeyFrame(nowNanos);
             }
             return false;
@@ -240,7 +241,7 @@ final class TrackSender {
         if (paced != null) {
             paced.pacer().onSent(length, nowNanos);
         }
-        if (numbered) {
+        if (numbered && line != null) {
             int number = line.estimator().onSent(length + TransportNumber.SIZE, probe, nowNanos);
             TransportNumber.insert(tools.scratch(), PacketBuffer.HEADROOM, number);
             out.sendNumberedRtp(context, length + TransportNumber.SIZE);
@@ -256,7 +257,7 @@ final class TrackSender {
      * @return false: there is nothing
      */
     boolean probe(int back, int probe, long nowNanos) {
-        if (!numbered || source == null || !queue.isUpToDate()) {
+        if (!numbered || rtxSrtp == null || source == null || !queue.isUpToDate()) {
             return false;
         }
         long sequence = layered
@@ -321,7 +322,7 @@ final class TrackSender {
             return;
         }
         long sequence = source == null ? -1 : stream.onNack(outgoingSequence, nowNanos);
-        PacketBuffer stored = sequence < 0 ? null : source.stored(sequence);
+        PacketBuffer stored = source == null || sequence < 0 ? null : source.stored(sequence);
         int edits = recall(stored);
         if (stored == null || edits == LayerSelector.DROP || isNoLongerNeeded(stored)) {
             return;
