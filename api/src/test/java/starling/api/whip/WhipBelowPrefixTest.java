@@ -19,6 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ import starling.api.ProxyProcess;
 import starling.api.TestNode;
 
 /** A whole node behind an nginx that has given it a part of a site: what the node says of its addresses has to lead back there. */
+@Tag("slow")
 class WhipBelowPrefixTest {
     private static final Path SAMPLE = Path.of(System.getProperty("basedir", ".")).toAbsolutePath().normalize()
             .getParent().resolve("config/nginx.conf.sample");

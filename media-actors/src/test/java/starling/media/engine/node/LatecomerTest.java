@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -25,6 +26,7 @@ import starling.media.engine.node.Places.Place;
 import starling.media.engine.route.Source;
 
 /** Who watches a sender that makes no key frame when asked, and comes between two. */
+@Tag("slow")
 class LatecomerTest {
     private static final int MILLI = 1_000_000;
 

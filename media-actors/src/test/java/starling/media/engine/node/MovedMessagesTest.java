@@ -22,6 +22,7 @@ import starling.media.engine.LoopCounter;
 import starling.media.engine.session.WanderingClient;
 
 /** What clients say to each other while they change their nodes. */
+@Tag("slow")
 class MovedMessagesTest {
     private static final List<String> ONLY_OPENED = List.of("dataChannelsOpened");
 

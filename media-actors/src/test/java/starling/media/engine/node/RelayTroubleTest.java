@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -26,6 +27,7 @@ import starling.core.rtp.RtpHeader;
 import starling.media.engine.LoopCounter;
 
 /** Losses, cuts, strangers and broken nodes between nodes. */
+@Tag("slow")
 class RelayTroubleTest {
     private static final int A = 100;
     private static final int B = 200;

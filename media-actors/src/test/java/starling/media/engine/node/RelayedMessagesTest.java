@@ -11,6 +11,7 @@ import java.util.Random;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,6 +23,7 @@ import starling.media.engine.LoopCounter;
 import starling.media.engine.RelayEndpoint;
 
 /** What clients say to clients of other nodes. */
+@Tag("slow")
 class RelayedMessagesTest {
     private static final int A = 100;
     private static final int B = 200;

@@ -21,6 +21,7 @@ import starling.media.engine.node.DeafSender.Seen;
 import starling.media.engine.node.Places.Place;
 
 /** A whiteboard: its sender makes a key frame when asked, but not before the picture changes. */
+@Tag("slow")
 class StillPictureTest {
     private static final long MILLI = 1_000_000;
 
