@@ -54,7 +54,7 @@ final class PacketRewriter {
         RtpHeader.setTimestamp(out, outOff, timestamp);
         RtpHeader.setSsrc(out, outOff, ssrc);
         if (PacketEdits.setsMarker(edits)) {
-            out[outOff + 1] |= (byte) 0x80;
+            RtpHeader.setMarker(out, outOff, true);
         }
         int step = step(edits);
         if (step != 0) {

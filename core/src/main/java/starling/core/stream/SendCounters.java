@@ -35,7 +35,9 @@ public final class SendCounters {
         fractionLost = (int) Math.min(255,
                 Math.max(0, ReportBlock.fractionLost(b, blockOff) - neverSentShare) + repairedShare);
         reportedRepaired = repaired;
-        onReportedLosses((int) (ReportBlock.cumulativeLost(b, blockOff) - unsent));
+        remoteLost = (int) (ReportBlock.cumulativeLost(b, blockOff) - unsent);
+        takenLosses += resumed ? remoteLost : 0;
+        resumed = false;
         reportedNumbers = numbers;
         neverSent = unsent;
         remoteJitter = ReportBlock.jitter(b, blockOff);
@@ -92,12 +94,6 @@ public final class SendCounters {
     void resume() {
         takenPackets = packets;
         resumed = true;
-    }
-
-    void onReportedLosses(int lost) {
-        takenLosses += resumed ? lost : 0;
-        resumed = false;
-        remoteLost = lost;
     }
 
     /** Returns the growth of {@link #packets} since the last call. */
