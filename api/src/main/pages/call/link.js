@@ -12,7 +12,7 @@ const SILENCE = 1500;
 /** For all that makes a connection: an attempt that began in the old network would take a minute to fail. */
 const CONNECT_LIMIT = 15_000;
 /** Refusals that pass after a loss: one's own old connection has the last place, or all ask the backend at once. For about a minute. */
-const PASSING = ['CONNECTION-LIMIT', 'AUTH-WEBHOOK-ERROR', 'SESSION-WEBHOOK-ERROR'];
+const PASSING = ['CONNECTION-LIMIT', 'NODE-OVERLOADED', 'AUTH-WEBHOOK-ERROR', 'SESSION-WEBHOOK-ERROR'];
 const PASSING_ATTEMPTS = 32;
 const KBPS = 2500;
 

@@ -29,6 +29,11 @@ public enum CloseReason {
     MEDIA_NOT_REACHED(4490),
     /** This node holds as many connections as it may. */
     CONNECTION_LIMIT(4490),
+    /**
+     * The node has no CPU left for another client; a later attempt or another node may succeed. A node of an older version drops a
+     * message with this value, so do not send it to one.
+     */
+    NODE_OVERLOADED(4490),
     /** The time is over in which this node takes connections. */
     LICENSE_EXPIRED(4490),
     /** No node takes new sessions. */

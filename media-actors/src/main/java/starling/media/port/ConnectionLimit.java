@@ -66,6 +66,14 @@ public final class ConnectionLimit {
         return places.displaceable();
     }
 
+    /**
+     * Whether joining clients queue up at this node. It is only a preference for another node that has room: if there is none, leave
+     * the client to this node, which queues or refuses it.
+     */
+    public boolean joinsBacklogged() {
+        return false;
+    }
+
     /** The node's own limit. */
     public int max() {
         return max;
