@@ -6,7 +6,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Adapter;
 import akka.serialization.Serialization;
 import akka.serialization.SerializationExtension;
-import akka.serialization.jackson.JacksonCborSerializer;
+import akka.serialization.SerializerWithStringManifest;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import starling.cluster.node.TaggedMessage;
 
 /**
  * What releases have written, for other nodes or for their own next start, a line for each message ({@code docs/adr/0042}). The
@@ -58,7 +59,7 @@ public final class RecordedForms {
         return new Language() {
             @Override
             public String name(Object message) {
-                return ((JacksonCborSerializer) serialization.findSerializerFor(message)).manifest(message);
+                return ((SerializerWithStringManifest) serialization.findSerializerFor(message)).manifest(message);
             }
 
             @Override
@@ -69,7 +70,8 @@ public final class RecordedForms {
             @Override
             public Object read(String name, byte[] written) throws IOException {
                 try {
-                    int serializer = serialization.serializerFor(Class.forName(name)).identifier();
+                    Class<?> type = name.startsWith("starling.") ? Class.forName(name) : TaggedMessage.class;
+                    int serializer = serialization.serializerFor(type).identifier();
                     return serialization.deserialize(written, serializer, name).get();
                 } catch (ClassNotFoundException e) {
                     throw new IOException("renamed, moved or removed", e);
