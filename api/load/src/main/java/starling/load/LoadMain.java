@@ -13,6 +13,7 @@ public final class LoadMain {
 
     static CommandLine commandLine() {
         return LoadCommand.commandLine().addSubcommand(new ConnectCommand()).addSubcommand(new StayCommand())
-                .addSubcommand(new TrainCommand()).setCaseInsensitiveEnumValuesAllowed(true);
+                .addSubcommand(new ChurnCommand()).addSubcommand(new TrainCommand())
+                .setCaseInsensitiveEnumValuesAllowed(true);
     }
 }

@@ -133,6 +133,11 @@ final class ClientTransport implements ClientLoop.ClientSocket {
         if (!closed && paths != null) {
             paths.release(System.nanoTime());
         }
+        abort();
+    }
+
+    /** The same without a goodbye. */
+    void abort() {
         closeSocket();
         loop.remove(this);
     }
@@ -198,8 +203,7 @@ final class ClientTransport implements ClientLoop.ClientSocket {
 
     private void fail(String why) {
         if (!closed) {
-            closeSocket();
-            loop.remove(this);
+            abort();
             events.failed(why);
         }
     }

@@ -144,6 +144,15 @@ public final class LoadClient {
         }
     }
 
+    /** Is gone without a word, as when its process is killed. */
+    public void vanish() {
+        signaling.abort();
+        ClientTransport leaving = transport;
+        if (leaving != null) {
+            loop.post(leaving::abort);
+        }
+    }
+
     public void fail(String why) {
         if (failure == null) {
             failure = why;

@@ -97,6 +97,14 @@ final class Signaling {
         send(Json.object().put("type", "disconnect").put("reason", "NO-ERROR"));
     }
 
+    /** Closes the TCP connection without a goodbye. */
+    synchronized void abort() {
+        finished = true;
+        if (socket != null) {
+            socket.abort();
+        }
+    }
+
     private synchronized void send(JsonNode message) {
         WebSocket to = socket;
         if (to == null) {
