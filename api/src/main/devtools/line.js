@@ -15,6 +15,7 @@ const WORDS = {
   line: t('thin line'),
   waiting_for_key_frame: t('awaits key frame'),
   nothing_asked: t('not asked for'),
+  node_overloaded: t('node overloaded'),
 };
 
 const DEFAULT_SIGNALING_PORT = '5000';

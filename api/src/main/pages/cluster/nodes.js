@@ -21,6 +21,7 @@ const STATES = {
   unknown: [t('does not answer'), 'bad'],
 };
 const MODES = { block_new_session: t('no new sessions'), block_new_connection: t('no new connections') };
+const LEVELS = { busy: [t('busy'), 'warn'], overloaded: [t('overloaded'), 'bad'] };
 const ROLES = { leader: t('leader'), follower: t('follower'), candidate: t('candidate'), listener: t('listener') };
 
 /** By node: how many looks in a row it has not answered. */
@@ -36,6 +37,9 @@ function stateOf(node) {
   if (node.state === 'ready' && node.mode in MODES) {
     return [MODES[node.mode], 'warn'];
   }
+  if (node.state === 'ready' && node.cpu?.level in LEVELS) {
+    return LEVELS[node.cpu.level];
+  }
   return STATES[node.state] ?? [node.state.replace(/_/g, ' '), 'bad'];
 }
 
@@ -48,9 +52,10 @@ function load({ connections, max_connections: most, channels, load: part }) {
 }
 
 function facts(node, self) {
-  const { ledger } = node;
+  const { ledger, cpu } = node;
   return [
     [node.version, node.node_name === self && t('serves this page'), node.temporary_node && t('temporary')].filter(Boolean).join(', '),
+    cpu && t('Media loops: {mean} % busy, the busiest {most} %, {late} ms late', { mean: cpu.busy_percent, most: cpu.busiest_percent, late: cpu.late_ms }),
     ledger?.role in ROLES && t('Ledger: {role}, term {term}, index {index}', { role: ROLES[ledger.role], term: ledger.term, index: ledger.commit_index }),
     node.member_since && t('Member since {time}', { time: new Date(node.member_since).toLocaleString(locale) }),
   ].filter(Boolean).map((line) => h('div', {}, line));

@@ -72,6 +72,11 @@ final class ClusterPage {
                 .put("load", (double) clients.connections() / clients.maxConnections())
                 .put("channels", clients.channels())
                 .put("version", seen.version());
+        NodeOverview.Load load = seen.load();
+        if (load != null) {
+            json.putObject("cpu").put("level", load.level().text()).put("busy_percent", load.percent())
+                    .put("busiest_percent", load.busiestPercent()).put("late_ms", load.lateMillis());
+        }
         ArrayNode channels = json.putArray("largest_channels");
         clients.largest().forEach(channel -> channels.addObject().put("channel_id", channel.channelId())
                 .put("connections", channel.connections()).put("recorded", channel.recorded()));

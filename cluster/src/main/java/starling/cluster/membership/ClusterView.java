@@ -192,7 +192,7 @@ public final class ClusterView {
 
     private NodeLoad load(MemberNode node, NodeFacts facts, int limit, long now) {
         NodePlaces known = node.ref().equals(self) ? told : facts.places();
-        NodePlaces places = new NodePlaces(known.connections(), known.displaceable(), limit);
+        NodePlaces places = new NodePlaces(known.connections(), known.displaceable(), limit, known.cpu());
         synchronized (pending) {
             return new NodeLoad(facts.nodeName(), places, pending.count(facts.nodeName(), now),
                     pending.unsettled(facts.nodeName(), now), facts.mode(), node.reachable(), facts.sharing().rule());

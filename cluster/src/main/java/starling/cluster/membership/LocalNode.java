@@ -2,6 +2,10 @@ package starling.cluster.membership;
 
 import static java.util.Objects.requireNonNull;
 
+import starling.core.load.LoadLevel;
+import starling.cluster.node.CpuLoad;
+import starling.media.engine.MediaLoad;
+import java.util.function.Supplier;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -14,6 +18,8 @@ import starling.media.port.ConnectionLimit;
 /** This node: what stays the same in all lives of its clustered half, and its figures of the moment. Thread safe. */
 public final class LocalNode {
     private static final Logger LOG = LoggerFactory.getLogger(LocalNode.class);
+ /** Each change is a report to all other nodes. */
+ private static final int LOAD_STEP_PERCENT = 5;
 
     private final NodeName name;
     private final NodeUrls urls;
@@ -27,6 +33,7 @@ public final class LocalNode {
     private volatile boolean journalFailing;
     private volatile boolean logsFailing;
     private volatile boolean hosts;
+ private volatile Supplier<MediaLoad> load = () -> MediaLoad.IDLE;
 
     public LocalNode(NodeName name, NodeUrls urls, String version, ConnectionLimit connections,
             Optional<RelayFacts> relay, boolean temporary, SharedSettings settings) {
@@ -58,7 +65,20 @@ public final class LocalNode {
 
     /** The same in figures. */
     public NodePlaces places() {
-        return new NodePlaces(connections.count(), connections.displaceable(), connections.max());
+        MediaLoad now = load.get();
+        LoadLevel level = connections.joinsBacklogged() ? LoadLevel.OVERLOADED : now.level();
+        return new NodePlaces(connections.count(), connections.displaceable(), connections.max(),
+                new CpuLoad(level, now.percent() / LOAD_STEP_PERCENT * LOAD_STEP_PERCENT));
+    }
+
+    /** Before the start. */
+    public void measureBy(Supplier<MediaLoad> mediaLoad) {
+        load = mediaLoad;
+    }
+
+    /** Whether the media loops have no CPU left for another client. */
+    public boolean isOverloaded() {
+        return load.get().level() == LoadLevel.OVERLOADED;
     }
 
     /** How other nodes exchange media with it; empty if it does not. */

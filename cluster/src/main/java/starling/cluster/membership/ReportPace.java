@@ -1,5 +1,7 @@
 package starling.cluster.membership;
 
+import starling.core.load.LoadLevel;
+import starling.cluster.node.CpuLoad;
 import starling.cluster.node.NodePlaces;
 
 /**
@@ -33,8 +35,13 @@ final class ReportPace {
 
     private boolean onlyConnections(NodeFacts own) {
         NodePlaces places = new NodePlaces(told.places().connections(), told.places().displaceable(),
-                own.places().maxConnections());
-        return own.with(places).equals(told);
+                own.places().maxConnections(), told.places().cpu());
+        return own.with(places).equals(told) && level(own) == level(told);
+    }
+
+    private static LoadLevel level(NodeFacts facts) {
+        CpuLoad cpu = facts.places().cpu();
+        return cpu == null ? LoadLevel.NORMAL : cpu.level();
     }
 
     /** All others are told this. */

@@ -1,5 +1,6 @@
 package starling.cluster.move;
 
+import starling.core.load.LoadLevel;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -35,9 +36,10 @@ final class TargetChoice {
                 .filter(node -> room(node) > 0
                         && (company.containsKey(node.node()) ? node.takesConnection() : node.takesNewChannel()))
                 .min(Comparator.comparing((NodeLoad node) -> isWary(node.node(), nowNanos))
-                        .thenComparing(node -> room(node) < connections)
+                        .thenComparing(node -> room(node) < connections).thenComparing(node -> node.cpu().level() == LoadLevel.OVERLOADED)
                         .thenComparingInt(node -> -company.getOrDefault(node.node(), 0))
-                        .thenComparingDouble(node -> (double) expected(node) / node.places().maxConnections()))
+                        .thenComparing(node -> node.cpu().level())
+.thenComparingDouble(node -> (double) expected(node) / node.places().maxConnections()))
                 .map(node -> new Chosen(node.node(), room(node)));
     }
 

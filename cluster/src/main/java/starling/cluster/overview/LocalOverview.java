@@ -1,5 +1,7 @@
 package starling.cluster.overview;
 
+import starling.media.engine.MediaLoad;
+import java.util.concurrent.TimeUnit;
 import java.util.Comparator;
 import java.util.List;
 import starling.cluster.ledger.LedgerStatus;
@@ -32,7 +34,14 @@ public final class LocalOverview {
                 node.drain().status().draining(), clients,
                 new NodeOverview.LedgerShare(ledger.raftState().text(), ledger.term(), ledger.commitIndex(),
                         ledger.leader().orElse("")),
-                relay());
+                relay(), load());
+    }
+
+    private NodeOverview.Load load() {
+        MediaLoad load = node.media().load();
+        return new NodeOverview.Load(load.level(), load.percent(),
+                load.loops().stream().mapToInt(loop -> loop.second().busyPercent()).max().orElse(0),
+                TimeUnit.NANOSECONDS.toMillis(load.lateNanos()));
     }
 
     private List<NodeOverview.RelayEdge> relay() {

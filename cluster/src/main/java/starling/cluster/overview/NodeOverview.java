@@ -2,6 +2,8 @@ package starling.cluster.overview;
 
 import static java.util.Objects.requireNonNull;
 
+import starling.core.load.LoadLevel;
+import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.List;
@@ -13,9 +15,10 @@ import starling.cluster.node.NodeStatus;
  *
  * @param ledger its part in the consensus about the registered nodes
  * @param relay what it has exchanged with each other node since its start
+ * @param load null from a node of an older release
  */
 public record NodeOverview(String nodeName, String version, NodeStatus.State state, NodeMode mode, boolean draining,
-        @JsonUnwrapped Clients clients, LedgerShare ledger, List<RelayEdge> relay) {
+        @JsonUnwrapped Clients clients, LedgerShare ledger, List<RelayEdge> relay, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Load load) {
     /** The largest channels are told, no more. */
     public static final int LISTED_CHANNELS = 20;
 
@@ -36,7 +39,10 @@ public record NodeOverview(String nodeName, String version, NodeStatus.State sta
         }
     }
 
-    /** A channel's members on the node, and whether it is recorded. */
+    /** Of the media loops: their mean and highest busy share, and their longest delay. */
+ public record Load(LoadLevel level, int percent, int busiestPercent, long lateMillis) {}
+
+ /** A channel's members on the node, and whether it is recorded. */
     public record ChannelShare(String channelId, int connections,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean recorded) {}
 

@@ -2,6 +2,7 @@ package starling.cluster.placement;
 
 import static java.util.Objects.requireNonNull;
 
+import starling.core.load.LoadLevel;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +12,7 @@ import starling.cluster.node.NodeMode;
 /**
  * Which node serves a client ({@code docs/cluster.md}, "Where a client goes"). The least loaded node has the smallest connections
  * ÷ limit; of several, it is the one contacted, else the first by name. A client that was redirected once stays where it is, or
- * is refused.
+ * is refused. CPU load only ranks the nodes: whether an overloaded one refuses a client is its own decision.
  */
 public final class ChannelPlacement {
 
@@ -93,9 +94,14 @@ public final class ChannelPlacement {
         return switch (rule) {
             case ONE_NODE -> leastLoaded(nodes, question, open);
             case GATHER -> gather(nodes, question, open);
-            case ANY_NODE -> contacted.filter(open).filter(NodeLoad::hasRoomForSure).map(Choice::of)
+            case ANY_NODE -> contacted.filter(open).filter(NodeLoad::hasRoomForSure).filter(node -> hasCpu(node, question)).map(Choice::of)
                     .orElseGet(() -> leastLoaded(nodes, question, open));
         };
+    }
+
+    /** A busy node still takes the clients of existing channels. */
+    private static boolean hasCpu(NodeLoad node, Question question) {
+        return question.home().isPresent() ? !node.isOverloaded() : node.cpu().level() == LoadLevel.NORMAL;
     }
 
     private static Choice atHome(Collection<NodeLoad> nodes, Question question) {
@@ -122,7 +128,7 @@ public final class ChannelPlacement {
             if (home.isEmpty()) {
                 return Choice.none(Verdict.UNREACHABLE);
             }
-            if (home.filter(open).filter(NodeLoad::hasRoomForSure).isPresent()) {
+            if (home.filter(open).filter(NodeLoad::hasRoomForSure).filter(node -> hasCpu(node, question)).isPresent()) {
                 return Choice.of(home.get());
             }
         }

@@ -2,6 +2,9 @@ package starling.cluster.placement;
 
 import static java.util.Objects.requireNonNull;
 
+import starling.core.load.LoadLevel;
+import starling.cluster.node.CpuLoad;
+import java.util.Objects;
 import starling.cluster.node.NodeMode;
 import starling.cluster.node.NodePlaces;
 
@@ -32,9 +35,17 @@ public record NodeLoad(String node, NodePlaces places, int pending, int unsettle
 
     /** The same for one of its clients, who needs no other place. */
     public NodeLoad withoutOne() {
-        NodePlaces fewer = new NodePlaces(Math.max(0, places.connections() - 1), places.displaceable(),
-                places.maxConnections());
+        NodePlaces fewer = new NodePlaces(Math.max(0, places.connections() - 1), places.displaceable(), places.maxConnections(), places.cpu());
         return new NodeLoad(node, fewer, pending, unsettled, mode, reachable, rule);
+    }
+
+    /** A node that does not report its load counts as idle. */
+    public CpuLoad cpu() {
+        return Objects.requireNonNullElse(places.cpu(), new CpuLoad(LoadLevel.NORMAL, 0));
+    }
+
+    boolean isOverloaded() {
+        return cpu().level() == LoadLevel.OVERLOADED;
     }
 
     /** Whether the limit is reached for certain; those on their way may turn back. */
@@ -58,12 +69,21 @@ public record NodeLoad(String node, NodePlaces places, int pending, int unsettle
     }
 
     /**
-     * Compares connections ÷ limit, those on their way included, without rounding.
+     * Compares the load levels, then the CPU load of two busy nodes, then connections ÷ limit, those on their way included.
      *
      * @param deciders nodes that place clients, of which each knows of those only that it sent itself: the others are taken to
      *     do the same, or all would fill up the one node that seems empty
      */
     int compareLoad(NodeLoad other, int deciders) {
+        if (cpu().level() != other.cpu().level()) {
+            return cpu().level().compareTo(other.cpu().level());
+        }
+        if (isOverloaded()) {
+            return 0; // so the client stays, and is refused without a redirect
+        }
+        if (cpu().level() == LoadLevel.BUSY && cpu().percent() != other.cpu().percent()) {
+            return Integer.compare(cpu().percent(), other.cpu().percent());
+        }
         return Long.compare(load(deciders) * other.places.maxConnections(),
                 other.load(deciders) * places.maxConnections());
     }

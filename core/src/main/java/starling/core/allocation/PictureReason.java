@@ -17,7 +17,9 @@ public enum PictureReason {
     /** It is to get another one, which can only begin with a key frame. */
     WAITING_FOR_KEY_FRAME,
     /** It gets none: it asks for none, or may not have it. */
-    NOTHING_ASKED;
+    NOTHING_ASKED,
+    /** The node is overloaded, and forwards fewer layers or none. */
+    NODE_OVERLOADED;
 
     private final String text = name().toLowerCase(Locale.ROOT);
 

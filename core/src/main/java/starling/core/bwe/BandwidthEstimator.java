@@ -72,6 +72,11 @@ public final class BandwidthEstimator {
         plan(now);
     }
 
+    /** In place of {@link #onFeedback}, while packets leave later than {@link #onSent} was told: the estimate stays as it is. */
+    public void skipFeedback(byte[] b, int off, int length, long nowNanos) {
+        measured.skipFeedback(b, off, length, micros(nowNanos));
+    }
+
     /** The receiver tells what it allows. */
     public void onRemb(long bitsPerSecond, long nowNanos) {
         long now = micros(nowNanos);

@@ -40,6 +40,14 @@ final class DelayDetector {
         }
     }
 
+    /** Forgets the delays so far. */
+    void restart() {
+        groups.clear();
+        trend.clear();
+        calmSince = Long.MAX_VALUE;
+        strainedSince = Long.MAX_VALUE;
+    }
+
     /** What reports, or their absence, say altogether. Between well and wrong is a queue that gets shorter. */
     void note(boolean calm, boolean strained, long now) {
         calmSince = calm ? Math.min(calmSince, now) : Long.MAX_VALUE;

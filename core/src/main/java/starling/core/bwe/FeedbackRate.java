@@ -107,6 +107,19 @@ final class FeedbackRate {
         }
     }
 
+    void skipFeedback(byte[] b, int off, int length, long now) {
+        if (!report.reset(b, off, length, now)) {
+            return;
+        }
+        while (report.next()) {
+            reported = Math.max(reported, report.number());
+        }
+        silenceCheck = now + SILENCE;
+        heldUp = false;
+        acked.skip();
+        delay.restart();
+    }
+
     /** When to look whether reports still come. */
     long silenceCheck() {
         return started ? silenceCheck : Long.MAX_VALUE;

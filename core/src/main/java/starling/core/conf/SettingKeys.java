@@ -146,6 +146,9 @@ final class SettingKeys {
             "false",
             "Receivers whose line does not carry every picture get fewer of those without simulcast, the first in"
                     + " any case, until there is room again. Clients are not told: such a picture stands still.");
+    static final SettingKey<Boolean> OVERLOAD_PROTECTION = key("overload_protection", SettingTypes.bool(), "true",
+            "A node whose media loops run out of CPU sends new channels to other nodes, moves calls there, redirects or refuses"
+                    + " joining clients, and at last reduces video. With false the load is only measured.");
     static final SettingKey<Boolean> AUDIO_NACK = key("audio_nack", SettingTypes.bool(), "true",
             "Lost audio packets are retransmitted, from senders and to receivers.");
     static final SettingKey<Boolean> AUDIO_RED_TO_RECEIVERS = key("audio_red_to_receivers", SettingTypes.bool(), "true",

@@ -29,7 +29,7 @@ final class DiagnosisText {
         int kbps = first.figure(ConnectionJudge.KBPS);
         return switch (trouble) {
             case NODE_OVERLOADED -> "Node " + who + " is overloaded" + since
-                    + ": whatever it forwards comes late. It is no line of anybody's.";
+                    + ": it forwards late, or with less video. No client's network is the cause.";
             case CLIENT_SILENT -> "Nothing has come from " + who + since
                     + ", not even an answer: the browser stands still, or the line is cut."
                     + (noticed ? see + " the picture stand still." : "");

@@ -11,7 +11,7 @@ public final class LineState {
     public static final int TCP = 2;
     /** It carries less than is chosen for it, or pictures are smaller than asked for because of it. */
     public static final int THIN = 4;
-    /** The node itself was late by a tenth of a second at least. */
+    /** The node itself was late by a tenth of a second at least, or so overloaded that it reduced this client's video. */
     public static final int NODE_LATE = 8;
     /** The client has offered, in place of the server: it publishes, or plays one sender at a time. */
     public static final int OFFERED = 16;

@@ -18,11 +18,11 @@ import java.util.Optional;
  */
 public record MediaSettings(int loops, int udpPort, boolean iceHostCandidate, Duration iceDisconnectedTimeout,
         Duration iceFailedTimeout, String turnRealm, Optional<String> turnFqdn, SenderLimits senders,
-        Optional<TurnTcpSettings> turnTcp, Duration history) {
+        Optional<TurnTcpSettings> turnTcp, Duration history, boolean overloadProtection) {
     /** With the node's address in TURN URLs and the usual limits. */
     public MediaSettings(int loops, int udpPort, boolean iceHostCandidate, Duration iceDisconnectedTimeout,
             Duration iceFailedTimeout, String turnRealm) {
         this(loops, udpPort, iceHostCandidate, iceDisconnectedTimeout, iceFailedTimeout, turnRealm, Optional.empty(),
-                SenderLimits.STANDARD, Optional.empty(), Duration.ofMinutes(10));
+                SenderLimits.STANDARD, Optional.empty(), Duration.ofMinutes(10), true);
     }
 }

@@ -35,6 +35,7 @@ public final class NetworkStability {
     private int carriedPercent;
     private int latest;
     private int before;
+ private boolean excused;
 
     /** Of one direction. */
     private static final class Loss {
@@ -65,6 +66,11 @@ public final class NetworkStability {
         return seconds >= WINDOW;
     }
 
+    /** The node has delayed or lost packets itself, so the next judgement is no worse than the last. */
+    public void excuse() {
+        excused = true;
+    }
+
     /**
      * Judges, by totals of the present tracks.
      *
@@ -73,7 +79,8 @@ public final class NetworkStability {
     public void judge(boolean answers, long packetsSent, long lostThere, long packetsReceived, long lostHere) {
         int lostPercent = Math.max(sent.percent(packetsSent, lostThere), received.percent(packetsReceived, lostHere));
         before = latest;
-        latest = answers ? level(lostPercent) : WORST;
+        latest = !answers ? WORST : excused ? Math.min(before, level(lostPercent)) : level(lostPercent);
+ excused = false;
         seconds = 0;
         queuedSeconds = 0;
         carriedPercent = 0;

@@ -31,7 +31,7 @@ import starling.core.terms.SignalingLimits;
 public record EngineSettings(InetAddress listenAddress, InetAddress advertisedAddress, int loops, int udpPort,
         boolean hostCandidate, String turnRealm, IceTimers iceTimers, long setupTimeoutNanos,
         Optional<RelaySettings> relay, Optional<String> turnFqdn, SenderLimits senders,
-        Optional<TurnTcpSettings> turnTcp, Optional<MediaIpv6> ipv6, int historySeconds) {
+        Optional<TurnTcpSettings> turnTcp, Optional<MediaIpv6> ipv6, int historySeconds, boolean overloadProtection) {
     private static final int HISTORY_SECONDS = 600;
 
     public EngineSettings {
@@ -61,7 +61,7 @@ public record EngineSettings(InetAddress listenAddress, InetAddress advertisedAd
             Optional<RelaySettings> relay, Optional<String> turnFqdn, SenderLimits senders,
             Optional<TurnTcpSettings> turnTcp, Optional<MediaIpv6> ipv6) {
         this(listenAddress, advertisedAddress, loops, udpPort, hostCandidate, turnRealm, iceTimers, setupTimeoutNanos,
-                relay, turnFqdn, senders, turnTcp, ipv6, HISTORY_SECONDS);
+                relay, turnFqdn, senders, turnTcp, ipv6, HISTORY_SECONDS, true);
     }
 
     /** Reached over IPv4 only. */
@@ -88,13 +88,13 @@ public record EngineSettings(InetAddress listenAddress, InetAddress advertisedAd
                 IceTimers.of(media.iceDisconnectedTimeout().toNanos(), media.iceFailedTimeout().toNanos()),
                 limits.answered().plus(limits.mediaConnected()).toNanos(), relay(node), media.turnFqdn(),
                 media.senders(), media.turnTcp().filter(TurnTcpSettings::listens), ipv6,
-                (int) media.history().toSeconds());
+                (int) media.history().toSeconds(), media.overloadProtection());
     }
 
     /** The same for a node that clients find elsewhere. */
     public EngineSettings at(InetAddress advertised, Optional<MediaIpv6> advertisedIpv6) {
         return new EngineSettings(listenAddress, advertised, loops, udpPort, hostCandidate, turnRealm, iceTimers,
-                setupTimeoutNanos, relay, turnFqdn, senders, turnTcp, advertisedIpv6, historySeconds);
+                setupTimeoutNanos, relay, turnFqdn, senders, turnTcp, advertisedIpv6, historySeconds, overloadProtection);
     }
 
     private static Optional<RelaySettings> relay(NodeSettings node) {

@@ -241,6 +241,11 @@ public interface MediaNode extends AutoCloseable {
         return true;
     }
 
+    /** Any thread; cheap. */
+    default MediaLoad load() {
+        return MediaLoad.IDLE;
+    }
+
     /** Why media is not served as it should be, in words for an operator; empty if it is. */
     default Optional<String> fault() {
         return Optional.empty();

@@ -34,12 +34,12 @@ public final class LoopCounters {
     /**
      * Counts how long what was sent in a turn has been here: since the turn's beginning, at which it was received.
      *
-     * @param before packets sent when the turn began, at {@code beganNanos}
+     * @param before packets sent when the turn began
      */
-    public void sentSince(long before, long beganNanos) {
+    public void sentSince(long before, long turnNanos) {
         long sent = get(LoopCounter.SENT_SRTP) - before;
         if (sent > 0) {
-            add(LoopCounter.FORWARD_DELAY_MICROS, sent * ((System.nanoTime() - beganNanos) / MICRO_NANOS));
+            add(LoopCounter.FORWARD_DELAY_MICROS, sent * (turnNanos / MICRO_NANOS));
         }
     }
 

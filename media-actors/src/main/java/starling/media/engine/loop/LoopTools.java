@@ -22,11 +22,8 @@ public final class LoopTools {
     private final SrtpScratch srtpScratch = new SrtpScratch();
     private final IceScratch iceScratch = new IceScratch();
     private final SecureRandom random;
+    private final LoopLoad load;
     private long nowNanos;
-    private long dueNanos = Long.MAX_VALUE;
-    /** The most by which a duty cycle began too late, in this second and in the one before. */
-    private long lateNanos;
-    private long lateBeforeNanos;
 
     /** With random numbers that nobody can foretell. */
     public LoopTools(int loop, Thread thread, LoopCounters counters, Runnable wakeUp, long nowNanos) {
@@ -47,6 +44,7 @@ public final class LoopTools {
         this.commands = new LoopCommands(wakeUp, this::onDefect);
         this.defects = new LoopDefects(loop, counters);
         this.timers = new TimerWheel(nowNanos, this::onDefect);
+        this.load = new LoopLoad(nowNanos);
         this.nowNanos = nowNanos;
     }
 
@@ -58,26 +56,10 @@ public final class LoopTools {
     /** A duty cycle begins. */
     public void begin(long now) {
         nowNanos = now;
-        if (dueNanos != Long.MAX_VALUE) {
-            lateNanos = Math.max(lateNanos, now - dueNanos);
-            dueNanos = Long.MAX_VALUE;
-        }
     }
 
-    /** The next one is to begin by then. */
-    public void due(long nanos) {
-        dueNanos = nanos;
-    }
-
-    /** A second is over. */
-    public void onSecond() {
-        lateBeforeNanos = lateNanos;
-        lateNanos = 0;
-    }
-
-    /** By how much duty cycles began too late in the last second or two, at most: the machine has had no time for them. */
-    public long lateNanos() {
-        return Math.max(lateNanos, lateBeforeNanos);
+    public LoopLoad load() {
+        return load;
     }
 
     /** The clock as read at the beginning of this duty cycle. */

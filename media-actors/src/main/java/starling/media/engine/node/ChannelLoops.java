@@ -1,5 +1,6 @@
 package starling.media.engine.node;
 
+import java.util.function.IntPredicate;
 import java.util.HashMap;
 import java.util.Map;
 import starling.core.id.ChannelId;
@@ -7,15 +8,17 @@ import starling.core.id.ChannelId;
 /**
  * Which loop a new session goes to: the one that serves its channel already, so that a room never crosses threads, until
  * that loop has {@value #ROOM} members of the channel; from then on, and for a new channel, the loop with the fewest
- * sessions. Thread safe.
+ * sessions. A loop with little CPU left is chosen only if all are so. Thread safe.
  */
 final class ChannelLoops {
     static final int ROOM = 48;
 
     private final int[] sessions;
+ private final IntPredicate busy;
     private final Map<ChannelId, int[]> byChannel = new HashMap<>();
 
-    ChannelLoops(int loops) {
+    ChannelLoops(int loops, IntPredicate busy) {
+ this.busy = busy;
         this.sessions = new int[loops];
     }
 
@@ -31,7 +34,10 @@ final class ChannelLoops {
         int loop = fullest(members, first, avoided);
         if (members[loop] == 0 || members[loop] >= ROOM) {
             loop = leastBusy(first, avoided);
-        }
+        } else if (busy.test(loop)) {
+ int other = leastBusy(first, avoided);
+ loop = busy.test(other) ? loop : other;
+ }
         members[loop]++;
         sessions[loop]++;
         return loop;
@@ -65,7 +71,8 @@ final class ChannelLoops {
     private int leastBusy(int first, int avoided) {
         int best = first;
         for (int i = first + 1; i < sessions.length; i++) {
-            if (i != avoided && sessions[i] < sessions[best]) {
+            boolean better = busy.test(i) == busy.test(best) ? sessions[i] < sessions[best] : busy.test(best);
+ if (i != avoided && better) {
                 best = i;
             }
         }

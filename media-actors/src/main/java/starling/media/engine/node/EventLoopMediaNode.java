@@ -2,6 +2,8 @@ package starling.media.engine.node;
 
 import static java.util.Objects.requireNonNull;
 
+import starling.media.engine.MediaLoad;
+import java.util.Arrays;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
@@ -82,6 +84,7 @@ public final class EventLoopMediaNode implements MediaNode {
     private final TurnTcpPorts tcp;
     private final LoopWatch watch;
     private final RelayWatch relayed;
+ private final LoadWatch load;
     /** Null: clients are told what is in the settings. */
     private volatile @Nullable AddressWatch addresses;
     private volatile OfferedAddresses offered;
@@ -102,7 +105,8 @@ public final class EventLoopMediaNode implements MediaNode {
             messageRoutes.relay(relay.messages());
         }
         this.loops = new MediaLoop[settings.loops()];
-        this.homes = new SessionHomes(loops);
+        this.load = new LoadWatch(() -> Arrays.stream(loops).map(MediaLoop::load).toList(), settings.overloadProtection());
+ this.homes = new SessionHomes(loops, load::isBusy);
         for (int i = 0; i < loops.length; i++) {
             int port = settings.udpPort() == 0 ? 0 : settings.udpPort() + i;
             loops[i] = open(i, new InetSocketAddress(settings.listenAddress(), port));
@@ -113,7 +117,10 @@ public final class EventLoopMediaNode implements MediaNode {
         this.tcp = listen(certificates);
         this.offered = new OfferedAddresses(settings, tcp.plainPort(), tcp.tlsPort());
         this.relayed = new RelayWatch(relay == null ? List::of : relay::stats, memory.flows);
-        this.watch = new LoopWatch(List.of(loops), relayed::look);
+        this.watch = new LoopWatch(List.of(loops), () -> {
+ load.look();
+ relayed.look();
+ });
     }
 
     /**
@@ -420,6 +427,11 @@ public final class EventLoopMediaNode implements MediaNode {
     }
 
     @Override
+ public MediaLoad load() {
+ return load.load();
+ }
+
+ @Override
     public Optional<String> fault() {
         return watch.fault().or(() -> addresses == null ? Optional.empty() : addresses.fault());
     }

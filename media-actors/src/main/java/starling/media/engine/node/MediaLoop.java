@@ -1,5 +1,6 @@
 package starling.media.engine.node;
 
+import starling.media.engine.MediaLoad;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -56,6 +57,7 @@ final class MediaLoop implements Runnable {
     private final SourceTable sources;
     private final LoopExchange exchange;
     private final SessionTable sessions;
+    private final LoopGovernor governor;
     private final Thread thread;
     /** Null if this loop exchanges no media with other nodes. */
     private RelayLoop relay;
@@ -63,6 +65,8 @@ final class MediaLoop implements Runnable {
     private long publishNanos;
     /** Whether the selector was asked since the last turn. */
     private boolean looked;
+    /** Whether the latest turn has read all packets that waited. */
+    private boolean drained;
     private final Gathering gathering = new Gathering();
     private final Consumer<SelectionKey> selected;
     private volatile int beats;
@@ -83,6 +87,7 @@ final class MediaLoop implements Runnable {
         this.streams = new TcpPort(selector, counters);
         this.selected = this::onSelected;
         this.sessions = new SessionTable(host, tools, sources, ports.local().getPort(), streams);
+        this.governor = new LoopGovernor(tools, sessions, host.settings().overloadProtection());
     }
 
     /**
@@ -186,7 +191,9 @@ final class MediaLoop implements Runnable {
                 long began = System.nanoTime();
                 long sentBefore = counters.get(LoopCounter.SENT_SRTP);
                 int work = cycle(began);
-                counters.sentSince(sentBefore, began);
+                long ended = System.nanoTime();
+ counters.sentSince(sentBefore, ended - began);
+ endTurn(began, ended);
                 if (work < AT_ONCE) {
                     gathering.waitForMore();
                     sleep();
@@ -209,12 +216,13 @@ final class MediaLoop implements Runnable {
             look();
         }
         looked = false;
+        drained = true;
         for (DatagramPort port : ports.all()) {
-            work += receive(port, nowNanos);
+            work += noteBacklog(receive(port, nowNanos));
         }
-        work += streams.isEmpty() ? 0 : receiveStreams(nowNanos);
-        work += relay == null ? 0 : relay.receive(AT_ONCE, nowNanos);
-        work += exchange.receive(AT_ONCE);
+        work += streams.isEmpty() ? 0 : noteBacklog(receiveStreams(nowNanos));
+        work += relay == null ? 0 : noteBacklog(relay.receive(AT_ONCE, nowNanos));
+        work += noteBacklog(exchange.receive(AT_ONCE));
         sources.flush();
         tools.timers().advance(nowNanos);
         sources.flush(); // delayed audio that a timer has released
@@ -231,6 +239,21 @@ final class MediaLoop implements Runnable {
             onSecond();
         }
         return work + messages;
+    }
+
+    private int noteBacklog(int received) {
+        drained &= received < AT_ONCE;
+        return received;
+    }
+
+    /** Follows each {@link #cycle}, with the time that it took. */
+    void endTurn(long beganNanos, long nowNanos) {
+        governor.onTurn(beganNanos, nowNanos, drained);
+    }
+
+    /** Any thread. */
+    MediaLoad.Loop load() {
+        return governor.load();
     }
 
     private void look() {
@@ -255,7 +278,6 @@ final class MediaLoop implements Runnable {
     }
 
     private void onSecond() {
-        tools.onSecond();
         sources.tidy();
         flush(); // it may have asked for key frames
         tools.packets().trim();
@@ -360,7 +382,7 @@ final class MediaLoop implements Runnable {
             }
             long deadline = Math.min(tools.timers().nextDeadlineNanos(), publishNanos + PUBLISH_NANOS);
             long nanos = deadline - System.nanoTime();
-            tools.due(deadline);
+            tools.load().meter().sleepsUntil(deadline);
             if (nanos > 0) {
                 // Rounded up: a loop that spins through the last millisecond would never rest with many timers.
                 selector.select(selected, (nanos + MILLI_NANOS - 1) / MILLI_NANOS);

@@ -1,5 +1,6 @@
 package starling.media.engine.node;
 
+import java.util.function.IntPredicate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -30,9 +31,10 @@ final class SessionHomes {
     private final ChannelLoops channelLoops;
     private final Map<ConnectionId, Home> homes = new ConcurrentHashMap<>();
 
-    SessionHomes(MediaLoop[] loops) {
+    /** @param busy whether a loop has little CPU left */
+ SessionHomes(MediaLoop[] loops, IntPredicate busy) {
         this.loops = loops;
-        this.channelLoops = new ChannelLoops(loops.length);
+        this.channelLoops = new ChannelLoops(loops.length, busy);
     }
 
     /** Finds a loop for a newcomer: one that the channel has already, if it has room. */

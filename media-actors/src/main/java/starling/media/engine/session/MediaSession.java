@@ -1,5 +1,6 @@
 package starling.media.engine.session;
 
+import starling.core.load.VideoShedding;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -423,6 +424,12 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
     /** What the client gets of whom, and why no more. */
     public List<ReceivedVideo> videos() {
         return media == null ? List.of() : media.videos();
+    }
+
+    void addVideoTo(VideoShedding shedding) {
+        if (media != null) {
+            media.addVideoTo(shedding);
+        }
     }
 
     /** What its line and tracks did lately, to be made on another thread; null while it has no media. */

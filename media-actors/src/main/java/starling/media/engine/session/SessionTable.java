@@ -1,5 +1,7 @@
 package starling.media.engine.session;
 
+import starling.core.load.VideoShedding;
+import java.util.LinkedHashMap;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,7 +27,7 @@ public final class SessionTable {
     private final FlowTable flows;
     private final SpeechTable speech;
     private final LoopMessages messages;
-    private final Map<ConnectionId, MediaSession> sessions = new HashMap<>();
+    private final Map<ConnectionId, MediaSession> sessions = new LinkedHashMap<>();
     private final Set<MediaSession> leaving = new HashSet<>();
 
     /**
@@ -71,6 +73,11 @@ public final class SessionTable {
                 .max(Comparator.comparingInt(SessionDataChannels::waitingBytes));
         furthest.ifPresent(SessionDataChannels::evict);
         return furthest.isPresent();
+    }
+
+    /** Adds the video that the clients receive, in the order in which they came. */
+    public void addVideoTo(VideoShedding shedding) {
+        sessions.values().forEach(session -> session.addVideoTo(shedding));
     }
 
     /** Which client addresses belong to which session. */

@@ -58,24 +58,28 @@ final class NetworkWatch {
         sentBytes = session.out().sentBytes();
         Downlink line = countPictures(counters) ? outgoing.line() : null;
         boolean queues = line != null && line.estimator().isCongested(nowNanos);
-        boolean judged = network.onSecond(queues, measure(line, counters));
+        boolean ownLoss = tools.load().explainsLoss(nowNanos);
+ if (ownLoss) {
+ network.excuse();
+}
+ boolean judged = network.onSecond(queues, measure(line, counters));
         counters.increment(LEVELS[network.level()]);
         if (judged) {
             judge(counters);
         }
         boolean less = counters.get(ConnectionCounter.ESTIMATE_KBPS) < counters.get(ConnectionCounter.WANTED_KBPS);
-        boolean thin = line != null && less && (line.isThin() || isAnySmallerByLine());
+        boolean thin = line != null && less && (line.isThin() || isAny(PictureReason.LINE));
         int state = (thin ? LineState.THIN : 0)
-                | (tools.lateNanos() >= LATE_NANOS ? LineState.NODE_LATE : 0)
+                | (ownLoss || tools.load().meter().lateNanos() >= LATE_NANOS || isAny(PictureReason.NODE_OVERLOADED) ? LineState.NODE_LATE : 0)
                 | (incoming.areOffered() ? LineState.OFFERED : 0)
                 | LineState.ofRedDepth((int) counters.get(ConnectionCounter.AUDIO_DOWNLINK_RED_DEPTH));
         flows.look(incoming.all(), outgoing.all(), state, (int) counters.get(ConnectionCounter.ESTIMATE_KBPS),
                 videoLimitKbps, nowNanos);
     }
 
-    private boolean isAnySmallerByLine() {
+    private boolean isAny(PictureReason reason) {
         for (OutgoingTrack out : outgoing.all()) {
-            if (out.isVideo() && out.reason() == PictureReason.LINE) {
+            if (out.isVideo() && out.reason() == reason) {
                 return true;
             }
         }

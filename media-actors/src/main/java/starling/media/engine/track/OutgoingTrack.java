@@ -1,5 +1,7 @@
 package starling.media.engine.track;
 
+import starling.core.load.VideoShedding;
+import starling.core.load.VideoLimit;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import starling.core.allocation.PictureReason;
@@ -25,7 +27,7 @@ import starling.media.engine.way.SessionTools;
  * One track on its way to one receiver. It turns what the receiver asks for, and its share of the bandwidth, into the target of the layer
  * selection, and reports what the receiver gets. Used by the loop's thread alone.
  */
-final class OutgoingTrack implements TrackSubscription.Owner {
+final class OutgoingTrack implements TrackSubscription.Owner, VideoShedding.Track {
     private static final int NONE = WantedEncodings.NONE;
     /** An encoding that has just begun brings its key frame by itself. */
     private static final long FIRST_KEY_FRAME_NANOS = 300_000_000L;
@@ -42,8 +44,14 @@ final class OutgoingTrack implements TrackSubscription.Owner {
     private final @Nullable TrackShare share;
     private final PictureLog pictures;
     /** The largest size that the receiver asks for, and the most frames a second (0 = no limit). */
-    private int asked = NONE;
+    private int requested = NONE;
     private int maxFrameRate;
+    private int priority;
+    /** What an overloaded loop allows, and the size that this leaves of the request. */
+    private VideoLimit limit = VideoLimit.NONE;
+    private int asked = NONE;
+    /** The bit rate when the limit began; it cannot be measured meanwhile. */
+    private int unlimitedKbps;
     /** The size that the receiver got last, and whether its own request or bandwidth is the reason for the next one. */
     private int shown = NONE;
     private boolean byReceiver;
@@ -92,20 +100,71 @@ final class OutgoingTrack implements TrackSubscription.Owner {
      * subscribes to nothing: it costs nothing per packet, and nothing is fetched for it alone.
      */
     void want(int size, long nowNanos) {
-        if (size == asked) {
+        if (size == requested) {
             return;
         }
         if (isVideo()) {
-            pictures.onAsked(asked, size);
+            pictures.onAsked(requested, size);
         }
-        asked = size;
-        updateShare();
+        requested = size;
         if (size == NONE) {
+            limit = VideoLimit.NONE; // the loop looks only at tracks that are requested
+        }
+        onAsked(nowNanos);
+    }
+
+    private void onAsked(long nowNanos) {
+        asked = limit.size(requested);
+        updateShare();
+        if (asked == NONE) {
             subscription.stop();
             return;
         }
         review(nowNanos);
         onLineChanged(nowNanos);
+    }
+
+    @Override
+    public VideoLimit limit() {
+        return limit;
+    }
+
+    @Override
+    public void limit(VideoLimit next) {
+        if (next != limit) {
+            unlimitedKbps = kbps();
+            limit = next;
+            onAsked(session.loop().nowNanos());
+            onLineChanged(session.loop().nowNanos());
+            session.reschedule();
+        }
+    }
+
+    @Override
+    public int kbps() {
+        int measured = limit == VideoLimit.NONE ? kbps(currentSize(), PacketLayer.TOP) : 0;
+ return measured > 0 ? measured : unlimitedKbps;
+    }
+
+    @Override
+    public int priority() {
+        return priority;
+    }
+
+    @Override
+    public int size() {
+        return sizes.sent().within(requested);
+    }
+
+    @Override
+    public int temporalLayer() {
+        return Math.max(0, Math.min(sizes.layers().temporalLayerFor(maxFrameRate), sizes.layers().temporalLayers() - 1));
+    }
+
+    /** The highest temporal layer that the receiver asks for and the loop allows. */
+    private int askedTemporal() {
+        int wanted = sizes.layers().temporalLayerFor(maxFrameRate);
+        return limit.temporal(wanted) < temporalLayer() ? limit.temporal(wanted) : wanted;
     }
 
     /** @param framesPerSecond 0 = no limit */
@@ -118,9 +177,10 @@ final class OutgoingTrack implements TrackSubscription.Owner {
     }
 
     /** See {@link TrackShare#priority()}. */
-    void prefer(int priority, long nowNanos) {
-        if (share != null && share.priority() != priority) {
-            share.priority(priority);
+    void prefer(int rank, long nowNanos) {
+ priority = rank;
+ if (share != null && share.priority() != rank) {
+ share.priority(rank);
             onLineChanged(nowNanos);
         }
     }
@@ -139,7 +199,8 @@ final class OutgoingTrack implements TrackSubscription.Owner {
         if (!subscription.resume(state.encoding(), size, state.stream().place().get(), nowNanos)) {
             return;
         }
-        asked = size;
+        requested = size;
+ asked = size;
         updateShare();
         if (share != null) {
             share.resume(sizes.sent().within(sizes.areSpatial() ? asked : subscription.wanted()), nowNanos);
@@ -180,8 +241,7 @@ final class OutgoingTrack implements TrackSubscription.Owner {
     private void updateShare() {
         updateSizes();
         if (share != null) {
-            share.layers(sizes.areSpatial(), sizes.layers().temporalLayers(),
-                    sizes.layers().temporalLayerFor(maxFrameRate));
+            share.layers(sizes.areSpatial(), sizes.layers().temporalLayers(), askedTemporal());
             share.want(asked, sizes.sent());
             // Without TWCC the estimate starts low and grows slowly: only loss shows that the downlink is too thin.
             share.keepLayers(!sender.isNumbered() && line != null && !line.wasEverThin());
@@ -225,7 +285,7 @@ final class OutgoingTrack implements TrackSubscription.Owner {
         // A receiver with enough bandwidth is open to spatial layers that the sender adds later: they then need no key frame.
         boolean reduced = sizes.areSpatial() && share != null && share.isReduced();
         int spatial = !sizes.isSingleEncoding() ? PacketLayer.TOP : reduced ? size : asked;
-        int temporal = share == null ? sizes.layers().temporalLayerFor(maxFrameRate) : share.givenTemporal();
+        int temporal = share == null ? askedTemporal() : share.givenTemporal();
         if (sizes.of(subscription.sent().best(size), spatial) != targetSize()) {
             byReceiver = receiver;
         }
@@ -267,7 +327,7 @@ final class OutgoingTrack implements TrackSubscription.Owner {
         pictures.onPicture(shown, size);
         if (shown != NONE && shown != size) {
             session.events().encodingSwitched(
-                    new EncodingSwitch(track.source().connection(), shown, size, asked, share != null, byReceiver));
+                    new EncodingSwitch(track.source().connection(), shown, size, requested, share != null, byReceiver));
         }
         shown = size;
         byReceiver = false;
@@ -289,10 +349,16 @@ final class OutgoingTrack implements TrackSubscription.Owner {
     }
 
     void close() {
+ requested = NONE;
         asked = NONE;
         subscription.stop();
     }
 
+    boolean isRequested() {
+        return requested != NONE;
+    }
+
+    /** Whether it is requested, and not paused by an overloaded loop. */
     boolean isWanted() {
         return asked != NONE;
     }
@@ -325,6 +391,9 @@ final class OutgoingTrack implements TrackSubscription.Owner {
 
     /** Why the receiver gets no larger picture of it. */
     PictureReason reason() {
+ if (limit != VideoLimit.NONE) {
+ return PictureReason.NODE_OVERLOADED;
+}
         PictureReason reason = PictureReason.of(asked, currentSize(), targetSize(), sizes.sent(), share);
         return reason != PictureReason.NOTHING_ASKED && isSilent() ? PictureReason.NOT_SENT : reason;
     }
@@ -338,17 +407,17 @@ final class OutgoingTrack implements TrackSubscription.Owner {
         return subscription.current() != NONE && session.loop().nowNanos() - stream().lastArrivalNanos() > SILENT_NANOS;
     }
 
+    private int kbps(int size, int temporal) {
+        Source source = subscription.source();
+        return size == NONE || source == null || isSilent() ? 0 : sizes.kbps(size, temporal, source.news().kbps(size));
+    }
+
     /** What the receiver gets of it; not for audio. */
     ReceivedVideo video() {
         int size = currentSize();
         int temporalLayers = Math.min(sender.selector().temporal() + 1, sizes.layers().temporalLayers());
         int temporal = temporalLayers == sizes.layers().temporalLayers() ? PacketLayer.TOP : temporalLayers - 1;
-        Source source = subscription.source();
-        int kbps = size == NONE || source == null || isSilent()
-                ? 0
-                : sizes.kbps(size, temporal, source.news().kbps(size));
-        return new ReceivedVideo(track.source().connection(), ssrc(), sizes.sent().count() > 1, asked, size, reason(),
-                kbps,
+        return new ReceivedVideo(track.source().connection(), ssrc(), sizes.sent().count() > 1, requested, size, reason(), kbps(size, temporal),
                 pictures.switches(), size != NONE && sizes.layers().temporalLayers() > 1 ? temporalLayers : 0);
     }
 }

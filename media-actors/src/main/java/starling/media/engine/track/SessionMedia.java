@@ -1,5 +1,6 @@
 package starling.media.engine.track;
 
+import starling.core.load.VideoShedding;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -356,6 +357,10 @@ public final class SessionMedia implements IncomingTrack.Feedback {
     public List<ReceivedVideo> videos() {
         return Arrays.stream(outgoing.all()).filter(OutgoingTrack::isVideo).map(OutgoingTrack::video)
                 .filter(video -> !video.sender().equals(session.id())).toList();
+    }
+
+    public void addVideoTo(VideoShedding shedding) {
+        shedding.add(Arrays.stream(outgoing.all()).filter(out -> out.isVideo() && out.isRequested()).toList());
     }
 
     /** What line and tracks did lately; to be made on another thread. */

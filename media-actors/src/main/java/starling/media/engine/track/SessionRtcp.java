@@ -158,7 +158,7 @@ final class SessionRtcp {
 
     private void onLoss(OutgoingTrack out, long nowNanos) {
         Downlink line = outgoing.line();
-        if (line == null || out.share() == null) {
+        if (line == null || out.share() == null || tools.load().explainsLoss(nowNanos)) {
             return;
         }
         line.estimator().onLoss(out.stream().counters().fractionLost(), nowNanos);
@@ -175,7 +175,9 @@ final class SessionRtcp {
         }
         if (reader.kind() == RtcpKind.REMB) {
             line.estimator().onRemb(reader.rembBitrateBps(), nowNanos);
-        } else {
+        } else if (tools.load().explainsDelay(nowNanos)) {
+ line.estimator().skipFeedback(reader.bytes(), reader.offset(), reader.size(), nowNanos);
+ } else {
             line.estimator().onFeedback(reader.bytes(), reader.offset(), reader.size(), nowNanos);
         }
         line.onReport(nowNanos);
