@@ -85,6 +85,11 @@ static void on_rtp(client *c, uint8_t *b, int n, uint64_t at) {
     }
     if (shift != h->shift) { s.renumbered++; h->shift = shift; }
   }
+  if (surged && h == &c->h[VIDEO]) { /* counted apart, so that losses and delays are those of audio */
+    if ((int16_t)(seq - h->seq) > 0) { h->roc += seq < h->seq; h->seq = seq; }
+    h->at = at; s.video++;
+    return;
+  }
   int16_t d = seq - h->seq; uint64_t *sent = trk[h - c->h].at; uint16_t was = h->seq - h->shift, is = seq - h->shift;
   if (d <= 0) {
     if (d <= -64) s.late++; else if (h->seen >> -d & 1) s.twice++; else { h->seen |= 1ull << -d; s.received++; }
@@ -101,7 +106,7 @@ static void on_rtp(client *c, uint8_t *b, int n, uint64_t at) {
 }
 static void missing(void) { /* counts what should have come by now */
   uint64_t now = real();
-  for (int k = 0; k < 2; k++) if (trk[k].sent) {
+  for (int k = 0; k < 2 - surged; k++) if (trk[k].sent) {
     uint16_t last = trk[k].n - 1; uint64_t left = trk[k].sent;
     while (left && trk[k].at[last] + LATE > now) { last--; left--; }
     if (left) for (client *c = cl; c < cl + max_clients; c++) if (c->state == THERE && c->h[k].ssrc) {
@@ -111,6 +116,11 @@ static void missing(void) { /* counts what should have come by now */
       h->seq = seq;
     }
   }
+}
+static int with_video(void) { /* in the last second */
+  int n = 0; uint64_t now = real();
+  for (client *c = cl; c < cl + max_clients; c++) n += c->state == THERE && c->h[VIDEO].at + NSEC > now;
+  return n;
 }
 static int deaf(void) { /* there for a while, and nothing has come */
   int n = 0; uint64_t now = mono();

@@ -14,7 +14,7 @@ export async function start(processes, o, out) {
   rmSync(join(out, 'node'), { recursive: true, force: true });
   writeFileSync(conf, `node_name = crowd@${ADDRESS}\nlisten_address = ${ADDRESS}\nsignaling_port = ${signaling}\napi_port = ${api}\nturn_tcp = false
 max_connections = ${o.limit}\nlog_dir = ${out}/node/log\ndata_dir = ${out}/node/data\narchive_dir = ${out}/node/archive\n${o.set.map((line) => line + '\n').join('')}`);
-  const p = processes.launch([join(o.node, 'scripts/starling'), 'foreground', '--config', conf], 'node.log');
+  const p = processes.launch([...(o.cores ? ['taskset', '-c', o.cores] : []), join(o.node, 'scripts/starling'), 'foreground', '--config', conf], 'node.log');
   for (let i = 0; i < 1200 && p.exitCode === null; i++) {
     if (await http('GET', `http://${ADDRESS}:${api}/ready`).then(() => true, () => false)) return { p, pid: worker(p.pid, 'java'), url: `ws://${ADDRESS}:${signaling}/signaling` };
     await sleep(100);

@@ -26,6 +26,11 @@ Crowds that behave badly, while the others watch:
   --stuck N            so many never finish their DTLS handshake, until the node ends them
   --return N           the connections of so many are cut, and all of them return within a second
 
+  Overload, with --pps and --video:
+  --surge N            the sender's video rises to N packets a second, then falls back; judges the audio, and when video returns
+  --surge-seconds N    for so long (default 40)
+  --cores LIST         the node runs on these cores only, as taskset names them
+
   --limit N            the node's max_connections (default: such that everybody fits, those who return twice)
   --url URL --pid PID  a node that runs on this machine (ws://127...), and its process
   --node DIR           start the node of this built checkout (default: this one)
@@ -36,7 +41,7 @@ Environment: STARLING_JAVA_OPTS for the node.
 Exit codes: 0 everybody joined and nothing was lost, 3 not so, 1 could not be measured, 2 wrong options.`;
 
 const DEFAULTS = { viewers: 10000, before: 0, parallel: 50, rate: 0, pps: -1, video: 0, bytes: 100, minutes: 1, warm: 1000, decrypt: 50, after: 15,
-  brief: 0, stuck: 0, return: 0, limit: 0, set: [], pid: 0, url: '', channel: '', node: fileURLToPath(new URL('../..', import.meta.url)), out: '', json: false, verbose: 0 };
+  surge: 0, 'surge-seconds': 40, cores: '', brief: 0, stuck: 0, return: 0, limit: 0, set: [], pid: 0, url: '', channel: '', node: fileURLToPath(new URL('../..', import.meta.url)), out: '', json: false, verbose: 0 };
 
 export function parse(args) {
   const o = { ...DEFAULTS, set: [] };
@@ -50,6 +55,8 @@ export function parse(args) {
     if (name === 'set') o.set.push(value); else o[name] = typeof o[name] === 'number' ? +value : value;
   }
   if (o.pps < 0) o.pps = o.video ? 0 : Math.max(1, Math.min(50, Math.floor(100000 / o.viewers)));
+  if (o.surge && !(o.pps && o.video)) throw new Error(`--surge ${o.surge}: expected --pps and --video, too`);
+  if (o['surge-seconds'] < 20) throw new Error(`--surge-seconds ${o['surge-seconds']}: expected 20 or more`);
   o.limit ||= o.viewers + o.stuck + o.return + 100;
   for (const [less, more] of [['before', 'viewers'], ['return', 'viewers']]) if (o[less] > o[more]) throw new Error(`--${less} ${o[less]}: more than --${more}`);
   if (!o.url) builtJars(resolve(o.node));

@@ -1,7 +1,9 @@
 // What `crowd` prints at the end.
+import { surgeFaults, surgeLines } from './crowd-surge.mjs';
+
 const per = (seconds, n, unit) => (n ? (seconds * unit) / n : NaN);
 
-export function table({ phases, memory }) {
+export function table({ phases, memory, surge }) {
   const names = Object.keys(phases), rows = [], add = (what, f) => rows.push([what, ...names.map((n) => f(phases[n]))]);
   const number = (v, digits = 0) => (Number.isFinite(v) ? v.toFixed(digits) : '');
   const steady = phases.watching ?? {}, packet = (who) => (steady.received ? steady.cpu[who] / steady.received : 0);
@@ -27,16 +29,17 @@ export function table({ phases, memory }) {
   for (const [name, f] of Object.entries(phases)) for (const [why, n] of Object.entries(f.reasons)) lines.push(`${name}: ${n} × ${why}`);
   if (Object.keys(memory).length) lines.push('', '| the node\'s memory, MiB | heap in use | resident |', '|---|---|---|');
   for (const [when, m] of Object.entries(memory)) lines.push(`| ${when} | ${number(m.heap)} | ${number(m.resident)} |`);
-  return lines.join('\n');
+  return [...lines, ...(surge ? surgeLines(surge) : [])].join('\n');
 }
 
 /** What was not as it should be. */
-export function verdict({ options, phases }) {
+export function verdict({ options, phases, surge }) {
   const sum = (what) => Object.values(phases).reduce((n, f) => n + what(f), 0), wrong = [];
   const own = sum((f) => f.tool.dropped), away = options.viewers - (phases.return ?? phases.watching ?? phases.joining).there, lost = sum((f) => f.expected - f.received), ended = sum((f) => f.ended), deaf = sum((f) => f.deaf);
   if (away) wrong.push(`${away} are not there`);
   if (ended) wrong.push(`${ended} were thrown out`);
   if (deaf) wrong.push(`${deaf} got no media`);
-  if (lost) wrong.push(`${lost} packets were lost${own ? `, ${own} dropped by this tool itself` : ''}`);
+  if (surge) wrong.push(...surgeFaults(surge));
+  else if (lost) wrong.push(`${lost} packets were lost${own ? `, ${own} dropped by this tool itself` : ''}`);
   return wrong;
 }

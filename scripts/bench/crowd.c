@@ -79,10 +79,11 @@ static int udp[PORTS], bytes = 100, decrypt_every = 50, verbose;
 static struct sockaddr_in node; static char path[200], host[64], channel[200];
 static struct { int left, parallel, setting_up, told; double rate; uint64_t next; } joins[ALL_KINDS];
 static int there, leaving;
+static int surged; /* the node may pause video from now on, which is then no loss */
 static int to_leave; static double leave_rate; static uint64_t next_leave;
 
 static struct { /* since the last phase began */
-  uint64_t joined, visited, failed, ended, sent, expected, received, twice, late, wrong, renumbered, gaps, longest, pause, notify, text_bytes, senderr;
+  uint64_t joined, visited, failed, ended, sent, expected, received, video, twice, late, wrong, renumbered, gaps, longest, pause, notify, text_bytes, senderr;
   hist offer, setup, first, delay;
 } s;
 static uint64_t phase_began, dropped_before;
@@ -202,6 +203,7 @@ static void command(char *l) {
   if (!strcmp(a[0], "send") && n == 3) { /* audio and video packets a second */
     for (int k = 0; k < 2; k++) { trk[k].pps = atoi(a[1 + k]); trk[k].ssrc = 0x20000000 + rand() % 0x10000000; trk[k].n = rand(); trk[k].ts = rand(); trk[k].want_key = 1; }
     joins[STAYS].told = 1; sender = &cl[unused[nunused - 1]]; sender = join(STAYS);
+  } else if (!strcmp(a[0], "surge") && n == 2) { surged = 1; trk[VIDEO].pps = atoi(a[1]);
   } else if (!strcmp(a[0], "join") && n == 5) { /* how many, at the same time, a second (0: any), kind */
     int k = ALL_KINDS - 1; while (k && strcmp(a[4], KINDS[k])) k--;
     joins[k].left += atoi(a[1]); joins[k].parallel = atoi(a[2]); joins[k].rate = atof(a[3]); joins[k].next = mono(); joins[k].told = 0;
@@ -212,8 +214,8 @@ static void command(char *l) {
   } else if (!strcmp(a[0], "phase") && n == 2) phase(a[1]);
   else if (!strcmp(a[0], "stat")) {
     int coming = 0; for (int k = 0; k < ALL_KINDS; k++) coming += joins[k].setting_up;
-    out("{\"ev\":\"stat\",\"there\":%d,\"setting_up\":%d,\"leaving\":%d,\"failed\":%lu,\"ended\":%lu,\"expected\":%lu,\"received\":%lu}",
-        there - (sender && sender->state == THERE), coming, leaving, s.failed, s.ended, s.expected, s.received);
+    out("{\"ev\":\"stat\",\"there\":%d,\"setting_up\":%d,\"leaving\":%d,\"failed\":%lu,\"ended\":%lu,\"expected\":%lu,\"received\":%lu,\"video\":%lu,\"with_video\":%d}",
+        there - (sender && sender->state == THERE), coming, leaving, s.failed, s.ended, s.expected, s.received, s.video, with_video());
   } else if (!strcmp(a[0], "quit")) exit(0);
   else out("{\"ev\":\"error\",\"what\":\"bad command %s\"}", a[0]);
 }

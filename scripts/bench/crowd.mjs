@@ -6,6 +6,7 @@ import { createInterface } from 'node:readline';
 import { buildEngine } from './build.mjs';
 import { cpuSeconds, memory, start } from './crowd-node.mjs';
 import { HELP, parse } from './crowd-options.mjs';
+import { surge } from './crowd-surge.mjs';
 import { table, verdict } from './crowd-table.mjs';
 import { clock } from './figures.mjs';
 import { sleep } from './lib.mjs';
@@ -155,12 +156,13 @@ class Crowd {
       await this.phase('watching');
     }
     await this.measure('with everybody');
+    const surged = o.surge ? await surge(this) : undefined;
     await this.badCrowds();
     await this.leaves(o.viewers, 60);
     await this.phase('leaving');
     await sleep(o.after * 1000);
     await this.measure('after');
     this.engine.stdin.write('quit\n');
-    return { options: o, phases: this.phases, memory: this.memory };
+    return { options: o, phases: this.phases, memory: this.memory, surge: surged };
   }
 }

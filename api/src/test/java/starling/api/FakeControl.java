@@ -25,10 +25,14 @@ import starling.core.allocation.PictureReason;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.json.JsonText;
+import starling.core.load.LoadLevel;
+import starling.core.load.LoopMeter;
+import starling.core.load.VideoShedding;
 import starling.core.member.NotifyMetadata;
 import starling.media.actor.LocalRegistry;
 import starling.media.engine.LabelStats;
 import starling.media.engine.LoopHistogram;
+import starling.media.engine.MediaLoad;
 import starling.media.engine.MediaStats;
 import starling.media.engine.NodeMediaStats;
 import starling.media.engine.RelayPeerStats;
@@ -191,7 +195,10 @@ public final class FakeControl implements NodeControl {
                         Map.of(PictureReason.LINE, 9L), Map.of(LoopHistogram.PICTURE_WAIT_SECONDS,
                                 new LoopHistogram.Observed(List.of(5L, 0L, 2L, 0L, 0L, 0L, 0L, 1L), 13.5)),
                         List.of(new RelayPeerStats("node-02@127.0.0.2", new RelayPeerStats.Sent(1, 2, 5, 9),
-                                new RelayPeerStats.Received(3, 4, 6, 7, 8, 10)))),
+                                new RelayPeerStats.Received(3, 4, 6, 7, 8, 10))),
+                        new MediaLoad(LoadLevel.BUSY, 75, 0,
+                                List.of(new MediaLoad.Loop(new LoopMeter.Second(75, 0, true, 2_500_000_000L),
+                                        120_000_000, new VideoShedding.Shed(3, 4))))),
                 new AuthPort.Counts(20, 5, 3), new RecordingCounts(1 << 20, 12, 34, 2, 1),
                 new StreamingCounts(6, 1, 900, 40, 18, 2));
     }
@@ -207,7 +214,8 @@ public final class FakeControl implements NodeControl {
                 NodeStatus.State.READY, NodeMode.NORMAL, false,
                 new NodeOverview.Clients(7, 10, 1, List.of(new NodeOverview.ChannelShare("<b>room</b>", 7, false))),
                 new NodeOverview.LedgerShare("leader", 3, 12, "node-01@127.0.0.1"),
-                List.of(new NodeOverview.RelayEdge("node-02@127.0.0.2", 1, 2, 3, 4, 5, 6, 7)))));
+                List.of(new NodeOverview.RelayEdge("node-02@127.0.0.2", 1, 2, 3, 4, 5, 6, 7)),
+                new NodeOverview.Load(LoadLevel.BUSY, 75, 90, 12))));
     }
 
     @Override

@@ -194,7 +194,8 @@ final class NodeSupervisor implements ClusterPort, ClusterOperations {
     private CompletionStage<Placement> ask(Function<ClusterSystem, CompletionStage<ChannelActor.PlaceReply>> question) {
         return newcomers.place(() -> lives.current()
                 .map(system -> question.apply(system)
-                        .thenApply(reply -> unlessOverloaded(PlaceRequest.placement(reply, system.view().self(), local.mode()))))
+                        .thenApply(reply -> unlessOverloaded(
+                                PlaceRequest.placement(reply, system.view().self(), local.mode()))))
                 .orElseGet(() -> CompletableFuture
                         .failedFuture(new IllegalStateException("the clustered half has ended"))));
     }

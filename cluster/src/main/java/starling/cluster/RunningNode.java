@@ -18,6 +18,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import starling.cluster.channel.ChannelActor;
+import starling.cluster.drain.LoadBalancing;
 import starling.cluster.drain.MoveLog;
 import starling.cluster.drain.NodeDrain;
 import starling.cluster.formation.FormationTimes;
@@ -31,6 +32,7 @@ import starling.cluster.membership.MemberNode;
 import starling.cluster.membership.NodeFacts;
 import starling.cluster.membership.SharedSettings;
 import starling.cluster.move.ClusterMoves;
+import starling.cluster.move.Destinations;
 import starling.cluster.move.Later;
 import starling.cluster.node.NodeName;
 import starling.cluster.node.NodeStartException;
@@ -157,8 +159,10 @@ final class RunningNode implements StarlingNode {
                 local, registry, Clocks.SYSTEM, random);
         supervisor.reportTo(journal.vanished(), journal::purged);
         supervisor.serveMembers(registry);
-        NodeDrain drain = new NodeDrain(local, registry, () -> supervisor.current().filter(life -> life.view().member())
-                .flatMap(ClusterSystem::moves).map(ClusterMoves::destinations), System::nanoTime, Later.SYSTEM);
+        local.measureBy(media::load);
+        Supplier<Optional<Destinations>> others = () -> supervisor.current().filter(life -> life.view().member())
+                .flatMap(ClusterSystem::moves).map(ClusterMoves::destinations);
+        NodeDrain drain = new NodeDrain(local, registry, others, System::nanoTime, Later.SYSTEM);
         ThisNode node = new ThisNode(local, registry, media, drain);
         supervisor.describeBy(new LocalOverview(node));
         RpcDesk rpc = new RpcDesk();
@@ -184,6 +188,11 @@ final class RunningNode implements StarlingNode {
             boolean alone = !settings.cluster().enabled() || settings.cluster().temporaryNode();
             journal.start(system, () -> alone || supervisor.state() == NodeStatus.State.READY,
                     local::journalFailing);
+            if (settings.cluster().enabled()) {
+                LoadBalancing balancing = new LoadBalancing(local, registry, media, others);
+                balancing.start();
+                system.getWhenTerminated().thenRun(balancing::close);
+            }
             RelayExchange relay = new RelayExchange(media, name.value(), () -> members(supervisor), System::nanoTime);
             LocalControl control = new LocalControl(node,
                     () -> new NodeStatistics(local.version(), limit.count(), counters.counts(), media.totals(),

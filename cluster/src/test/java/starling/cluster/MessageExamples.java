@@ -26,6 +26,7 @@ import starling.cluster.membership.NodeRef;
 import starling.cluster.membership.RelayFacts;
 import starling.cluster.move.MoveTally;
 import starling.cluster.move.MovesActor;
+import starling.cluster.node.CpuLoad;
 import starling.cluster.node.NodeMembership;
 import starling.cluster.node.NodeMode;
 import starling.cluster.node.NodePlaces;
@@ -44,6 +45,7 @@ import starling.core.id.ClientId;
 import starling.core.id.ConnectionId;
 import starling.core.id.RecordingId;
 import starling.core.id.SessionId;
+import starling.core.load.LoadLevel;
 import starling.core.media.Choice;
 import starling.core.media.Codec;
 import starling.core.media.MediaKind;
@@ -103,7 +105,7 @@ final class MessageExamples {
     private static final NodeRef NODE = new NodeRef("node-01@127.0.0.1", Long.MIN_VALUE + 1);
     private static final NodeFacts FACTS = new NodeFacts("node-01@127.0.0.1",
             new NodeMembership(-1L, 3, Instant.parse("2026-11-23T15:00:00.123456Z"), true),
-            NodeMode.BLOCK_NEW_SESSION, new NodePlaces(17, 5, 5000),
+            NodeMode.BLOCK_NEW_SESSION, new NodePlaces(17, 5, 5000, new CpuLoad(LoadLevel.BUSY, 75)),
             new NodeUrls("ws://127.0.0.1:5000/signaling", "http://127.0.0.1:3000/"), "2026.1.0",
             new NodeFacts.Sharing(
                     Optional.of(new RelayFacts(Long.MIN_VALUE, "::1", List.of(49010, 49011), "c2VjcmV0")),
@@ -129,7 +131,8 @@ final class MessageExamples {
             NodeStatus.State.READY, NodeMode.NORMAL, true,
             new NodeOverview.Clients(17, 5000, 1, List.of(new NodeOverview.ChannelShare("sora", 17, true))),
             new NodeOverview.LedgerShare("leader", 3, 12, "node-01"),
-            List.of(new NodeOverview.RelayEdge("node-02@127.0.0.2", 1, 2, 3, 4, 5, 6, 7)));
+            List.of(new NodeOverview.RelayEdge("node-02@127.0.0.2", 1, 2, 3, 4, 5, 6, 7)),
+            new NodeOverview.Load(LoadLevel.OVERLOADED, 90, 100, 60));
 
     private static final ListedConnection LISTED = new ListedConnection(BRANCH.channel(), BRANCH.session(),
             MEMBER.clientId(), MEMBER.bundleId(), MEMBER.connectionId(), Role.SENDRECV,

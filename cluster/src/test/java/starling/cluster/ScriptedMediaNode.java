@@ -33,6 +33,7 @@ import starling.core.rtp.RtpHeader;
 import starling.media.engine.DatagramTap;
 import starling.media.engine.MediaCloseReason;
 import starling.media.engine.MediaEvents;
+import starling.media.engine.MediaLoad;
 import starling.media.engine.MediaNode;
 import starling.media.engine.MediaStats;
 import starling.media.engine.MediaTap;
@@ -53,6 +54,7 @@ final class ScriptedMediaNode implements MediaNode {
     private final Optional<RelayEndpoint> endpoint;
     private volatile List<RelayEndpoint> peers = List.of();
     private volatile boolean closed;
+    volatile MediaLoad load = MediaLoad.IDLE;
     final List<ConnectionId> keyFrameRequests = new CopyOnWriteArrayList<>();
 
     /** What goes on of those of whom that was said. */
@@ -71,6 +73,11 @@ final class ScriptedMediaNode implements MediaNode {
     /** One that exchanges media with other nodes there. */
     ScriptedMediaNode(RelayEndpoint endpoint) {
         this.endpoint = Optional.of(endpoint);
+    }
+
+    @Override
+    public MediaLoad load() {
+        return load;
     }
 
     /** The other nodes it was told of last. */

@@ -19,6 +19,8 @@ import starling.cluster.link.ContactThreads;
 import starling.cluster.node.NodeMode;
 import starling.cluster.node.NodeStartException;
 import starling.cluster.node.NodeStatus;
+import starling.core.load.LoadLevel;
+import starling.media.engine.MediaLoad;
 import starling.media.port.NodeCounters;
 
 /** Whole nodes but for HTTP and media: from a WebSocket's first frame to the end of the node. */
@@ -48,6 +50,11 @@ class StarlingNodeTest {
         Await.await("one connection", () -> node.status().connections() == 1);
         assertEquals(1, node.status().channels());
         assertEquals(1, media.open());
+
+        media.load = new MediaLoad(LoadLevel.OVERLOADED, 90, 0, List.of());
+        assertEquals("NODE-OVERLOADED",
+                new SignalingClient(node).connect("room", false).await("closed").path("reason").asText());
+        assertTrue(node.status().ready(), "a load balancer would pass the overload on to the next node");
 
         node.stop().toCompletableFuture().get(20, TimeUnit.SECONDS);
         assertEquals("SERVER-SHUTDOWN", first.await("closed").path("reason").asText());

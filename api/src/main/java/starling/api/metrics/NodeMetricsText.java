@@ -46,6 +46,7 @@ public final class NodeMetricsText {
             text.single(PREFIX + gauge.text(), gauge.meaning(), webhooks.value(gauge));
         }
         media(text, statistics.media());
+        LoadMetrics.write(text, statistics.media().load());
         relay(text, statistics.media().relay());
         recordings(text, statistics.recording());
         uploads(text, uploads);

@@ -31,9 +31,11 @@ public final class LoadBalancing implements AutoCloseable {
     private volatile boolean closed;
 
     /** @param cluster empty while this node is in none */
-    public LoadBalancing(LocalNode local, LocalRegistry registry, MediaNode media, Supplier<Optional<Destinations>> cluster) {
+    public LoadBalancing(LocalNode local, LocalRegistry registry, MediaNode media,
+            Supplier<Optional<Destinations>> cluster) {
         this.media = media;
-        this.moves = new OverloadMoves(() -> new CpuLoad(media.load().level(), media.load().percent()), Occupants.of(registry),
+        this.moves = new OverloadMoves(() -> new CpuLoad(media.load().level(), media.load().percent()),
+                Occupants.of(registry),
                 this::packetRates, () -> cluster.get().filter(others -> local.mode() != NodeMode.BLOCK_NEW_CONNECTION),
                 System.nanoTime());
     }
@@ -61,7 +63,8 @@ public final class LoadBalancing implements AutoCloseable {
             Map<ConnectionId, Long> rates = new HashMap<>();
             for (ListedConnection one : connections) {
                 MediaStats stats = all.getOrDefault(one.connection(), MediaStats.EMPTY);
-                long packets = stats.value(ConnectionCounter.SENT_PACKETS) + stats.value(ConnectionCounter.RECEIVED_PACKETS);
+                long packets = stats.value(ConnectionCounter.SENT_PACKETS)
+                        + stats.value(ConnectionCounter.RECEIVED_PACKETS);
                 rates.put(one.connection(), packets / Math.max(1, Duration.between(one.created(), now).toSeconds()));
             }
             return rates;

@@ -85,7 +85,8 @@ final class OverloadMoves implements MoveRound.Results {
             rates = null;
             notBeforeNanos = nowNanos + SETTLE.toNanos();
             List<Party> parties = choose(measured, own.percent(), target.get().cpu().percent(), nowNanos);
-            round = new MoveRound(occupants.moves(), others.get(), Optional.of(target.get().node()), parties, this, nowNanos);
+            round = new MoveRound(occupants.moves(), others.get(), Optional.of(target.get().node()), parties, this,
+                    nowNanos);
         } else if (rates == null && nowNanos - notBeforeNanos >= 0) {
             rates = packetRates.apply(occupants.established()).exceptionally(failure -> Map.of()).toCompletableFuture();
         }

@@ -2,24 +2,24 @@ package starling.cluster.membership;
 
 import static java.util.Objects.requireNonNull;
 
-import starling.core.load.LoadLevel;
-import starling.cluster.node.CpuLoad;
-import starling.media.engine.MediaLoad;
-import java.util.function.Supplier;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import starling.cluster.node.CpuLoad;
 import starling.cluster.node.NodeMode;
 import starling.cluster.node.NodeName;
 import starling.cluster.node.NodePlaces;
 import starling.cluster.node.NodeUrls;
+import starling.core.load.LoadLevel;
+import starling.media.engine.MediaLoad;
 import starling.media.port.ConnectionLimit;
 
 /** This node: what stays the same in all lives of its clustered half, and its figures of the moment. Thread safe. */
 public final class LocalNode {
     private static final Logger LOG = LoggerFactory.getLogger(LocalNode.class);
- /** Each change is a report to all other nodes. */
- private static final int LOAD_STEP_PERCENT = 5;
+    /** Each change is a report to all other nodes. */
+    private static final int LOAD_STEP_PERCENT = 5;
 
     private final NodeName name;
     private final NodeUrls urls;
@@ -33,7 +33,7 @@ public final class LocalNode {
     private volatile boolean journalFailing;
     private volatile boolean logsFailing;
     private volatile boolean hosts;
- private volatile Supplier<MediaLoad> load = () -> MediaLoad.IDLE;
+    private volatile Supplier<MediaLoad> load = () -> MediaLoad.IDLE;
 
     public LocalNode(NodeName name, NodeUrls urls, String version, ConnectionLimit connections,
             Optional<RelayFacts> relay, boolean temporary, SharedSettings settings) {

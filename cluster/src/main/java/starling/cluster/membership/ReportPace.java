@@ -1,8 +1,8 @@
 package starling.cluster.membership;
 
-import starling.core.load.LoadLevel;
 import starling.cluster.node.CpuLoad;
 import starling.cluster.node.NodePlaces;
+import starling.core.load.LoadLevel;
 
 /**
  * When a node tells all others about itself. Every node tells every other: the larger the cluster, the longer waits what changes all the time

@@ -1,6 +1,5 @@
 package starling.cluster.move;
 
-import starling.core.load.LoadLevel;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import starling.cluster.placement.NodeLoad;
+import starling.core.load.LoadLevel;
 
 /**
  * Chooses the nodes for the channels of one {@link MoveRound}, and counts what it has sent to each: reports of that come too late for a
@@ -36,10 +36,11 @@ final class TargetChoice {
                 .filter(node -> room(node) > 0
                         && (company.containsKey(node.node()) ? node.takesConnection() : node.takesNewChannel()))
                 .min(Comparator.comparing((NodeLoad node) -> isWary(node.node(), nowNanos))
-                        .thenComparing(node -> room(node) < connections).thenComparing(node -> node.cpu().level() == LoadLevel.OVERLOADED)
+                        .thenComparing(node -> room(node) < connections)
+                        .thenComparing(node -> node.cpu().level() == LoadLevel.OVERLOADED)
                         .thenComparingInt(node -> -company.getOrDefault(node.node(), 0))
                         .thenComparing(node -> node.cpu().level())
-.thenComparingDouble(node -> (double) expected(node) / node.places().maxConnections()))
+                        .thenComparingDouble(node -> (double) expected(node) / node.places().maxConnections()))
                 .map(node -> new Chosen(node.node(), room(node)));
     }
 

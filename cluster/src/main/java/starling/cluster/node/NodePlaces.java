@@ -1,7 +1,7 @@
 package starling.cluster.node;
 
-import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How many connections a node has and may have.
@@ -16,7 +16,6 @@ public record NodePlaces(int connections, int displaceable, int maxConnections,
     public NodePlaces(int connections, int displaceable, int maxConnections) {
         this(connections, displaceable, maxConnections, null);
     }
-
 
     /** Whether the limit is reached for certain. */
     public boolean full() {

@@ -1,12 +1,12 @@
 package starling.cluster.overview;
 
-import starling.media.engine.MediaLoad;
-import java.util.concurrent.TimeUnit;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import starling.cluster.ledger.LedgerStatus;
 import starling.cluster.membership.LocalNode;
 import starling.cluster.node.NodeStatus;
+import starling.media.engine.MediaLoad;
 import starling.media.engine.RelayPeerStats;
 import starling.media.members.ListedChannel;
 

@@ -2,13 +2,13 @@ package starling.cluster.overview;
 
 import static java.util.Objects.requireNonNull;
 
-import starling.core.load.LoadLevel;
-import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import starling.cluster.node.NodeMode;
 import starling.cluster.node.NodeStatus;
+import starling.core.load.LoadLevel;
 
 /**
  * One node at one moment, for the operator's page; crosses nodes only while somebody looks, flat.
@@ -18,7 +18,8 @@ import starling.cluster.node.NodeStatus;
  * @param load null from a node of an older release
  */
 public record NodeOverview(String nodeName, String version, NodeStatus.State state, NodeMode mode, boolean draining,
-        @JsonUnwrapped Clients clients, LedgerShare ledger, List<RelayEdge> relay, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Load load) {
+        @JsonUnwrapped Clients clients, LedgerShare ledger, List<RelayEdge> relay,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Load load) {
     /** The largest channels are told, no more. */
     public static final int LISTED_CHANNELS = 20;
 
@@ -40,9 +41,9 @@ public record NodeOverview(String nodeName, String version, NodeStatus.State sta
     }
 
     /** Of the media loops: their mean and highest busy share, and their longest delay. */
- public record Load(LoadLevel level, int percent, int busiestPercent, long lateMillis) {}
+    public record Load(LoadLevel level, int percent, int busiestPercent, long lateMillis) {}
 
- /** A channel's members on the node, and whether it is recorded. */
+    /** A channel's members on the node, and whether it is recorded. */
     public record ChannelShare(String channelId, int connections,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean recorded) {}
 

@@ -2,12 +2,12 @@ package starling.cluster.placement;
 
 import static java.util.Objects.requireNonNull;
 
-import starling.core.load.LoadLevel;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import starling.cluster.node.NodeMode;
+import starling.core.load.LoadLevel;
 
 /**
  * Which node serves a client ({@code docs/cluster.md}, "Where a client goes"). The least loaded node has the smallest connections
@@ -94,7 +94,8 @@ public final class ChannelPlacement {
         return switch (rule) {
             case ONE_NODE -> leastLoaded(nodes, question, open);
             case GATHER -> gather(nodes, question, open);
-            case ANY_NODE -> contacted.filter(open).filter(NodeLoad::hasRoomForSure).filter(node -> hasCpu(node, question)).map(Choice::of)
+            case ANY_NODE -> contacted.filter(open).filter(NodeLoad::hasRoomForSure)
+                    .filter(node -> hasCpu(node, question)).map(Choice::of)
                     .orElseGet(() -> leastLoaded(nodes, question, open));
         };
     }

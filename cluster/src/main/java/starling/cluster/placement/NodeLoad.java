@@ -2,11 +2,11 @@ package starling.cluster.placement;
 
 import static java.util.Objects.requireNonNull;
 
-import starling.core.load.LoadLevel;
-import starling.cluster.node.CpuLoad;
 import java.util.Objects;
+import starling.cluster.node.CpuLoad;
 import starling.cluster.node.NodeMode;
 import starling.cluster.node.NodePlaces;
+import starling.core.load.LoadLevel;
 
 /**
  * How busy a node is, as the one who decides knows it.
@@ -35,7 +35,8 @@ public record NodeLoad(String node, NodePlaces places, int pending, int unsettle
 
     /** The same for one of its clients, who needs no other place. */
     public NodeLoad withoutOne() {
-        NodePlaces fewer = new NodePlaces(Math.max(0, places.connections() - 1), places.displaceable(), places.maxConnections(), places.cpu());
+        NodePlaces fewer = new NodePlaces(Math.max(0, places.connections() - 1), places.displaceable(),
+                places.maxConnections(), places.cpu());
         return new NodeLoad(node, fewer, pending, unsettled, mode, reachable, rule);
     }
 

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
+import starling.cluster.node.CpuLoad;
 import starling.cluster.node.NodeMode;
 import starling.cluster.node.NodePlaces;
 import starling.cluster.placement.NodeLoad;
@@ -54,6 +55,12 @@ public final class FakeMoves implements MovePort, Destinations {
 
     public FakeMoves node(String name, int connections, int max) {
         return node(name, connections, max, NodeMode.NORMAL);
+    }
+
+    public FakeMoves node(String name, CpuLoad cpu) {
+        nodes.put(name, new NodeLoad(name, new NodePlaces(0, 0, 1_000, cpu), 0, 0, NodeMode.NORMAL, true,
+                PlacementRule.GATHER));
+        return this;
     }
 
     public ListedConnection member(String channel, Role role) {

@@ -14,8 +14,10 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import starling.cluster.node.CpuLoad;
 import starling.cluster.node.NodeMode;
 import starling.cluster.node.NodePlaces;
+import starling.core.load.LoadLevel;
 
 class ChannelPlacementTest {
     private static final long SECOND = 1_000_000_000L;
@@ -86,6 +88,41 @@ class ChannelPlacementTest {
         }
 
         names.forEach(name -> assertTrue(Math.abs(real.get(name) - 1000 / 3) <= 33, "seed " + seed + ": " + real));
+    }
+
+    /** Each node is name:connections:CPU percent, or "old" for a release that reports none. Home "-" is a new channel. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            GATHER   | - | A:1:60 B:5:10         | A
+            GATHER   | - | A:1:70 B:5:10         | B
+            GATHER   | - | A:1:80 B:5:70         | B
+            GATHER   | - | A:1:70 B:5:old        | B
+            GATHER   | - | A:5:90 B:1:85         | A
+            GATHER   | A | A:5:80 B:1:10         | A
+            GATHER   | B | A:1:70 B:5:90 C:9:10  | C
+            ANY_NODE | - | A:5:60 B:1:10         | A
+            ANY_NODE | - | A:1:70 B:5:10         | B
+            ANY_NODE | B | A:5:80 B:1:10         | A
+            ANY_NODE | B | A:1:90 B:5:80         | B
+            ONE_NODE | B | A:1:10 B:5:90         | B""")
+    void shouldAvoidNodesWithoutCpu(PlacementRule rule, String home, String nodes, String chosen) {
+        List<NodeLoad> loads = Arrays.stream(nodes.split(" ")).map(node -> node.split(":"))
+                .map(node -> new NodeLoad(node[0], new NodePlaces(Integer.parseInt(node[1]), 0, 10, cpu(node[2])), 0, 0,
+                        NodeMode.NORMAL, true, rule).withoutOne())
+                .toList();
+
+        assertEquals(chosen, ChannelPlacement.choose(loads,
+                new ChannelPlacement.Question("A", false, Optional.of(home).filter(name -> !name.equals("-")), false))
+                .node());
+    }
+
+    private static CpuLoad cpu(String text) {
+        if (text.equals("old")) {
+            return null;
+        }
+        int percent = Integer.parseInt(text);
+        return new CpuLoad(percent >= 85 ? LoadLevel.OVERLOADED : percent >= 70 ? LoadLevel.BUSY : LoadLevel.NORMAL,
+                percent);
     }
 
     private static NodeLoad parse(String text) {

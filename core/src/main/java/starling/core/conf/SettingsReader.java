@@ -274,7 +274,8 @@ public final class SettingsReader {
                         conf.get(SettingKeys.STOP_UNWATCHED_ENCODINGS), conf.get(SettingKeys.ADAPT_TO_RECEIVERS),
                         conf.get(SettingKeys.WEAKEST_RECEIVER_MIN_BIT_RATE),
                         conf.get(SettingKeys.PAUSE_VIDEO_ON_THIN_LINES), conf.get(SettingKeys.AUDIO_FEC_MAX_RECEIVERS)),
-                Optional.of(turnTcp()), conf.get(SettingKeys.DIAGNOSIS_HISTORY), conf.get(SettingKeys.OVERLOAD_PROTECTION));
+                Optional.of(turnTcp()), conf.get(SettingKeys.DIAGNOSIS_HISTORY),
+                conf.get(SettingKeys.OVERLOAD_PROTECTION));
     }
 
     private TurnTcpSettings turnTcp() throws InvalidSettingException {

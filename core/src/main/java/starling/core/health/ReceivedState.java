@@ -15,8 +15,10 @@ public final class ReceivedState {
 
     /** @param encoding that it gets; negative: none */
     public static int of(PictureReason reason, int encoding) {
-        int why = reason == PictureReason.NODE_OVERLOADED ? PictureReason.NOT_SENT.ordinal() | NODE_OVERLOADED : reason.ordinal();
- return why | (Math.max(-1, encoding) + 1 & ENCODING_MASK) << ENCODING_AT;
+        int why = reason == PictureReason.NODE_OVERLOADED
+                ? PictureReason.NOT_SENT.ordinal() | NODE_OVERLOADED
+                : reason.ordinal();
+        return why | (Math.max(-1, encoding) + 1 & ENCODING_MASK) << ENCODING_AT;
     }
 
     public static PictureReason reason(Stretch of) {

@@ -5,15 +5,12 @@ import starling.core.media.WantedEncodings;
 
 /** How much of one video track an overloaded loop forwards to one receiver, from everything down to nothing. */
 public enum VideoLimit {
-    NONE(2, PacketLayer.TOP),
-    MEDIUM_SIZE(1, PacketLayer.TOP),
-    SMALL_SIZE(0, PacketLayer.TOP),
-    TWO_TEMPORAL_LAYERS(0, 1),
-    BASE_LAYER(0, 0),
-    PAUSED(WantedEncodings.NONE, 0);
+    NONE(2, PacketLayer.TOP), MEDIUM_SIZE(1, PacketLayer.TOP), SMALL_SIZE(0, PacketLayer.TOP), TWO_TEMPORAL_LAYERS(0,
+            1), BASE_LAYER(0, 0), PAUSED(WantedEncodings.NONE, 0);
 
-    /** Usual for browsers: each size takes a third of the next, and the temporal layers add up to 50, 70 and 100 %. */
-    private static final int SIZE_FACTOR = 3;
+    /** Usual for browsers. */
+    private static final int SINGLE_KBPS = 500;
+    private static final int[] SIZE_KBPS = {150, 450, 1_350};
     private static final int[] TEMPORAL_PERCENT = {50, 70, 100};
 
     private final int size;
@@ -34,12 +31,12 @@ public enum VideoLimit {
         return Math.min(wanted, temporal);
     }
 
-    /** An estimate of what remains of a track that takes {@code kbps} with this size and this highest temporal layer. */
-    int kbps(int kbps, int ofSize, int ofTemporal) {
-        int left = this == PAUSED ? 0 : kbps * TEMPORAL_PERCENT[temporal(ofTemporal)] / TEMPORAL_PERCENT[ofTemporal];
-        for (int i = size(ofSize); i < ofSize; i++) {
-            left /= SIZE_FACTOR;
+    /** What usually remains of a track with this size and this highest temporal layer. */
+    int kbps(boolean hasSizes, int ofSize, int ofTemporal) {
+        if (this == PAUSED) {
+            return 0;
         }
-        return left;
+        return (hasSizes ? SIZE_KBPS[size(ofSize)] : SINGLE_KBPS) * TEMPORAL_PERCENT[temporal(ofTemporal)]
+                / TEMPORAL_PERCENT[ofTemporal];
     }
 }

@@ -7,18 +7,17 @@ import java.util.List;
 /**
  * Decides which video tracks of a loop are reduced. All layers go before any track is paused. Each receiver loses its tracks of low
  * priority first and its first track last, and the receivers that joined last lose first. Priorities count only within one receiver,
- * as clients set them.
+ * as clients set them. Tracks are weighed by usual bit rates, since that of a paused track cannot be measured.
  */
 public final class VideoShedding {
     /** Every raise gives back at least this share of all video, so that recovery from nothing does not take long. */
     private static final int LEAST_RAISE_PERCENT = 3;
-    /** Small video costs by its packets, and has one for each frame at least. */
-    private static final int LEAST_KBPS = 150;
+
     private static final VideoLimit[] LIMITS = VideoLimit.values();
     private static final Comparator<Step> ORDER = Comparator.comparing((Step step) -> step.limit == VideoLimit.PAUSED)
             .thenComparingInt(step -> -step.rank).thenComparing(Step::limit).thenComparingInt(step -> -step.track);
 
-    /** A video track that a receiver wants. Size, temporal layer and bit rate are what it gets without a limit. */
+    /** A video track that a receiver wants. Size and temporal layer are what it gets without a limit. */
     public interface Track {
         int priority();
 
@@ -26,7 +25,8 @@ public final class VideoShedding {
 
         int temporalLayer();
 
-        int kbps();
+        /** Whether the sender has several simulcast encodings or spatial layers. */
+        boolean hasSizes();
 
         VideoLimit limit();
 
@@ -61,12 +61,13 @@ public final class VideoShedding {
     }
 
     private void add(Track track, int outranked, int position) {
-        int full = Math.max(LEAST_KBPS, track.kbps());
+        int full = VideoLimit.NONE.kbps(track.hasSizes(), track.size(), track.temporalLayer());
         int before = full;
         for (VideoLimit limit : LIMITS) {
-            int left = limit.kbps(full, track.size(), track.temporalLayer());
+            int left = limit.kbps(track.hasSizes(), track.size(), track.temporalLayer());
             if (left < before) {
-                steps.add(new Step(tracks.size(), limit == VideoLimit.PAUSED ? position : outranked, limit, before - left));
+                steps.add(new Step(tracks.size(), limit == VideoLimit.PAUSED ? position : outranked, limit,
+                        before - left));
             }
             presentKbps += limit == track.limit() ? left : 0;
             before = left;

@@ -35,7 +35,7 @@ public final class NetworkStability {
     private int carriedPercent;
     private int latest;
     private int before;
- private boolean excused;
+    private boolean excused;
 
     /** Of one direction. */
     private static final class Loss {
@@ -80,7 +80,7 @@ public final class NetworkStability {
         int lostPercent = Math.max(sent.percent(packetsSent, lostThere), received.percent(packetsReceived, lostHere));
         before = latest;
         latest = !answers ? WORST : excused ? Math.min(before, level(lostPercent)) : level(lostPercent);
- excused = false;
+        excused = false;
         seconds = 0;
         queuedSeconds = 0;
         carriedPercent = 0;

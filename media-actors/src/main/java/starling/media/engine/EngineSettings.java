@@ -94,7 +94,8 @@ public record EngineSettings(InetAddress listenAddress, InetAddress advertisedAd
     /** The same for a node that clients find elsewhere. */
     public EngineSettings at(InetAddress advertised, Optional<MediaIpv6> advertisedIpv6) {
         return new EngineSettings(listenAddress, advertised, loops, udpPort, hostCandidate, turnRealm, iceTimers,
-                setupTimeoutNanos, relay, turnFqdn, senders, turnTcp, advertisedIpv6, historySeconds, overloadProtection);
+                setupTimeoutNanos, relay, turnFqdn, senders, turnTcp, advertisedIpv6, historySeconds,
+                overloadProtection);
     }
 
     private static Optional<RelaySettings> relay(NodeSettings node) {

@@ -50,6 +50,7 @@ public enum LoopCounter {
             "times somebody who came would have had to wait for the next key frame, as a sender that makes none when"
                     + " asked had sent too much since the latest"), //
     LATECOMERS("receivers that began with an older key frame, as their sender makes none when asked"), //
+    VIDEO_CUTS("times that an overloaded loop has reduced the video that it forwards"), //
     NACK_RECEIVED("generic NACK packets received"), //
     NACK_SENT("generic NACK packets sent"), //
     PLI_RECEIVED("key-frame requests (PLI and FIR) received"), //

@@ -14,7 +14,7 @@ import starling.core.allocation.PictureReason;
  */
 public record NodeMediaStats(Map<String, Long> counters, Map<PictureReason, Long> pictureSeconds,
         Map<LoopHistogram, LoopHistogram.Observed> histograms,
-        List<RelayPeerStats> relay) {
+        List<RelayPeerStats> relay, MediaLoad load) {
     public NodeMediaStats {
         counters = Map.copyOf(counters);
         pictureSeconds = Map.copyOf(pictureSeconds);
@@ -24,6 +24,6 @@ public record NodeMediaStats(Map<String, Long> counters, Map<PictureReason, Long
 
     /** Of a node that has observed nothing and exchanges media with no other. */
     public NodeMediaStats(Map<String, Long> counters) {
-        this(counters, Map.of(), Map.of(), List.of());
+        this(counters, Map.of(), Map.of(), List.of(), MediaLoad.IDLE);
     }
 }

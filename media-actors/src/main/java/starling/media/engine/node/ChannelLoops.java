@@ -1,8 +1,8 @@
 package starling.media.engine.node;
 
-import java.util.function.IntPredicate;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.IntPredicate;
 import starling.core.id.ChannelId;
 
 /**
@@ -14,11 +14,11 @@ final class ChannelLoops {
     static final int ROOM = 48;
 
     private final int[] sessions;
- private final IntPredicate busy;
+    private final IntPredicate busy;
     private final Map<ChannelId, int[]> byChannel = new HashMap<>();
 
     ChannelLoops(int loops, IntPredicate busy) {
- this.busy = busy;
+        this.busy = busy;
         this.sessions = new int[loops];
     }
 
@@ -35,9 +35,9 @@ final class ChannelLoops {
         if (members[loop] == 0 || members[loop] >= ROOM) {
             loop = leastBusy(first, avoided);
         } else if (busy.test(loop)) {
- int other = leastBusy(first, avoided);
- loop = busy.test(other) ? loop : other;
- }
+            int other = leastBusy(first, avoided);
+            loop = busy.test(other) ? loop : other;
+        }
         members[loop]++;
         sessions[loop]++;
         return loop;
@@ -72,7 +72,7 @@ final class ChannelLoops {
         int best = first;
         for (int i = first + 1; i < sessions.length; i++) {
             boolean better = busy.test(i) == busy.test(best) ? sessions[i] < sessions[best] : busy.test(best);
- if (i != avoided && better) {
+            if (i != avoided && better) {
                 best = i;
             }
         }

@@ -2,13 +2,12 @@ package starling.media.engine.node;
 
 import static java.util.Objects.requireNonNull;
 
-import starling.media.engine.MediaLoad;
-import java.util.Arrays;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
@@ -48,6 +47,7 @@ import starling.media.engine.LabelStats;
 import starling.media.engine.MachineAddresses;
 import starling.media.engine.MediaAddresses;
 import starling.media.engine.MediaEvents;
+import starling.media.engine.MediaLoad;
 import starling.media.engine.MediaMoves;
 import starling.media.engine.MediaNode;
 import starling.media.engine.MediaStats;
@@ -84,7 +84,7 @@ public final class EventLoopMediaNode implements MediaNode {
     private final TurnTcpPorts tcp;
     private final LoopWatch watch;
     private final RelayWatch relayed;
- private final LoadWatch load;
+    private final LoadWatch load;
     /** Null: clients are told what is in the settings. */
     private volatile @Nullable AddressWatch addresses;
     private volatile OfferedAddresses offered;
@@ -105,8 +105,9 @@ public final class EventLoopMediaNode implements MediaNode {
             messageRoutes.relay(relay.messages());
         }
         this.loops = new MediaLoop[settings.loops()];
-        this.load = new LoadWatch(() -> Arrays.stream(loops).map(MediaLoop::load).toList(), settings.overloadProtection());
- this.homes = new SessionHomes(loops, load::isBusy);
+        this.load = new LoadWatch(() -> Arrays.stream(loops).map(MediaLoop::load).toList(),
+                settings.overloadProtection());
+        this.homes = new SessionHomes(loops, load::isBusy);
         for (int i = 0; i < loops.length; i++) {
             int port = settings.udpPort() == 0 ? 0 : settings.udpPort() + i;
             loops[i] = open(i, new InetSocketAddress(settings.listenAddress(), port));
@@ -118,9 +119,9 @@ public final class EventLoopMediaNode implements MediaNode {
         this.offered = new OfferedAddresses(settings, tcp.plainPort(), tcp.tlsPort());
         this.relayed = new RelayWatch(relay == null ? List::of : relay::stats, memory.flows);
         this.watch = new LoopWatch(List.of(loops), () -> {
- load.look();
- relayed.look();
- });
+            load.look();
+            relayed.look();
+        });
     }
 
     /**
@@ -408,7 +409,7 @@ public final class EventLoopMediaNode implements MediaNode {
 
     @Override
     public NodeMediaStats totals() {
-        return LoopTotals.of(loops, tcp, relay == null ? List.of() : relay.stats());
+        return LoopTotals.of(loops, tcp, relay == null ? List.of() : relay.stats(), load());
     }
 
     @Override
@@ -427,11 +428,11 @@ public final class EventLoopMediaNode implements MediaNode {
     }
 
     @Override
- public MediaLoad load() {
- return load.load();
- }
+    public MediaLoad load() {
+        return load.load();
+    }
 
- @Override
+    @Override
     public Optional<String> fault() {
         return watch.fault().or(() -> addresses == null ? Optional.empty() : addresses.fault());
     }

@@ -36,7 +36,8 @@ final class LoadWatch {
         if (level != load.level()) {
             log(level, measured);
         }
-        load = new MediaLoad(level, measured, all.stream().mapToLong(loop -> loop.second().lateNanos()).max().orElse(0), all);
+        load = new MediaLoad(level, measured, all.stream().mapToLong(loop -> loop.second().lateNanos()).max().orElse(0),
+                all);
     }
 
     private static int countedPercent(MediaLoad.Loop loop) {

@@ -61,8 +61,10 @@ final class LoopGovernor {
             tools.counters().increment(LoopCounter.VIDEO_CUTS);
         }
         if (shed.any() && !before) {
-            LOG.warn("VIDEO-REDUCED | loop={} is overloaded and {} ms late: it forwards fewer video layers, or pauses video, to keep"
-                    + " audio whole; add a node or cores", tools.loop(), meter.lateNanos() / 1_000_000);
+            LOG.warn(
+                    "VIDEO-REDUCED | loop={} is overloaded and {} ms late: it forwards fewer video layers, or pauses video, to keep"
+                            + " audio whole; add a node or cores",
+                    tools.loop(), meter.lateNanos() / 1_000_000);
         } else if (before && !shed.any()) {
             LOG.info("VIDEO-RESTORED | loop={} forwards all video again", tools.loop());
         }

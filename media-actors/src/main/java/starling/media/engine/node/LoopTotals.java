@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import starling.core.allocation.PictureReason;
 import starling.media.engine.LoopCounter;
 import starling.media.engine.LoopHistogram;
+import starling.media.engine.MediaLoad;
 import starling.media.engine.NodeMediaStats;
 import starling.media.engine.RelayPeerStats;
 
@@ -15,7 +16,7 @@ import starling.media.engine.RelayPeerStats;
 final class LoopTotals {
     private LoopTotals() {}
 
-    static NodeMediaStats of(MediaLoop[] loops, TurnTcpPorts tcp, List<RelayPeerStats> relay) {
+    static NodeMediaStats of(MediaLoop[] loops, TurnTcpPorts tcp, List<RelayPeerStats> relay, MediaLoad load) {
         Map<String, Long> counters = new TreeMap<>();
         for (LoopCounter counter : LoopCounter.values()) {
             long sum = tcp.count(counter);
@@ -42,6 +43,6 @@ final class LoopTotals {
             }
             histograms.put(histogram, histogram.observed(sum));
         }
-        return new NodeMediaStats(counters, pictureSeconds, histograms, relay);
+        return new NodeMediaStats(counters, pictureSeconds, histograms, relay, load);
     }
 }

@@ -1,6 +1,5 @@
 package starling.media.engine.node;
 
-import starling.media.engine.MediaLoad;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -20,6 +19,7 @@ import starling.core.stun.StunType;
 import starling.media.engine.LoopCounter;
 import starling.media.engine.MachineAddresses;
 import starling.media.engine.MediaCloseReason;
+import starling.media.engine.MediaLoad;
 import starling.media.engine.loop.LoopCommands;
 import starling.media.engine.loop.LoopCounters;
 import starling.media.engine.loop.LoopTools;
@@ -192,8 +192,8 @@ final class MediaLoop implements Runnable {
                 long sentBefore = counters.get(LoopCounter.SENT_SRTP);
                 int work = cycle(began);
                 long ended = System.nanoTime();
- counters.sentSince(sentBefore, ended - began);
- endTurn(began, ended);
+                counters.sentSince(sentBefore, ended - began);
+                endTurn(began, ended);
                 if (work < AT_ONCE) {
                     gathering.waitForMore();
                     sleep();

@@ -1,6 +1,5 @@
 package starling.media.engine.node;
 
-import java.util.function.IntPredicate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -11,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import starling.core.id.ChannelId;
@@ -32,7 +32,7 @@ final class SessionHomes {
     private final Map<ConnectionId, Home> homes = new ConcurrentHashMap<>();
 
     /** @param busy whether a loop has little CPU left */
- SessionHomes(MediaLoop[] loops, IntPredicate busy) {
+    SessionHomes(MediaLoop[] loops, IntPredicate busy) {
         this.loops = loops;
         this.channelLoops = new ChannelLoops(loops.length, busy);
     }

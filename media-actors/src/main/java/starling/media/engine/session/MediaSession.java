@@ -1,6 +1,5 @@
 package starling.media.engine.session;
 
-import starling.core.load.VideoShedding;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -15,6 +14,7 @@ import starling.core.ice.IceState;
 import starling.core.ice.ServerIceAgent;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
+import starling.core.load.VideoShedding;
 import starling.core.media.RemoteTransport;
 import starling.core.media.RtpLoss;
 import starling.core.media.TrackKey;

@@ -1,15 +1,14 @@
 package starling.media.engine.session;
 
-import starling.core.load.VideoShedding;
-import java.util.LinkedHashMap;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import starling.core.id.ConnectionId;
+import starling.core.load.VideoShedding;
 import starling.media.engine.MediaCloseReason;
 import starling.media.engine.loop.LoopTools;
 import starling.media.engine.messaging.LoopMessages;

@@ -66,8 +66,8 @@ final class AudioDownlink {
         }
         session.counters().add(ConnectionCounter.AUDIO_DOWNLINK_LOST, lost);
         // Redundancy would only add to the load of a loop that loses packets itself.
- boolean own = session.loop().load().explainsLoss(session.loop().nowNanos());
- loss.onSecond(sent, own ? 0 : lost, session.session().roundTripNanos(), queueing);
+        boolean own = session.loop().load().explainsLoss(session.loop().nowNanos());
+        loss.onSecond(sent, own ? 0 : lost, session.session().roundTripNanos(), queueing);
     }
 
     private void count(RedundancyControl control) {

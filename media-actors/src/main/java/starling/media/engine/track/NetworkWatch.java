@@ -59,10 +59,10 @@ final class NetworkWatch {
         Downlink line = countPictures(counters) ? outgoing.line() : null;
         boolean queues = line != null && line.estimator().isCongested(nowNanos);
         boolean ownLoss = tools.load().explainsLoss(nowNanos);
- if (ownLoss) {
- network.excuse();
-}
- boolean judged = network.onSecond(queues, measure(line, counters));
+        if (ownLoss) {
+            network.excuse();
+        }
+        boolean judged = network.onSecond(queues, measure(line, counters));
         counters.increment(LEVELS[network.level()]);
         if (judged) {
             judge(counters);
@@ -70,7 +70,9 @@ final class NetworkWatch {
         boolean less = counters.get(ConnectionCounter.ESTIMATE_KBPS) < counters.get(ConnectionCounter.WANTED_KBPS);
         boolean thin = line != null && less && (line.isThin() || isAny(PictureReason.LINE));
         int state = (thin ? LineState.THIN : 0)
-                | (ownLoss || tools.load().meter().lateNanos() >= LATE_NANOS || isAny(PictureReason.NODE_OVERLOADED) ? LineState.NODE_LATE : 0)
+                | (ownLoss || tools.load().meter().lateNanos() >= LATE_NANOS || isAny(PictureReason.NODE_OVERLOADED)
+                        ? LineState.NODE_LATE
+                        : 0)
                 | (incoming.areOffered() ? LineState.OFFERED : 0)
                 | LineState.ofRedDepth((int) counters.get(ConnectionCounter.AUDIO_DOWNLINK_RED_DEPTH));
         flows.look(incoming.all(), outgoing.all(), state, (int) counters.get(ConnectionCounter.ESTIMATE_KBPS),

@@ -1,7 +1,5 @@
 package starling.media.engine.track;
 
-import starling.core.load.VideoShedding;
-import starling.core.load.VideoLimit;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import starling.core.allocation.PictureReason;
@@ -10,6 +8,8 @@ import starling.core.codec.LayerReader;
 import starling.core.codec.PacketLayer;
 import starling.core.layer.LayerMeter;
 import starling.core.layer.TrackSizes;
+import starling.core.load.VideoLimit;
+import starling.core.load.VideoShedding;
 import starling.core.media.MediaKind;
 import starling.core.media.SendTrack;
 import starling.core.media.SentEncodings;
@@ -50,8 +50,7 @@ final class OutgoingTrack implements TrackSubscription.Owner, VideoShedding.Trac
     /** What an overloaded loop allows, and the size that this leaves of the request. */
     private VideoLimit limit = VideoLimit.NONE;
     private int asked = NONE;
-    /** The bit rate when the limit began; it cannot be measured meanwhile. */
-    private int unlimitedKbps;
+
     /** The size that the receiver got last, and whether its own request or bandwidth is the reason for the next one. */
     private int shown = NONE;
     private boolean byReceiver;
@@ -132,7 +131,6 @@ final class OutgoingTrack implements TrackSubscription.Owner, VideoShedding.Trac
     @Override
     public void limit(VideoLimit next) {
         if (next != limit) {
-            unlimitedKbps = kbps();
             limit = next;
             onAsked(session.loop().nowNanos());
             onLineChanged(session.loop().nowNanos());
@@ -141,9 +139,8 @@ final class OutgoingTrack implements TrackSubscription.Owner, VideoShedding.Trac
     }
 
     @Override
-    public int kbps() {
-        int measured = limit == VideoLimit.NONE ? kbps(currentSize(), PacketLayer.TOP) : 0;
- return measured > 0 ? measured : unlimitedKbps;
+    public boolean hasSizes() {
+        return sizes.sent().count() > 1;
     }
 
     @Override
@@ -158,7 +155,8 @@ final class OutgoingTrack implements TrackSubscription.Owner, VideoShedding.Trac
 
     @Override
     public int temporalLayer() {
-        return Math.max(0, Math.min(sizes.layers().temporalLayerFor(maxFrameRate), sizes.layers().temporalLayers() - 1));
+        return Math.max(0,
+                Math.min(sizes.layers().temporalLayerFor(maxFrameRate), sizes.layers().temporalLayers() - 1));
     }
 
     /** The highest temporal layer that the receiver asks for and the loop allows. */
@@ -178,9 +176,9 @@ final class OutgoingTrack implements TrackSubscription.Owner, VideoShedding.Trac
 
     /** See {@link TrackShare#priority()}. */
     void prefer(int rank, long nowNanos) {
- priority = rank;
- if (share != null && share.priority() != rank) {
- share.priority(rank);
+        priority = rank;
+        if (share != null && share.priority() != rank) {
+            share.priority(rank);
             onLineChanged(nowNanos);
         }
     }
@@ -200,7 +198,7 @@ final class OutgoingTrack implements TrackSubscription.Owner, VideoShedding.Trac
             return;
         }
         requested = size;
- asked = size;
+        asked = size;
         updateShare();
         if (share != null) {
             share.resume(sizes.sent().within(sizes.areSpatial() ? asked : subscription.wanted()), nowNanos);
@@ -349,7 +347,7 @@ final class OutgoingTrack implements TrackSubscription.Owner, VideoShedding.Trac
     }
 
     void close() {
- requested = NONE;
+        requested = NONE;
         asked = NONE;
         subscription.stop();
     }
@@ -391,9 +389,9 @@ final class OutgoingTrack implements TrackSubscription.Owner, VideoShedding.Trac
 
     /** Why the receiver gets no larger picture of it. */
     PictureReason reason() {
- if (limit != VideoLimit.NONE) {
- return PictureReason.NODE_OVERLOADED;
-}
+        if (limit != VideoLimit.NONE) {
+            return PictureReason.NODE_OVERLOADED;
+        }
         PictureReason reason = PictureReason.of(asked, currentSize(), targetSize(), sizes.sent(), share);
         return reason != PictureReason.NOTHING_ASKED && isSilent() ? PictureReason.NOT_SENT : reason;
     }
@@ -407,17 +405,16 @@ final class OutgoingTrack implements TrackSubscription.Owner, VideoShedding.Trac
         return subscription.current() != NONE && session.loop().nowNanos() - stream().lastArrivalNanos() > SILENT_NANOS;
     }
 
-    private int kbps(int size, int temporal) {
-        Source source = subscription.source();
-        return size == NONE || source == null || isSilent() ? 0 : sizes.kbps(size, temporal, source.news().kbps(size));
-    }
-
     /** What the receiver gets of it; not for audio. */
     ReceivedVideo video() {
         int size = currentSize();
         int temporalLayers = Math.min(sender.selector().temporal() + 1, sizes.layers().temporalLayers());
         int temporal = temporalLayers == sizes.layers().temporalLayers() ? PacketLayer.TOP : temporalLayers - 1;
-        return new ReceivedVideo(track.source().connection(), ssrc(), sizes.sent().count() > 1, requested, size, reason(), kbps(size, temporal),
+        Source source = subscription.source();
+        int kbps = size == NONE || source == null || isSilent()
+                ? 0
+                : sizes.kbps(size, temporal, source.news().kbps(size));
+        return new ReceivedVideo(track.source().connection(), ssrc(), hasSizes(), requested, size, reason(), kbps,
                 pictures.switches(), size != NONE && sizes.layers().temporalLayers() > 1 ? temporalLayers : 0);
     }
 }

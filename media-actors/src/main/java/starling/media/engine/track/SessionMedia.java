@@ -1,6 +1,5 @@
 package starling.media.engine.track;
 
-import starling.core.load.VideoShedding;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +11,7 @@ import org.slf4j.LoggerFactory;
 import starling.core.buffer.PacketBuffer;
 import starling.core.health.FlowHistory;
 import starling.core.health.FlowMemory;
+import starling.core.load.VideoShedding;
 import starling.core.media.NegotiatedMedia;
 import starling.core.media.Sparing;
 import starling.core.media.TrackKey;

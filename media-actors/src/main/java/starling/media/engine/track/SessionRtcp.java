@@ -176,8 +176,8 @@ final class SessionRtcp {
         if (reader.kind() == RtcpKind.REMB) {
             line.estimator().onRemb(reader.rembBitrateBps(), nowNanos);
         } else if (tools.load().explainsDelay(nowNanos)) {
- line.estimator().skipFeedback(reader.bytes(), reader.offset(), reader.size(), nowNanos);
- } else {
+            line.estimator().skipFeedback(reader.bytes(), reader.offset(), reader.size(), nowNanos);
+        } else {
             line.estimator().onFeedback(reader.bytes(), reader.offset(), reader.size(), nowNanos);
         }
         line.onReport(nowNanos);

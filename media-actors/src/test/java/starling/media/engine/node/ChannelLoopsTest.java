@@ -3,6 +3,8 @@ package starling.media.engine.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import java.util.HashSet;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -10,7 +12,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 import starling.core.id.ChannelId;
 
 class ChannelLoopsTest {
-    private final ChannelLoops loops = new ChannelLoops(3);
+    private final Set<Integer> busy = new HashSet<>();
+    private final ChannelLoops loops = new ChannelLoops(3, busy::contains);
+
+    @Test
+    void shouldAvoidBusyLoopsUnlessAllAre() {
+        ChannelId room = new ChannelId("room");
+        assertEquals(0, loops.enter(room));
+        busy.addAll(Set.of(0, 1, 2));
+        assertEquals(0, loops.enter(room));
+        busy.remove(2);
+        assertEquals(2, loops.enter(room));
+        assertEquals(2, loops.enter(new ChannelId("other")));
+    }
 
     @Test
     void shouldKeepARoomOnOneLoop() {
@@ -55,7 +69,7 @@ class ChannelLoopsTest {
 
     @Test
     void shouldNotAvoidTheOnlyLoop() {
-        assertEquals(0, new ChannelLoops(1).enter(new ChannelId("room"), 0));
+        assertEquals(0, new ChannelLoops(1, busy::contains).enter(new ChannelId("room"), 0));
     }
 
     @Test

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import starling.core.buffer.PacketBuffer;
+import starling.core.load.VideoShedding;
 import starling.core.media.Codec;
 import starling.core.media.RtpStream;
 import starling.core.media.SendTrack;
@@ -151,6 +152,37 @@ class LayerSelectionTest extends MovingRoom {
         ModelDecoder decoder = new ModelDecoder(codec, video(viewer));
         assertEquals(List.of(), decoder.errors);
         return decoder;
+    }
+
+    private void shed(int percent) {
+        VideoShedding shedding = new VideoShedding();
+        a.node.loop().sessions().addVideoTo(shedding);
+        shedding.apply(percent);
+        play(8);
+    }
+
+    @Test
+    void shouldDropLayersUnderOverloadWithoutAKeyFrame() throws IOException {
+        send(Codec.VP9, "L3T3");
+        SimulatedClient viewer = watch(a.node.join(false));
+        want(viewer, 2, 0);
+        play(60);
+        int keyFrames = encoder.keyFrames;
+        List<String> shown = new ArrayList<>();
+        for (int step = 0; step < 4; step++) {
+            shed(99);
+            shown.add(next(viewer, 20));
+        }
+        assertEquals(List.of("20 of [1]", "20 of [0]", "10 of [0]", "5 of [0]"), shown);
+        assertEquals(keyFrames, encoder.keyFrames);
+        shed(99);
+        assertEquals("0 of []", next(viewer, 20));
+
+        for (int step = 0; step < 5; step++) {
+            shed(101);
+        }
+        play(90);
+        assertEquals("20 of [2]", next(viewer, 20));
     }
 
     /** Of the next frames: "frames shown, their spatial layers". */

@@ -35,7 +35,7 @@ final class MovingNode {
         this.random = new Random(key);
         this.node = network.node(key, onItsOwn, true, pool);
         List<MediaLoop> loops = onItsOwn ? List.of(node.relayLoop(), node.loop()) : List.of(node.loop());
-        this.homes = new SessionHomes(loops.toArray(MediaLoop[]::new));
+        this.homes = new SessionHomes(loops.toArray(MediaLoop[]::new), loop -> false);
         homes.enter(node.newId(), new ChannelId("other")); // so the room gets the last loop
         this.moves = new LoopMoves(loops, homes, node.relay(), this::open);
         node.ended = session -> {
