@@ -188,6 +188,14 @@ groups:
         annotations:
           summary: "A media loop of {{ $labels.instance }} does not keep up"
           description: "Media is lost. Move connections to other nodes (ChangeMode, drain) and look at the machine's load."
+      - alert: StarlingNodeOverloaded
+        expr: starling_load_level{level="overloaded"} == 1 or sum without (loop) (starling_media_loop_paused_videos) > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has run out of CPU for media"
+          description: "It refuses joining clients or pauses video. Add a node or cores, and check the container's CPU limit."
       - alert: StarlingRelayLoss
         expr: rate(starling_relay_lost_packets_total[5m]) / (rate(starling_relay_received_packets_total[5m]) + rate(starling_relay_lost_packets_total[5m])) > 0.01
         for: 5m

@@ -1,5 +1,5 @@
 // One sender and thousands of viewers of one node: what a join, a packet and a viewer cost it, and what others notice of it.
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { setPriority, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -45,7 +45,10 @@ class Crowd {
       url.hostname, url.port || '80', url.pathname + url.search, o.channel || `crowd-${process.pid}`, max, o.bytes, o.decrypt, Math.ceil(o.minutes * 60 + 1800), o.verbose].map(String), ['pipe', 'pipe', 'inherit'], { detached: true });
     // One thread against all those of the node would get too little where the cores are shared: it has a scheduling group of its own, and as root
     // it comes first. Viewers elsewhere would not wait for the node's threads either.
-    try { setPriority(this.engine.pid, -10); } catch { /* not as root */ }
+    try {
+      setPriority(this.engine.pid, -10);
+      writeFileSync(`/proc/${this.engine.pid}/autogroup`, readFileSync('/proc/self/autogroup', 'utf8').split(' ').pop()); // as under `prefer`
+    } catch { /* not as root */ }
     this.engine.on('exit', (code) => { for (const w of this.waiting.splice(0)) w.reject(new Error(`the load generator has ended (${code})`)); });
     createInterface({ input: this.engine.stdout }).on('line', (line) => {
       const m = JSON.parse(line);

@@ -91,6 +91,10 @@ class NodeMetricsTextTest {
         assertEquals(0, metrics.value("starling_media_line_kbps_bucket{25000}"));
         assertEquals(9, metrics.value("starling_media_picture_seconds_total{line}"));
         assertEquals(0, metrics.value("starling_media_picture_seconds_total{asked}"));
+        assertEquals(1, metrics.value("starling_load_level{busy}"));
+        assertEquals(2.5, metrics.value("starling_media_loop_busy_seconds_total{0}"));
+        assertEquals(0.12, metrics.value("starling_media_loop_late_seconds{0}"));
+        assertEquals(4, metrics.value("starling_media_loop_paused_videos{0}"));
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static starling.core.bwe.VirtualTime.MILLIS;
 import static starling.core.bwe.VirtualTime.SECONDS;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -131,6 +132,25 @@ class BandwidthEstimatorTest {
         }
 
         assertTrue(estimator.targetBps() < 200_000, () -> estimator.targetBps() + " bit/s");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldKeepItsEstimateOnlyIfTheDelayIsTheSenders(boolean skips) {
+        feed(20);
+        long before = estimator.targetBps();
+        for (int i = 0; i < 400; i++) {
+            now += 10 * MILLIS;
+            byte[] report = Feedback.of(estimator.onSent(1_000, 0, now), "" + ((now - START) / MILLIS + 5 * i));
+            if (skips) {
+                estimator.skipFeedback(report, 0, report.length, now);
+            } else {
+                estimator.onFeedback(report, 0, report.length, now);
+            }
+            estimator.onTimer(now);
+        }
+
+        assertEquals(List.of(skips, !skips), List.of(estimator.targetBps() >= before, estimator.isCongested(now)));
     }
 
     private void feed(int reports) {

@@ -14,11 +14,14 @@ import starling.media.engine.MediaLoad;
  */
 final class LoadWatch {
     private static final Logger LOG = LoggerFactory.getLogger(LoadWatch.class);
+    /** Until the JVM has compiled the packet path, a packet costs ten times as much. Clients refused meanwhile would have fitted. */
+    static final int WARM_UP_SECONDS = 30;
 
     private final Supplier<List<MediaLoad.Loop>> loops;
     private final boolean protects;
     private final LoadLevels levels = new LoadLevels();
-    private volatile MediaLoad load = MediaLoad.IDLE;
+    private int warmUpSecondsLeft = WARM_UP_SECONDS;
+ private volatile MediaLoad load = MediaLoad.IDLE;
 
     /** @param protects false: the load is only measured, and the level stays normal */
     LoadWatch(Supplier<List<MediaLoad.Loop>> loops, boolean protects) {
@@ -32,7 +35,10 @@ final class LoadWatch {
         int measured = all.stream().mapToInt(loop -> loop.second().busyPercent()).sum() / all.size();
         int counted = all.stream().mapToInt(LoadWatch::countedPercent).sum() / all.size();
         boolean shedding = 2 * all.stream().filter(loop -> loop.shed().any()).count() >= all.size();
-        LoadLevel level = protects ? levels.onSecond(counted, shedding) : LoadLevel.NORMAL;
+        if (warmUpSecondsLeft > 0 && counted > 0) {
+ warmUpSecondsLeft--;
+}
+ LoadLevel level = protects && warmUpSecondsLeft == 0 ? levels.onSecond(counted, shedding) : LoadLevel.NORMAL;
         if (level != load.level()) {
             log(level, measured);
         }
