@@ -21,7 +21,7 @@ final class LoadWatch {
     private final boolean protects;
     private final LoadLevels levels = new LoadLevels();
     private int warmUpSecondsLeft = WARM_UP_SECONDS;
- private volatile MediaLoad load = MediaLoad.IDLE;
+    private volatile MediaLoad load = MediaLoad.IDLE;
 
     /** @param protects false: the load is only measured, and the level stays normal */
     LoadWatch(Supplier<List<MediaLoad.Loop>> loops, boolean protects) {
@@ -36,9 +36,9 @@ final class LoadWatch {
         int counted = all.stream().mapToInt(LoadWatch::countedPercent).sum() / all.size();
         boolean shedding = 2 * all.stream().filter(loop -> loop.shed().any()).count() >= all.size();
         if (warmUpSecondsLeft > 0 && counted > 0) {
- warmUpSecondsLeft--;
-}
- LoadLevel level = protects && warmUpSecondsLeft == 0 ? levels.onSecond(counted, shedding) : LoadLevel.NORMAL;
+            warmUpSecondsLeft--;
+        }
+        LoadLevel level = protects && warmUpSecondsLeft == 0 ? levels.onSecond(counted, shedding) : LoadLevel.NORMAL;
         if (level != load.level()) {
             log(level, measured);
         }

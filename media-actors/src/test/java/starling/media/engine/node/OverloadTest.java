@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.stream.IntStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -96,9 +96,9 @@ class OverloadTest {
 
         play(6, 400);
         watch.look();
-assertEquals(LoadLevel.NORMAL, watch.load().level(), "a node that has just started refuses nobody");
-IntStream.range(0, LoadWatch.WARM_UP_SECONDS).forEach(second -> watch.look());
-assertEquals(LoadLevel.OVERLOADED, watch.load().level());
+        assertEquals(LoadLevel.NORMAL, watch.load().level(), "a node that has just started refuses nobody");
+        IntStream.range(0, LoadWatch.WARM_UP_SECONDS).forEach(second -> watch.look());
+        assertEquals(LoadLevel.OVERLOADED, watch.load().level());
         assertTrue(watch.isBusy(0));
         assertTrue(node.loop().load().second().lateNanos() < 50 * MILLI,
                 () -> "it does not keep up: " + node.loop().load());
