@@ -2,7 +2,6 @@ package starling.api.webhook;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -89,15 +88,16 @@ public final class ChannelWebhooks implements AutoCloseable {
         WebhookDelivery.Logs eventLogs = new WebhookDelivery.Logs(files.lines(LogFile.EVENT_WEBHOOK)::write,
                 files.lines(LogFile.EVENT_WEBHOOK_ERROR)::write, left(settings, "event"));
         WebhookDelivery events = own.outbox()
-                ? new WebhookDelivery(WebhookKind.EVENT, settings.webhooks().eventUrl(), eventLogs, counters,
-                        delivery -> outbox(settings, client, delivery, counters))
+                ? new WebhookDelivery(WebhookKind.EVENT, settings.webhooks().eventUrl(), client::post, eventLogs,
+                        counters,
+                        delivery -> outbox(settings, delivery, counters))
                 : new WebhookDelivery(WebhookKind.EVENT, settings.webhooks().eventUrl(), client::post, eventLogs,
-                        counters, own.workers(), PostQueues.Bounds.STANDARD);
+                        counters, own.workers(), QueueLimit.MEMORY);
         WebhookDelivery sessions = new WebhookDelivery(WebhookKind.SESSION, settings.webhooks().sessionUrl(),
                 client::post,
                 new WebhookDelivery.Logs(files.lines(LogFile.SESSION_WEBHOOK)::write,
                         files.lines(LogFile.SESSION_WEBHOOK_ERROR)::write, left(settings, "session")),
-                counters, own.workers(), PostQueues.Bounds.STANDARD);
+                counters, own.workers(), QueueLimit.MEMORY);
         return new ChannelWebhooks(own, new WebhookSource(settings.webhooks().label(), settings.nodeName(), version),
                 events, sessions, InstantSource.system(), STATS_LIMIT);
     }
@@ -106,17 +106,16 @@ public final class ChannelWebhooks implements AutoCloseable {
         return Optional.of(new LeftWebhooks(Path.of(settings.dataDir(), kind + "_webhook_left.jsonl")));
     }
 
-    private static Outbox outbox(NodeSettings settings, WebhookClient client, WebhookDelivery delivery,
+    private static WebhookQueue outbox(NodeSettings settings, WebhookQueue.Receiver receiver,
             WebhookCounters counters) {
         NodeName node = NodeName.parse(settings.nodeName()).orElseThrow();
         OutboxStore store = OutboxStore.open(settings.journal(), Path.of(settings.dataDir()), node);
-        URI url = settings.webhooks().eventUrl().orElseThrow();
         try {
-            Outbox outbox = Outbox.start(store, new OutboxReceiver(delivery::headers,
-                    message -> client.post(url, message.headers(), message.body()), delivery),
-                    settings.eventWebhook().workers(), Outbox.Limits.STANDARD, Clocks.SYSTEM);
-            counters.outboxTells(outbox::value);
-            return outbox;
+            WebhookQueue queue = WebhookQueue.stored(receiver, settings.eventWebhook().workers(), QueueLimit.DISK,
+                    store,
+                    WebhookLanes.Pauses.STANDARD, Clocks.SYSTEM.steady());
+            counters.outboxTells(queue::value);
+            return queue;
         } catch (IOException e) {
             store.close();
             throw new NodeStartException("the webhook outbox cannot be read: " + e.getMessage()

@@ -35,7 +35,7 @@ final class LeftWebhooks {
 
     /** False: it cannot be written. */
     synchronized boolean add(ObjectNode body) {
-        byte[] text = OutboxReceiver.write(body);
+        byte[] text = StoredBodies.write(body);
         byte[] line = new byte[text.length + 1];
         line[0] = '\n'; // before the text: a line that a full disk has cut off must not take the next one with it
         System.arraycopy(text, 0, line, 1, text.length);
@@ -77,7 +77,7 @@ final class LeftWebhooks {
     }
 
     private static Optional<ObjectNode> body(String line) {
-        return OutboxReceiver.body(line.getBytes(StandardCharsets.ISO_8859_1))
+        return StoredBodies.read(line.getBytes(StandardCharsets.ISO_8859_1))
                 .filter(read -> ChannelId.isValid(read.path("channel_id").asText()));
     }
 }

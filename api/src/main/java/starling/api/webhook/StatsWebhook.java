@@ -71,7 +71,7 @@ public final class StatsWebhook implements AutoCloseable {
                         files.lines(LogFile.STATS_WEBHOOK_ERROR)::write)
                 : new WebhookDelivery.Logs(nothing, nothing);
         WebhookDelivery delivery = new WebhookDelivery(WebhookKind.STATS, settings.webhooks().statsUrl(), client::post,
-                logs, counters, settings.eventWebhook().workers(), PostQueues.Bounds.STANDARD);
+                logs, counters, settings.eventWebhook().workers(), QueueLimit.MEMORY);
         return new StatsWebhook(new WebhookSource(settings.webhooks().label(), settings.nodeName(), version),
                 settings.webhooks().statsUrl().isPresent(), delivery,
                 settings.logs().rtcStats() ? Optional.of(files.lines(LogFile.RTC_STATS)::write) : Optional.empty(),

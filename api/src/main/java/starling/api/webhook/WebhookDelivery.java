@@ -28,7 +28,7 @@ import starling.core.member.Notify;
  * One kind of webhook from the finished body on: writes its log, posts it if there is a URL, and counts what became of it.
  * {@link #send} is for one thread; answers come on another.
  */
-final class WebhookDelivery implements PostQueues.Outcome, AutoCloseable {
+final class WebhookDelivery implements WebhookQueue.Receiver, AutoCloseable {
     private static final ObjectMapper MAPPER = new ObjectMapper(ForeignJson.factory().build());
     private static final int LOGGED_ANSWER = 65_536;
     private static final Logger LOG = LoggerFactory.getLogger(WebhookDelivery.class);
@@ -53,24 +53,24 @@ final class WebhookDelivery implements PostQueues.Outcome, AutoCloseable {
     private final Optional<URI> url;
     private final Logs logs;
     private final WebhookCounters counters;
-    private final MessageQueues queues;
+    private final Post post;
+    private final WebhookQueue queue;
     private volatile boolean held;
 
     /** Delivers by one attempt, from memory. */
     WebhookDelivery(WebhookKind kind, Optional<URI> url, Post post, Logs logs, WebhookCounters counters, int workers,
-            PostQueues.Bounds bounds) {
-        this(kind, url, logs, counters, delivery -> new PostQueues(
-                message -> post.post(url.orElseThrow(), message.headers(), message.body()), delivery, workers, bounds));
+            QueueLimit limit) {
+        this(kind, url, post, logs, counters, delivery -> WebhookQueue.inMemory(delivery, workers, limit));
     }
 
-    /** @param queues is given the delivery, whose callbacks it may call once it was made */
-    WebhookDelivery(WebhookKind kind, Optional<URI> url, Logs logs, WebhookCounters counters,
-            Function<WebhookDelivery, MessageQueues> queues) {
+    WebhookDelivery(WebhookKind kind, Optional<URI> url, Post post, Logs logs, WebhookCounters counters,
+            Function<WebhookQueue.Receiver, WebhookQueue> queue) {
         this.kind = kind;
         this.url = url;
+        this.post = post;
         this.logs = logs;
         this.counters = counters;
-        this.queues = queues.apply(this);
+        this.queue = queue.apply(this);
     }
 
     /** @param repeats whether the body says nothing that later ones do not say as well */
@@ -82,7 +82,7 @@ final class WebhookDelivery implements PostQueues.Outcome, AutoCloseable {
             logs.done().write(line(body));
         }
         if (url.isPresent()) {
-            post(channel, body, repeats);
+            enqueue(channel, body, repeats);
         }
     }
 
@@ -90,16 +90,16 @@ final class WebhookDelivery implements PostQueues.Outcome, AutoCloseable {
     void resume() {
         if (url.isPresent()) {
             logs.left().ifPresent(file -> file.take()
-                    .forEach(body -> post(new ChannelId(body.path("channel_id").asText()), body, false)));
+                    .forEach(body -> enqueue(new ChannelId(body.path("channel_id").asText()), body, false)));
         }
     }
 
-    private void post(ChannelId channel, ObjectNode body, boolean repeats) {
-        if (queues.offer(channel, new PostQueues.Message(headers(body), body, body.toString().length(), repeats))) {
+    private void enqueue(ChannelId channel, ObjectNode body, boolean repeats) {
+        if (queue.offer(channel, body, repeats)) {
             return;
         }
         if (held) {
-            leave(body);
+            left(body);
         } else {
             refused(body);
         }
@@ -118,8 +118,8 @@ final class WebhookDelivery implements PostQueues.Outcome, AutoCloseable {
     /** From now on nothing is sent; answers are still waited for. */
     void hold() {
         held = true;
-        int waiting = queues.waiting();
-        queues.hold();
+        int waiting = queue.unstored();
+        queue.hold();
         if (waiting > 0) {
             LOG.warn("WEBHOOKS-LEFT | {} {} webhooks were not sent before the node ended: {}", waiting,
                     kind.name().toLowerCase(Locale.ROOT),
@@ -129,7 +129,8 @@ final class WebhookDelivery implements PostQueues.Outcome, AutoCloseable {
         }
     }
 
-    private void leave(ObjectNode body) {
+    @Override
+    public void left(ObjectNode body) {
         if (logs.left().isEmpty() || !logs.left().get().add(body)) {
             drop(body, WebhookException.Kind.STOPPED.name());
         }
@@ -154,59 +155,54 @@ final class WebhookDelivery implements PostQueues.Outcome, AutoCloseable {
     }
 
     boolean isIdle() {
-        return queues.isIdle();
+        return queue.isIdle();
     }
 
     long undelivered() {
-        return queues.undelivered();
-    }
-
-    /** Messages that wait and are stored nowhere. */
-    int waiting() {
-        return queues.waiting();
+        return queue.undelivered();
     }
 
     @Override
-    public void answered(PostQueues.Message message, WebhookAnswer answer) {
+    public CompletionStage<WebhookAnswer> post(ObjectNode body) {
+        return post.post(url.orElseThrow(), headers(body), body);
+    }
+
+    @Override
+    public void answered(ObjectNode body, WebhookAnswer answer) {
         counters.count(answer.successful() ? kind.successful : kind.failed);
         if (!answer.successful()) {
-            logs.errors().write(line(message.body()).put("error", "STATUS").put("status", answer.status()));
+            logs.errors().write(line(body).put("error", "STATUS").put("status", answer.status()));
         } else if (kind == WebhookKind.SESSION) {
-            ObjectNode line = line(message.body());
+            ObjectNode line = line(body);
             json(answer.body()).ifPresent(res -> line.set("res", res));
             logs.done().write(line);
         } else if (kind == WebhookKind.STATS) {
-            logs.done().write(line(message.body()));
+            logs.done().write(line(body));
         }
     }
 
     @Override
-    public void failed(PostQueues.Message message, Throwable failure) {
+    public void failed(ObjectNode body, Throwable failure) {
         counters.count(kind.failed);
         Throwable cause = failure instanceof CompletionException && failure.getCause() != null
                 ? failure.getCause()
                 : failure;
         String error = cause instanceof WebhookException known ? known.kind().name() : "INTERNAL";
-        logs.errors().write(line(message.body()).put("error", error));
+        logs.errors().write(line(body).put("error", error));
     }
 
     @Override
-    public void dropped(PostQueues.Message message) {
-        drop(message.body(), "EXPIRED");
-    }
-
-    @Override
-    public void left(PostQueues.Message message) {
-        leave(message.body());
+    public void expired(ObjectNode body) {
+        drop(body, "EXPIRED");
     }
 
     @Override
     public void close() {
-        queues.close();
+        queue.close();
     }
 
     /** What goes before this body. */
-    Map<String, String> headers(ObjectNode body) {
+    private Map<String, String> headers(ObjectNode body) {
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put(kind.typeHeader, body.path("type").asText());
         if (body.path("type").asText().endsWith(".uploaded")) {

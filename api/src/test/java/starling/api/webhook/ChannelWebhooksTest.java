@@ -82,7 +82,7 @@ class ChannelWebhooksTest {
     private final BlockingQueue<JsonNode> sessionLog = new LinkedBlockingQueue<>();
     private final BlockingQueue<JsonNode> errors = new LinkedBlockingQueue<>();
     private EventWebhookSettings settings = EventWebhookSettings.STANDARD;
-    private PostQueues.Bounds bounds = PostQueues.Bounds.STANDARD;
+    private QueueLimit bounds = QueueLimit.MEMORY;
     private ChannelWebhooks webhooks;
     private WebhookClient client;
 
@@ -516,7 +516,7 @@ class ChannelWebhooksTest {
 
     @Test
     void shouldBoundTenThousandEventsForASlowReceiverAndCountWhatIsLost() throws Exception {
-        bounds = new PostQueues.Bounds(100, 1 << 20);
+        bounds = new QueueLimit(100, 1 << 20);
         CountDownLatch arrived = new CountDownLatch(1);
         CountDownLatch hang = new CountDownLatch(1);
         try (EventReceiver receiver = new EventReceiver(body -> {

@@ -150,25 +150,23 @@ class EventBurstTest {
             return true;
         });
         WebhookDelivery events = outbox
-                ? new WebhookDelivery(WebhookKind.EVENT, Optional.of(url), logs, counters,
-                        delivery -> outbox(client, url, delivery))
+                ? new WebhookDelivery(WebhookKind.EVENT, Optional.of(url), client::post, logs, counters,
+                        delivery -> outbox(delivery))
                 : new WebhookDelivery(WebhookKind.EVENT, Optional.of(url), client::post, logs, counters, 5,
-                        PostQueues.Bounds.STANDARD);
+                        QueueLimit.MEMORY);
         WebhookDelivery sessions = new WebhookDelivery(WebhookKind.SESSION, Optional.empty(), client::post, logs,
-                counters, 5, PostQueues.Bounds.STANDARD);
+                counters, 5, QueueLimit.MEMORY);
         return new ChannelWebhooks(EventWebhookSettings.STANDARD,
                 new WebhookSource("label", "node-01@127.0.0.1", "2026.1.0"), events, sessions, InstantSource.system(),
                 ChannelWebhooks.STATS_LIMIT);
     }
 
-    private Outbox outbox(WebhookClient client, URI url, WebhookDelivery delivery) {
+    private WebhookQueue outbox(WebhookQueue.Receiver receiver) {
         try {
-            return Outbox.start(OutboxStore.open(
+            return WebhookQueue.stored(receiver, 5, QueueLimit.DISK, OutboxStore.open(
                     new JournalSettings(Optional.empty(), "starling", Optional.empty()), dir,
                     new NodeName("node-01@127.0.0.1")),
-                    new OutboxReceiver(delivery::headers,
-                            message -> client.post(url, message.headers(), message.body()), delivery),
-                    5, Outbox.Limits.STANDARD, Clocks.SYSTEM);
+                    WebhookLanes.Pauses.STANDARD, Clocks.SYSTEM.steady());
         } catch (IOException e) {
             throw new AssertionError(e);
         }

@@ -141,7 +141,7 @@ class LeftWebhooksTest {
     private void start() {
         delivery = new WebhookDelivery(WebhookKind.EVENT, Optional.of(URL), (to, headers, body) -> post(body),
                 new WebhookDelivery.Logs(line -> true, errors::add, Optional.of(new LeftWebhooks(file))), counters, 2,
-                PostQueues.Bounds.STANDARD);
+                QueueLimit.MEMORY);
         delivery.resume();
     }
 

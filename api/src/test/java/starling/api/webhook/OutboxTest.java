@@ -1,5 +1,6 @@
 package starling.api.webhook;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,9 +13,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -44,7 +48,8 @@ import starling.media.port.Clocks;
 class OutboxTest {
     private static final JournalSettings IN_FILE = new JournalSettings(Optional.empty(), "starling", Optional.empty());
     private static final NodeName NODE = new NodeName("node-01@127.0.0.1");
-    private static final OutboxBook.Pauses SHORT = new OutboxBook.Pauses(Duration.ofMillis(1), Duration.ofMillis(10));
+    private static final WebhookLanes.Pauses SHORT = new WebhookLanes.Pauses(Duration.ofMillis(1),
+            Duration.ofMillis(10));
 
     @TempDir
     Path dir;
@@ -53,13 +58,13 @@ class OutboxTest {
 
     private final BlockingQueue<JsonNode> errors = new LinkedBlockingQueue<>();
     private final AtomicReference<Instant> now = new AtomicReference<>(Instant.parse("2026-11-23T10:00:00Z"));
-    private volatile InstantSource clock = now::get;
     private volatile Duration clockSetBy = Duration.ZERO;
-    private Outbox.Limits limits = new Outbox.Limits(Outbox.Limits.STANDARD.stored(),
-            Outbox.Limits.STANDARD.unstored(), SHORT);
+    private QueueLimit limit = QueueLimit.DISK;
     private WebhookCounters counters = new WebhookCounters();
     private WebhookClient client;
     private WebhookDelivery delivery;
+    private WebhookQueue queue;
+    private volatile Runnable beforePost = () -> {};
 
     @AfterEach
     void stop() {
@@ -99,7 +104,7 @@ class OutboxTest {
             for (int i = 0; i < 1000; i++) {
                 send("room" + i % 10, i);
             }
-            await("all stored", LIMIT, () -> delivery.waiting() == 0 && counters.value(OutboxGauge.WAITING) == 1000);
+            await("all stored", LIMIT, () -> queue.unstored() == 0 && counters.value(OutboxGauge.WAITING) == 1000);
             stop();
         }
 
@@ -156,22 +161,20 @@ class OutboxTest {
 
     /** An interrupt would close the file below the store. */
     @Test
-    void shouldNotInterruptAWriteWhenNobodyWaitsForTheEndAnyMore() throws Exception {
+    void shouldNotInterruptItsThreadWhenNobodyWaitsForTheEndAnyMore() throws Exception {
         CountDownLatch writes = new CountDownLatch(1);
         CountDownLatch slow = new CountDownLatch(1);
         AtomicBoolean interrupted = new AtomicBoolean();
-        InstantSource blocking = () -> {
+        beforePost = () -> {
             writes.countDown();
             try {
                 slow.await();
             } catch (InterruptedException e) {
                 interrupted.set(true);
             }
-            return now.get();
         };
         try (EventReceiver receiver = new EventReceiver(body -> 200)) {
             start(receiver);
-            clock = blocking;
             send("room", 0);
             assertTrue(writes.await(20, TimeUnit.SECONDS));
 
@@ -253,12 +256,47 @@ class OutboxTest {
     }
 
     @Test
+    void shouldSendNothingWhileTheStoreFailsAndAllInOrderAfterwards() throws Exception {
+        try (EventReceiver receiver = new EventReceiver(body -> 200)) {
+            start(receiver);
+            sql("ALTER TABLE webhook_outbox ADD CONSTRAINT disk_full CHECK (id < 0)");
+
+            send("room", 0, 1);
+            await("a failure", LIMIT, () -> counters.value(OutboxGauge.BLOCKED) == 1);
+            send("room", 2);
+
+            assertEquals(3, counters.value(OutboxGauge.WAITING));
+            assertEquals(0, receiver.told.size());
+            sql("ALTER TABLE webhook_outbox DROP CONSTRAINT disk_full");
+            for (int i = 0; i < 3; i++) {
+                assertEquals(i, receiver.next().body().path("number").asInt());
+            }
+            assertEquals(0, counters.value(OutboxGauge.BLOCKED));
+        }
+    }
+
+    @Test
+    void shouldGiveBackAtTheEndWhatTheStoreDidNotTake() throws Exception {
+        try (EventReceiver receiver = new EventReceiver(body -> 200)) {
+            start(receiver);
+            sql("ALTER TABLE webhook_outbox ADD CONSTRAINT disk_full CHECK (id < 0)");
+            send("room", 0, 1);
+
+            delivery.hold();
+            delivery.close();
+
+            assertEquals(List.of("0 STOPPED", "1 STOPPED"),
+                    errors.stream().map(line -> line.at("/req/number") + " " + line.path("error").asText()).toList());
+        }
+    }
+
+    @Test
     void shouldTellForHowLongTheOldestHasWaited() throws Exception {
         try (EventReceiver receiver = new EventReceiver(body -> 400)) {
             start(receiver);
             assertEquals(0, counters.value(OutboxGauge.OLDEST));
             send("room", 0);
-            await("stored", LIMIT, () -> delivery.waiting() == 0 && counters.value(WebhookCounter.EVENT_FAILED) > 0);
+            await("stored", LIMIT, () -> queue.unstored() == 0 && counters.value(WebhookCounter.EVENT_FAILED) > 0);
 
             now.set(now.get().plus(Duration.ofMinutes(5)));
 
@@ -281,7 +319,7 @@ class OutboxTest {
 
     @Test
     void shouldBeFullAtItsBoundAndKeepRoomForWhatMatters() throws Exception {
-        limits = new Outbox.Limits(new PostQueues.Bounds(10, 1 << 20), PostQueues.Bounds.STANDARD, SHORT);
+        limit = new QueueLimit(10, 1 << 20);
         CountDownLatch hang = new CountDownLatch(1);
         try (EventReceiver receiver = new EventReceiver(body -> {
             hang.await();
@@ -291,7 +329,7 @@ class OutboxTest {
             for (int i = 0; i < 10; i++) {
                 send("room", i);
             }
-            await("stored", LIMIT, () -> delivery.waiting() == 0 && counters.value(OutboxGauge.WAITING) == 10);
+            await("stored", LIMIT, () -> queue.unstored() == 0 && counters.value(OutboxGauge.WAITING) == 10);
 
             send("room", 10, 11);
 
@@ -307,11 +345,11 @@ class OutboxTest {
 
     @Test
     void shouldLetRepetitionsGiveWayWhenHalfIsFull() throws Exception {
-        limits = new Outbox.Limits(new PostQueues.Bounds(10, 1 << 20), PostQueues.Bounds.STANDARD, SHORT);
+        limit = new QueueLimit(10, 1 << 20);
         try (EventReceiver receiver = new EventReceiver(body -> 503)) {
             start(receiver);
             send("room", 0, 1, 2, 3, 4);
-            await("stored", LIMIT, () -> delivery.waiting() == 0 && counters.value(OutboxGauge.WAITING) == 5);
+            await("stored", LIMIT, () -> queue.unstored() == 0 && counters.value(OutboxGauge.WAITING) == 5);
 
             delivery.send(new ChannelId("room"), body("room", 5), true);
             assertEquals(1, counters.value(WebhookCounter.EVENT_DROPPED));
@@ -334,7 +372,7 @@ class OutboxTest {
                 send("room" + i % channels, i);
             }
 
-            await("stored", LIMIT, () -> delivery.waiting() == 0 && counters.value(OutboxGauge.WAITING) == 10_000);
+            await("stored", LIMIT, () -> queue.unstored() == 0 && counters.value(OutboxGauge.WAITING) == 10_000);
             assertEquals(0, counters.value(WebhookCounter.EVENT_DROPPED));
             assertFalse(delivery.isIdle());
             slow.countDown();
@@ -357,20 +395,25 @@ class OutboxTest {
                 WebhookSettings.NONE.tls());
         client = new WebhookClient(settings);
         OutboxStore store = OutboxStore.open(IN_FILE, dir, NODE);
-        List<Outbox> made = new ArrayList<>();
-        delivery = new WebhookDelivery(WebhookKind.EVENT, Optional.of(receiver.url()),
-                new WebhookDelivery.Logs(line -> true, errors::add), counters, own -> {
-                    try {
-                        made.add(Outbox.start(store, new OutboxReceiver(own::headers,
-                                message -> client.post(receiver.url(), message.headers(), message.body()), own), 5,
-                                limits, new Clocks(() -> TimeUnit.MILLISECONDS.toNanos(clock.millis()),
-                                        () -> now.get().plus(clockSetBy))));
-                        return made.get(0);
-                    } catch (java.io.IOException e) {
-                        throw new AssertionError(e);
-                    }
-                });
-        counters.outboxTells(made.get(0)::value);
+        Clocks clocks = new Clocks(() -> TimeUnit.MILLISECONDS.toNanos(now.get().toEpochMilli()),
+                () -> now.get().plus(clockSetBy));
+        delivery = new WebhookDelivery(WebhookKind.EVENT, Optional.of(receiver.url()), (url, headers, body) -> {
+            beforePost.run();
+            return client.post(url, headers, body);
+        }, new WebhookDelivery.Logs(line -> true, errors::add), counters, own -> {
+            queue = assertDoesNotThrow(() -> WebhookQueue.stored(own, 5, limit, store, SHORT, clocks.steady()));
+            return queue;
+        });
+        counters.outboxTells(queue::value);
+    }
+
+    private void sql(String command) throws SQLException {
+        try (Connection connection = DriverManager.getConnection("jdbc:h2:starling:" + dir.resolve("journal/outbox"),
+                "sa",
+                "");
+                Statement statement = connection.createStatement()) {
+            statement.execute(command);
+        }
     }
 
     private void send(String channel, int... numbers) {

@@ -45,7 +45,7 @@ class StatsWebhookTest {
     private static final URI URL = URI.create("http://127.0.0.1:1/");
 
     /** What waits to be posted is not lost here, only what waits to be written. */
-    private static final PostQueues.Bounds UNBOUNDED = new PostQueues.Bounds(Integer.MAX_VALUE, Long.MAX_VALUE);
+    private static final QueueLimit UNBOUNDED = new QueueLimit(Integer.MAX_VALUE, Long.MAX_VALUE);
 
     private final RandomGenerator random = RandomGenerator.of("L64X128MixRandom");
     private final WebhookCounters counters = new WebhookCounters();

@@ -3,17 +3,16 @@ package starling.api.webhook;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.OptionalInt;
-import java.util.OptionalLong;
 import starling.core.id.ChannelId;
 
 /**
- * What waits in an outbox, in order, without the bodies: for each of a fixed number of lanes the ids of its messages. A channel
- * belongs to one lane, a lane to one worker. A lane whose first message failed pauses, each time longer; its worker goes on with
- * its other lanes. An id contains when it was given. Not thread safe; times are parameters, 12 bytes are kept for each message.
+ * The order of the webhooks in a {@link WebhookQueue}, without their bodies: 12 bytes for each. A channel belongs to one lane, and a lane to
+ * one worker. A lane whose first webhook failed pauses, longer each time, while its worker goes on with other lanes. An id contains the time
+ * at which it was given. Not thread safe.
  */
-final class OutboxBook {
-    /** Fixed, because lanes are stored with the messages. */
-    static final int LANES = 256;
+final class WebhookLanes {
+    /** Fixed, because an outbox stores the lane with each event. */
+    static final int STORED_LANES = 256;
     /** A message that still fails after so long is given up, so that what follows it is told at all. */
     static final Duration MAX_AGE = Duration.ofHours(24);
     private static final int COUNTER_BITS = 20;
@@ -38,7 +37,7 @@ final class OutboxBook {
         private int[] sizes = new int[16];
         private int head;
         private int count;
-        private boolean busy;
+        private long bytes;
         private int failures;
         private long notBeforeNanos;
 
@@ -49,6 +48,7 @@ final class OutboxBook {
             int at = (head + count++) % ids.length;
             ids[at] = id;
             sizes[at] = size;
+            bytes += size;
         }
 
         private void grow() {
@@ -65,6 +65,7 @@ final class OutboxBook {
 
         int removeFirst() {
             int size = sizes[head];
+            bytes -= size;
             head = (head + 1) % ids.length;
             if (--count == 0 && ids.length > 16) {
                 ids = new long[16];
@@ -75,7 +76,7 @@ final class OutboxBook {
         }
     }
 
-    private final Lane[] lanes = new Lane[LANES];
+    private final Lane[] lanes;
     private final int workers;
     private final int[] lastOfWorker;
     private final boolean[] busyWorkers;
@@ -84,8 +85,9 @@ final class OutboxBook {
     private long messages;
     private long bytes;
 
-    OutboxBook(int workers, Pauses pauses) {
-        this.workers = Math.min(workers, LANES);
+    WebhookLanes(int workers, int count, Pauses pauses) {
+        this.lanes = new Lane[count];
+        this.workers = Math.min(workers, count);
         this.pauses = pauses;
         this.lastOfWorker = new int[this.workers];
         this.busyWorkers = new boolean[this.workers];
@@ -93,8 +95,8 @@ final class OutboxBook {
         Arrays.setAll(lastOfWorker, i -> i);
     }
 
-    static int lane(ChannelId channel) {
-        return Math.floorMod(channel.value().hashCode(), LANES);
+    int laneOf(ChannelId channel) {
+        return Math.floorMod(channel.value().hashCode(), lanes.length);
     }
 
     /** An id greater than all others. */
@@ -116,19 +118,22 @@ final class OutboxBook {
         return workers;
     }
 
-    /** The lane whose first message this worker may send now; the lane and the worker are busy until its outcome. */
-    OptionalInt take(int worker, long nowNanos) {
+    /**
+     * The lane whose first message this worker may send now. The lane and the worker are busy until its outcome.
+     *
+     * @param idLimit only messages with a lower id are sent
+     */
+    OptionalInt take(int worker, long nowNanos, long idLimit) {
         if (busyWorkers[worker]) {
             return OptionalInt.empty();
         }
         int lane = lastOfWorker[worker];
         do {
             lane += workers;
-            lane = lane >= LANES ? worker : lane;
-            if (lanes[lane].count > 0 && isDue(lanes[lane], nowNanos)) {
+            lane = lane >= lanes.length ? worker : lane;
+            if (lanes[lane].count > 0 && first(lane) < idLimit && isDue(lanes[lane], nowNanos)) {
                 lastOfWorker[worker] = lane;
                 busyWorkers[worker] = true;
-                lanes[lane].busy = true;
                 return OptionalInt.of(lane);
             }
         } while (lane != lastOfWorker[worker]);
@@ -148,9 +153,8 @@ final class OutboxBook {
         return lanes[lane].count;
     }
 
-    /** How often the first message of a lane has failed. */
-    int failures(int lane) {
-        return lanes[lane].failures;
+    long bytes(int lane) {
+        return lanes[lane].bytes;
     }
 
     /** The first message of a busy lane needs no more attempts; answers its id. */
@@ -174,7 +178,6 @@ final class OutboxBook {
 
     /** The first message of a busy lane was not tried. */
     void free(int lane) {
-        lanes[lane].busy = false;
         busyWorkers[lane % workers] = false;
     }
 
@@ -182,15 +185,15 @@ final class OutboxBook {
         return nowMillis - millis(id) > MAX_AGE.toMillis();
     }
 
-    /** When the next pause ends; empty: no lane with messages pauses. */
-    OptionalLong nextDeadlineNanos(long nowNanos) {
+    /** The time until a free worker has a failed message to retry; {@link Long#MAX_VALUE} if none has one. */
+    long nextRetryNanos(long nowNanos) {
         long soonest = Long.MAX_VALUE;
-        for (Lane lane : lanes) {
-            if (lane.count > 0 && lane.failures > 0 && !lane.busy) {
-                soonest = Math.min(soonest, Math.max(0, lane.notBeforeNanos - nowNanos));
+        for (int i = 0; i < lanes.length; i++) {
+            if (lanes[i].failures > 0 && !busyWorkers[i % workers]) {
+                soonest = Math.min(soonest, Math.max(0, lanes[i].notBeforeNanos - nowNanos));
             }
         }
-        return soonest == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(nowNanos + soonest);
+        return soonest;
     }
 
     /** Whether no message is under way. */
@@ -205,12 +208,7 @@ final class OutboxBook {
 
     /** Whether every message that waits does so because its lane pauses. */
     boolean onlyPauses(long nowNanos) {
-        for (Lane lane : lanes) {
-            if (lane.busy || lane.count > 0 && isDue(lane, nowNanos)) {
-                return false;
-            }
-        }
-        return true;
+        return isFree() && Arrays.stream(lanes).noneMatch(lane -> lane.count > 0 && isDue(lane, nowNanos));
     }
 
     long messages() {
@@ -221,15 +219,15 @@ final class OutboxBook {
         return bytes;
     }
 
-    /** Of the oldest message; 0 if there is none. */
-    long oldestId() {
+    /** 0 if there is no message. */
+    long oldestAgeMillis(long nowMillis) {
         long oldest = Long.MAX_VALUE;
         for (Lane lane : lanes) {
             if (lane.count > 0) {
                 oldest = Math.min(oldest, lane.ids[lane.head]);
             }
         }
-        return oldest == Long.MAX_VALUE ? 0 : oldest;
+        return oldest == Long.MAX_VALUE ? 0 : Math.max(0, nowMillis - millis(oldest));
     }
 
     /** When an id was given, on the wall clock. */

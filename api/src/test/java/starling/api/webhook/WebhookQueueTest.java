@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -18,35 +17,45 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import starling.core.id.ChannelId;
 
-class PostQueuesTest {
+class WebhookQueueTest {
     private static final ChannelId ROOM = new ChannelId("room");
-    private static final PostQueues.Bounds SMALL = new PostQueues.Bounds(4, 100);
+    private static final QueueLimit SMALL = new QueueLimit(4, 1000);
 
     /** A request that the test answers. */
-    private record Posted(PostQueues.Message message, CompletableFuture<WebhookAnswer> answer) {}
+    private record Posted(ObjectNode body, CompletableFuture<WebhookAnswer> answer) {}
 
     private final BlockingQueue<Posted> posted = new LinkedBlockingQueue<>();
     private final BlockingQueue<String> outcomes = new LinkedBlockingQueue<>();
     private Runnable whenLeft = () -> {};
-    private final PostQueues queues = new PostQueues(this::post, new PostQueues.Outcome() {
+    private final WebhookQueue queue = WebhookQueue.inMemory(new WebhookQueue.Receiver() {
         @Override
-        public void answered(PostQueues.Message message, WebhookAnswer answer) {
-            outcomes.add(name(message) + " " + answer.status());
+        public CompletionStage<WebhookAnswer> post(ObjectNode body) {
+            if (name(body).equals("throw")) {
+                throw new IllegalArgumentException("a header that cannot be");
+            }
+            Posted request = new Posted(body, new CompletableFuture<>());
+            posted.add(request);
+            return request.answer();
         }
 
         @Override
-        public void failed(PostQueues.Message message, Throwable failure) {
-            outcomes.add(name(message) + " failed");
+        public void answered(ObjectNode body, WebhookAnswer answer) {
+            outcomes.add(name(body) + " " + answer.status());
         }
 
         @Override
-        public void dropped(PostQueues.Message message) {
-            outcomes.add(name(message) + " dropped");
+        public void failed(ObjectNode body, Throwable failure) {
+            outcomes.add(name(body) + " failed");
         }
 
         @Override
-        public void left(PostQueues.Message message) {
-            outcomes.add(name(message) + " left");
+        public void expired(ObjectNode body) {
+            outcomes.add(name(body) + " expired");
+        }
+
+        @Override
+        public void left(ObjectNode body) {
+            outcomes.add(name(body) + " left");
             whenLeft.run();
         }
 
@@ -58,14 +67,14 @@ class PostQueuesTest {
 
     @AfterEach
     void close() {
-        queues.close();
+        queue.close();
     }
 
     @Test
     void shouldPostOneAfterTheOtherInOrderWhateverTheOutcome() throws Exception {
-        assertTrue(queues.offer(ROOM, message("a", 1)));
-        assertTrue(queues.offer(ROOM, message("b", 1)));
-        assertTrue(queues.offer(ROOM, message("c", 1)));
+        assertTrue(queue.offer(ROOM, body("a"), false));
+        assertTrue(queue.offer(ROOM, body("b"), false));
+        assertTrue(queue.offer(ROOM, body("c"), false));
 
         Posted first = next("a");
         assertTrue(posted.isEmpty());
@@ -78,40 +87,42 @@ class PostQueuesTest {
 
     @Test
     void shouldGoOnWithOtherChannelsWhileOneWaits() throws Exception {
-        queues.offer(ROOM, message("a", 1));
+        queue.offer(ROOM, body("a"), false);
         next("a");
 
-        queues.offer(other(), message("elsewhere", 1));
+        queue.offer(other(), body("elsewhere"), false);
 
         next("elsewhere");
     }
 
     @Test
     void shouldDropWhatFindsTheQueueFullAndRepetitionsWhenHalfIsFull() throws Exception {
-        queues.offer(ROOM, message("under way", 1));
+        queue.offer(ROOM, body("under way"), false);
         next("under way");
 
-        assertTrue(queues.offer(ROOM, message("1", 1)));
-        assertTrue(queues.offer(ROOM, message("2", 1)));
-        assertFalse(queues.offer(ROOM, new PostQueues.Message(Map.of(), body("again"), 1, true)));
-        assertTrue(queues.offer(ROOM, message("3", 1)));
-        assertFalse(queues.offer(ROOM, message("too many bytes", 98)));
-        assertTrue(queues.offer(ROOM, message("4", 97)));
-        assertFalse(queues.offer(ROOM, message("5", 1)));
-        assertEquals(4, queues.waiting());
+        assertTrue(queue.offer(ROOM, body("1"), true));
+        assertTrue(queue.offer(ROOM, body("2"), false));
+        assertFalse(queue.offer(ROOM, body("periodic"), true));
+        assertFalse(queue.offer(ROOM, body("x".repeat(950)), false));
+        assertTrue(queue.offer(ROOM, body("3"), false));
+        assertTrue(queue.offer(ROOM, body("x".repeat(900)), false));
+        assertFalse(queue.offer(ROOM, body("5"), false));
+        assertEquals(4, queue.unstored());
+        assertEquals(5, queue.undelivered());
+        assertTrue(queue.offer(other(), body("x".repeat(900)), false), "each worker has its own limit");
     }
 
     @Test
     void shouldGiveBackWhatWaitsAndStillHearOfWhatWasSent() throws Exception {
-        queues.offer(ROOM, message("a", 1));
+        queue.offer(ROOM, body("a"), false);
         Posted sent = next("a");
-        queues.offer(ROOM, message("b", 1));
+        queue.offer(ROOM, body("b"), false);
 
-        queues.hold();
+        queue.hold();
 
         assertEquals("b left", outcome());
-        assertFalse(queues.isIdle());
-        assertFalse(queues.offer(ROOM, message("c", 1)));
+        assertFalse(queue.isIdle());
+        assertFalse(queue.offer(ROOM, body("c"), false));
         sent.answer().complete(new WebhookAnswer(200, new byte[0]));
         assertEquals("a 200", outcome());
     }
@@ -119,11 +130,11 @@ class PostQueuesTest {
     /** The next process sends in this order. */
     @Test
     void shouldRefuseNobodyBeforeAllThatWaitedIsGivenBack() throws Exception {
-        queues.offer(ROOM, message("under way", 1));
+        queue.offer(ROOM, body("under way"), false);
         next("under way");
-        queues.offer(ROOM, message("a", 1));
-        queues.offer(ROOM, message("b", 1));
-        Thread late = new Thread(() -> outcomes.add("c taken: " + queues.offer(ROOM, message("c", 1))));
+        queue.offer(ROOM, body("a"), false);
+        queue.offer(ROOM, body("b"), false);
+        Thread late = new Thread(() -> outcomes.add("c taken: " + queue.offer(ROOM, body("c"), false)));
         whenLeft = () -> {
             whenLeft = () -> {};
             late.start();
@@ -132,27 +143,18 @@ class PostQueuesTest {
             }
         };
 
-        queues.hold();
+        queue.hold();
 
         assertEquals(List.of("a left", "b left", "c taken: false"), List.of(outcome(), outcome(), outcome()));
     }
 
     @Test
     void shouldSurviveAMessageThatCannotBeSent() throws Exception {
-        queues.offer(ROOM, message("throw", 1));
-        queues.offer(ROOM, message("next", 1));
+        queue.offer(ROOM, body("throw"), false);
+        queue.offer(ROOM, body("next"), false);
 
         assertEquals("throw failed", outcome());
         next("next");
-    }
-
-    private CompletionStage<WebhookAnswer> post(PostQueues.Message message) {
-        if (name(message).equals("throw")) {
-            throw new IllegalArgumentException("a header that cannot be");
-        }
-        Posted request = new Posted(message, new CompletableFuture<>());
-        posted.add(request);
-        return request.answer();
     }
 
     /** A channel of the other worker. */
@@ -168,7 +170,7 @@ class PostQueuesTest {
 
     private Posted next(String name) throws InterruptedException {
         Posted request = posted.poll(60, TimeUnit.SECONDS);
-        assertEquals(name, name(request.message()));
+        assertEquals(name, name(request.body()));
         return request;
     }
 
@@ -176,15 +178,11 @@ class PostQueuesTest {
         return outcomes.poll(60, TimeUnit.SECONDS);
     }
 
-    private static PostQueues.Message message(String name, int bytes) {
-        return new PostQueues.Message(Map.of(), body(name), bytes, false);
-    }
-
     private static ObjectNode body(String name) {
         return JsonNodeFactory.instance.objectNode().put("name", name);
     }
 
-    private static String name(PostQueues.Message message) {
-        return message.body().path("name").asText();
+    private static String name(ObjectNode body) {
+        return body.path("name").asText();
     }
 }
