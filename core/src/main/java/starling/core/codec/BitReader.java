@@ -5,29 +5,48 @@ package starling.core.codec;
  * reads on, and asks once before it believes what it has read.
  */
 final class BitReader {
-    private final byte[] b;
-    private final int end;
     private final boolean escaped;
+    private byte[] b = {};
+    private int start;
+    private int end;
     private int next;
     private int zeroBytes;
     private int current;
     private int left;
     private boolean damaged;
 
-    private BitReader(byte[] b, int off, int len, boolean escaped) {
-        this.b = b;
-        this.next = off;
-        this.end = off + len;
+    /** An empty reader, for code that must not allocate and calls {@link #reset}. */
+    BitReader() {
+        this(false);
+    }
+
+    private BitReader(boolean escaped) {
         this.escaped = escaped;
     }
 
     static BitReader of(byte[] b, int off, int len) {
-        return new BitReader(b, off, len, false);
+        return new BitReader().reset(b, off, len);
     }
 
     /** Of a NAL unit, where a 3 behind two zeros is no content (H.264 7.4.1, H.265 7.4.2). */
     static BitReader ofNalUnit(byte[] b, int off, int len) {
-        return new BitReader(b, off, len, true);
+        return new BitReader(true).reset(b, off, len);
+    }
+
+    BitReader reset(byte[] bytes, int off, int len) {
+        b = bytes;
+        start = off;
+        end = off + len;
+        next = off;
+        zeroBytes = 0;
+        left = 0;
+        damaged = false;
+        return this;
+    }
+
+    /** The number of bits read, unless {@link #damaged}. */
+    int position() {
+        return 8 * (next - start) - left;
     }
 
     boolean damaged() {

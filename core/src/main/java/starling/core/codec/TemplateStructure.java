@@ -13,8 +13,7 @@ final class TemplateStructure {
     private static final int HAS_STRUCTURE = 0x80;
     private static final int HAS_ACTIVE_TARGETS = 0x40;
     private static final int HAS_OWN_INDICATIONS = 0x20;
-    /** The first bit behind the mandatory fields and the five flags. */
-    private static final int EXTENDED_BIT = 29;
+    private static final int FLAG_BITS = 5;
     /** Values of {@code next_layer_idc}. */
     private static final int NEXT_TEMPORAL = 1;
     private static final int NEXT_SPATIAL = 2;
@@ -29,6 +28,7 @@ final class TemplateStructure {
     private final long[] indications = new long[MAX_TEMPLATES];
     /** The decode target of each spatial and temporal layer; -1 if there is none. */
     private final byte[] targets = new byte[PacketLayer.COUNT * PacketLayer.COUNT];
+    private final BitReader in = new BitReader();
     private int templateCount;
     private int targetCount;
     private int firstId;
@@ -50,32 +50,27 @@ final class TemplateStructure {
     /** Replaces the structure by the one in a descriptor, see {@link #isIn}. */
     void read(byte[] b, int at, int length) {
         clear();
-        int end = 8 * length;
-        int bit = EXTENDED_BIT + 11;
-        if (bit > end) {
-            return;
-        }
-        firstId = bits(b, at, EXTENDED_BIT, 6);
-        targetCount = bits(b, at, EXTENDED_BIT + 6, 5) + 1;
+        in.reset(b, at + MANDATORY_BYTES, length - MANDATORY_BYTES).skip(FLAG_BITS);
+        firstId = in.bits(6);
+        targetCount = in.bits(5) + 1;
         int count = 0;
-        for (int s = 0, t = 0, next = 0; next != NO_MORE; count++, bit += 2) {
-            if (count == MAX_TEMPLATES || bit + 2 > end) {
+        for (int s = 0, t = 0, next = 0; next != NO_MORE; count++) {
+            if (count == MAX_TEMPLATES) {
                 return;
             }
             spatial[count] = (byte) s;
             temporal[count] = (byte) t;
-            next = bits(b, at, bit, 2);
+            next = in.bits(2);
             s += next == NEXT_SPATIAL ? 1 : 0;
             t = next == NEXT_SPATIAL ? 0 : next == NEXT_TEMPORAL ? t + 1 : t;
         }
-        if (bit + 2 * targetCount * count > end) {
-            return;
-        }
         for (int i = 0; i < count; i++) {
-            indications[i] = readIndications(b, at, bit + 2 * targetCount * i);
+            indications[i] = readIndications();
         }
-        templateCount = count;
-        findTargets();
+        if (!in.damaged()) {
+            templateCount = count;
+            findTargets();
+        }
     }
 
     /** A decode target has the highest layers of the templates that are part of it. */
@@ -103,8 +98,9 @@ final class TemplateStructure {
         long ofFrame = indications[template];
         int flags = length > MANDATORY_BYTES ? b[at + MANDATORY_BYTES] : 0;
         if ((flags & (HAS_STRUCTURE | HAS_OWN_INDICATIONS)) == HAS_OWN_INDICATIONS) {
-            int bit = EXTENDED_BIT + ((flags & HAS_ACTIVE_TARGETS) != 0 ? targetCount : 0);
-            ofFrame = bit + 2 * targetCount <= 8 * length ? readIndications(b, at, bit) : 0;
+            in.reset(b, at + MANDATORY_BYTES, length - MANDATORY_BYTES)
+                    .skip(FLAG_BITS + ((flags & HAS_ACTIVE_TARGETS) != 0 ? targetCount : 0));
+            ofFrame = readIndications();
         }
         int s = spatial[template];
         int t = temporal[template];
@@ -123,12 +119,12 @@ final class TemplateStructure {
         return highest;
     }
 
-    private long readIndications(byte[] b, int at, int bit) {
+    private long readIndications() {
         long all = 0;
         for (int target = 0; target < targetCount; target++) {
-            all |= (long) bits(b, at, bit + 2 * target, 2) << 2 * target;
+            all |= (long) in.bits(2) << 2 * target;
         }
-        return all;
+        return in.damaged() ? 0 : all;
     }
 
     private static int indication(long all, int target) {
@@ -137,14 +133,5 @@ final class TemplateStructure {
 
     private static int index(int s, int t) {
         return Math.min(s, PacketLayer.TOP) * PacketLayer.COUNT + Math.min(t, PacketLayer.TOP);
-    }
-
-    /** {@link BitReader} would be an allocation for each packet. */
-    private static int bits(byte[] b, int at, int from, int count) {
-        int value = 0;
-        for (int bit = from; bit < from + count; bit++) {
-            value = value << 1 | b[at + (bit >> 3)] >> 7 - (bit & 7) & 1;
-        }
-        return value;
     }
 }

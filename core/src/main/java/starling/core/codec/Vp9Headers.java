@@ -18,12 +18,11 @@ public final class Vp9Headers {
 
     /** The frame size in each reference slot: most headers name a slot instead of a size. */
     private final int[] slots = new int[8];
+    private final BitReader in = new BitReader();
     private byte[] bytes = {};
     private int offset;
     private int length;
-    /** In bits from {@link #offset}. */
-    private int position;
-    /** The position of {@code show_frame}; 0 if the frame is hidden already or only repeats another. */
+    /** The bit position of {@code show_frame}; 0 if the frame is hidden already or only repeats another. */
     private int showFrameAt;
     private boolean keyFrame;
     private boolean errorResilient;
@@ -34,10 +33,10 @@ public final class Vp9Headers {
         bytes = b;
         offset = off;
         length = len;
-        position = 0;
+        in.reset(b, off, len);
         showFrameAt = 0;
         keyFrame = false;
-        size = bits(2) == FRAME_MARKER ? readToSize() : 0;
+        size = in.bits(2) == FRAME_MARKER ? readToSize() : 0;
         return size;
     }
 
@@ -68,9 +67,10 @@ public final class Vp9Headers {
     /** Only a hidden frame has the field {@code intra_only}. All that follows it moves by one bit, up to the header's padding. */
     private int insertIntraOnly() {
         skipToEnd();
-        if (isOverrun()) {
+        if (in.damaged()) {
             return -1;
         }
+        int position = in.position();
         int growth = position % 8 == 0 ? 1 : 0;
         if (growth > 0) {
             int end = position / 8;
@@ -86,26 +86,25 @@ public final class Vp9Headers {
     }
 
     private int readToSize() {
-        int profile = bits(1) | bits(1) << 1;
-        position += profile == 3 ? 1 : 0;
-        if (flag()) { // show_existing_frame
-            return slots[bits(3)];
+        int profile = profile(in);
+        if (in.flag()) { // show_existing_frame
+            return slots[in.bits(3)];
         }
-        keyFrame = !flag();
-        boolean shown = flag();
-        showFrameAt = shown ? position - 1 : 0;
-        errorResilient = flag();
-        boolean intra = keyFrame || !shown && flag();
-        position += keyFrame || errorResilient ? 0 : 2;
-        if (intra && bits(24) != SYNC_CODE) {
+        keyFrame = !in.flag();
+        boolean shown = in.flag();
+        showFrameAt = shown ? in.position() - 1 : 0;
+        errorResilient = in.flag();
+        boolean intra = keyFrame || !shown && in.flag();
+        in.skip(keyFrame || errorResilient ? 0 : 2);
+        if (intra && in.bits(24) != SYNC_CODE) {
             return 0;
         }
         if (keyFrame || intra && profile > 0) {
-            skipColorConfig(profile);
+            skipColorConfig(in, profile);
         }
-        int refreshed = keyFrame ? 0xFF : bits(8);
-        int frameSize = intra ? explicitSize() : sizeWithReferences();
-        if (isOverrun()) {
+        int refreshed = keyFrame ? 0xFF : in.bits(8);
+        int frameSize = intra ? explicitSize(in) : sizeWithReferences();
+        if (in.damaged()) {
             return 0;
         }
         for (int slot = 0; slot < slots.length; slot++) {
@@ -114,60 +113,79 @@ public final class Vp9Headers {
         return frameSize;
     }
 
-    private void skipColorConfig(int profile) {
-        position += profile >= 2 ? 1 : 0;
-        boolean rgb = bits(3) == RGB;
-        position += rgb ? 0 : 1;
+    /** Like {@link #read}, but only for a key frame, which needs no state. */
+    static int keyFrameSize(BitReader in) {
+        int marker = in.bits(2);
+        int profile = profile(in);
+        // show_existing_frame and frame_type are 0; show_frame and error_resilient_mode follow.
+        if (marker != FRAME_MARKER || in.bits(4) >> 2 != 0 || in.bits(24) != SYNC_CODE) {
+            return 0;
+        }
+        skipColorConfig(in, profile);
+        int frameSize = explicitSize(in);
+        return in.damaged() ? 0 : frameSize;
+    }
+
+    private static int profile(BitReader in) {
+        int profile = in.bits(1) | in.bits(1) << 1;
+        in.skip(profile == 3 ? 1 : 0);
+        return profile;
+    }
+
+    private static void skipColorConfig(BitReader in, int profile) {
+        in.skip(profile >= 2 ? 1 : 0);
+        boolean rgb = in.bits(3) == RGB;
+        in.skip(rgb ? 0 : 1);
         if ((profile & 1) != 0) {
-            position += rgb ? 1 : 3;
+            in.skip(rgb ? 1 : 3);
         }
     }
 
-    private int explicitSize() {
-        return PictureSize.of(bits(16) + 1, bits(16) + 1);
+    private static int explicitSize(BitReader in) {
+        return PictureSize.of(in.bits(16) + 1, in.bits(16) + 1);
     }
 
     private int sizeWithReferences() {
-        int references = bits(4 * REFERENCES); // each has a slot of three bits, and a sign
+        int references = in.bits(4 * REFERENCES); // each has a slot of three bits, and a sign
         for (int i = REFERENCES - 1; i >= 0; i--) {
-            if (flag()) {
+            if (in.flag()) {
                 return slots[references >> 4 * i + 1 & 7];
             }
         }
-        return explicitSize();
+        return explicitSize(in);
     }
 
     /** From behind the size of an inter frame. */
     private void skipToEnd() {
         skipOptional(1, 32); // render_size
-        position++; // allow_high_precision_mv
-        skipUnless(2); // interpolation_filter
-        position += (errorResilient ? 0 : 2) + 2 + 9; // frame contexts, loop filter level and sharpness
-        boolean deltasEnabled = flag();
-        if (deltasEnabled && flag()) {
+        in.skip(1); // allow_high_precision_mv
+        in.skip(in.flag() ? 0 : 2); // interpolation_filter
+        in.skip((errorResilient ? 0 : 2) + 2 + 9); // frame contexts, loop filter level and sharpness
+        boolean deltasEnabled = in.flag();
+        if (deltasEnabled && in.flag()) {
             skipOptional(6, 7); // loop filter deltas
         }
-        position += 8; // base_q_idx
+        in.skip(8); // base_q_idx
         skipOptional(3, 5);
-        if (flag()) {
+        if (in.flag()) {
             skipSegmentation();
         }
         skipTileInfo();
-        position += 16; // header_size_in_bytes
+        in.skip(16); // header_size_in_bytes
     }
 
     private void skipSegmentation() {
-        if (flag()) { // update_map
+        if (in.flag()) { // update_map
             skipOptional(7, 8);
-            skipOptional(flag() ? 3 : 0, 8);
+            skipOptional(in.flag() ? 3 : 0, 8);
         }
-        if (flag()) { // update_data
-            position++;
+        if (in.flag()) { // update_data
+            in.skip(1);
             for (int i = 0; i < SEGMENTS; i++) {
                 skipOptional(1, 9);
                 skipOptional(1, 7);
                 skipOptional(1, 2);
-                position++;
+                in.skip(1);
             }
         }
     }
@@ -179,7 +197,7 @@ public final class Vp9Headers {
         while (64 << log2Columns < superblocks) {
             log2Columns++;
         }
-        while (superblocks >> log2Columns + 1 >= 4 && flag()) {
+        while (superblocks >> log2Columns + 1 >= 4 && in.flag()) {
             log2Columns++;
         }
         skipOptional(1, 1);
@@ -188,33 +206,8 @@ public final class Vp9Headers {
     /** Skips fields that each follow a flag that says whether they are there. */
     private void skipOptional(int fields, int bitsEach) {
         for (int i = 0; i < fields; i++) {
-            if (flag()) {
-                position += bitsEach;
-            }
+            in.skip(in.flag() ? bitsEach : 0);
         }
-    }
-
-    private void skipUnless(int count) {
-        if (!flag()) {
-            position += count;
-        }
-    }
-
-    private boolean isOverrun() {
-        return position > 8 * length;
-    }
-
-    private boolean flag() {
-        return bits(1) != 0;
-    }
-
-    /** Behind the end there are zeros. */
-    private int bits(int count) {
-        int value = 0;
-        for (int i = 0; i < count; i++, position++) {
-            value = value << 1 | (position < 8 * length ? bit(position) : 0);
-        }
-        return value;
     }
 
     private int bit(int at) {
