@@ -12,7 +12,6 @@ import java.util.concurrent.CompletionStage;
 import starling.cluster.NodeControl;
 import starling.cluster.NodeStatistics;
 import starling.cluster.drain.NodeDrain;
-import starling.cluster.journal.VanishedSessions;
 import starling.cluster.membership.LocalNode;
 import starling.cluster.membership.SharedSettings;
 import starling.cluster.node.NodeMode;
@@ -201,11 +200,6 @@ public final class FakeControl implements NodeControl {
                                         120_000_000, new VideoShedding.Shed(3, 4))))),
                 new AuthPort.Counts(20, 5, 3), new RecordingCounts(1 << 20, 12, 34, 2, 1),
                 new StreamingCounts(6, 1, 900, 40, 18, 2));
-    }
-
-    @Override
-    public VanishedSessions vanishedSessions() {
-        return new VanishedSessions();
     }
 
     @Override

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import starling.cluster.drain.NodeDrain;
-import starling.cluster.journal.VanishedSessions;
 import starling.cluster.overview.NodeOverview;
 import starling.cluster.overview.ThisNode;
 import starling.core.id.ChannelId;
@@ -25,7 +24,7 @@ import starling.media.port.RtpForwardingPort;
 import starling.media.streaming.AudioStreamingPort;
 
 /** The operator's hand on this node. */
-record LocalControl(ThisNode node, Supplier<NodeStatistics> count, VanishedSessions vanishedSessions,
+record LocalControl(ThisNode node, Supplier<NodeStatistics> count,
         Supplier<CompletionStage<List<NodeOverview>>> look, boolean notifyMetadataExt,
         RtpForwardingPort forwarding) implements NodeControl {
 

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import starling.cluster.drain.NodeDrain;
-import starling.cluster.journal.VanishedSessions;
 import starling.cluster.overview.NodeOverview;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
@@ -98,9 +97,6 @@ public interface NodeControl {
 
     /** Everything that is counted, of this moment. */
     NodeStatistics statistics();
-
-    /** Tells of sessions that ended without having been closed. */
-    VanishedSessions vanishedSessions();
 
     /** What the nodes of the cluster tell about themselves, by name; those that do not answer within a second are left out. */
     CompletionStage<List<NodeOverview>> overview();

@@ -197,7 +197,7 @@ final class RunningNode implements StarlingNode {
             LocalControl control = new LocalControl(node,
                     () -> new NodeStatistics(local.version(), limit.count(), counters.counts(), media.totals(),
                             listeners.auth().counts(), recorder.counts(), listeners.streams().counts()),
-                    journal.vanished(), supervisor::overview, settings.signaling().notifyMetadataExt(), forwardings);
+                    supervisor::overview, settings.signaling().notifyMetadataExt(), forwardings);
             return new RunningNode(system, supervisor, backbone, node, relay, control, rpc, journal, recorder,
                     forwardings, settings.recording());
         } catch (RuntimeException e) {

@@ -2,8 +2,6 @@ package starling.api.websocket;
 
 /** Close codes of RFC 6455 section 7.4 that this end uses by itself; signaling brings its own (4490). */
 final class CloseCode {
-    static final int NORMAL = 1000;
-    static final int GOING_AWAY = 1001;
     static final int PROTOCOL_ERROR = 1002;
     /** Never on the wire: the client's Close frame had no code. */
     static final int NONE = 1005;

@@ -22,10 +22,6 @@ public record MemberNode(NodeName name, NodeRef ref, Address address, boolean se
         requireNonNull(facts, "facts");
     }
 
-    MemberNode withReachable(boolean nowReachable) {
-        return new MemberNode(name, ref, address, serving, nowReachable, facts);
-    }
-
     MemberNode withFacts(NodeFacts newFacts) {
         return new MemberNode(name, ref, address, serving, reachable, Optional.of(newFacts));
     }

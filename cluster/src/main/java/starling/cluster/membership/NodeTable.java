@@ -46,15 +46,6 @@ public final class NodeTable {
         return new NodeTable(copy);
     }
 
-    NodeTable without(NodeRef ref) {
-        if (byRef(ref).isEmpty()) {
-            return this;
-        }
-        TreeMap<String, MemberNode> copy = new TreeMap<>(nodes);
-        copy.remove(ref.name());
-        return new NodeTable(copy);
-    }
-
     /** For tests and first snapshots. */
     public static NodeTable of(Map<String, MemberNode> nodes) {
         return new NodeTable(new TreeMap<>(nodes));

@@ -139,11 +139,6 @@ public final class TrackShare {
         return kbps(given);
     }
 
-    /** What the line carries of it, kbit/s; 0 = enough. */
-    public int limitKbps() {
-        return limitKbps;
-    }
-
     /**
      * What the sender is asked to stay within: less while layers are dropped, so that all of them fit again although encoders overshoot.
      */

@@ -72,7 +72,7 @@ final class Av1Depacketizer extends Depacketizer {
 
     @Override
     boolean end() {
-        if (parametersLength == 0) {
+        if (!hasParameters) {
             keyFrameSize = 0;
         }
         return open < 0;
@@ -109,10 +109,7 @@ final class Av1Depacketizer extends Depacketizer {
         if (!sized) {
             addSize(obu, headerSize, length - headerSize);
         }
-        if (type == SEQUENCE_HEADER) {
-            parametersAt = obu;
-            parametersLength = out.length() - obu;
-        }
+        hasParameters |= type == SEQUENCE_HEADER;
         return true;
     }
 

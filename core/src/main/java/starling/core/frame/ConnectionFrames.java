@@ -10,8 +10,8 @@ import starling.core.rtp.RtpHeader;
 
 /**
  * Makes of the packets of one connection, sound and picture, whole frames in the order of their times, as a recording needs them. Packets
- * may come in any order, with retransmissions up to a second late. After each packet and report, and when {@link #nextDeadlineNanos} has
- * passed, {@link #poll} until there is nothing, then {@link #pollKeyFrameRequest}. Not thread safe; allocates nothing per packet.
+ * may come in any order, with retransmissions up to a second late. After each packet and report, and regularly in between,
+ * {@link #poll} until there is nothing, then {@link #pollKeyFrameRequest}. Not thread safe; allocates nothing per packet.
  *
  * <p>A frame waits until its time is known and nothing older can come from the other track: for moments as a rule, for five seconds
  * until there are sender reports, and for two while the other track is silent.
@@ -139,24 +139,6 @@ public final class ConnectionFrames {
     public boolean pollKeyFrameRequest(long nowNanos) {
         TrackFrames track = byKind[MediaKind.VIDEO.ordinal()];
         return track != null && track.video.pollKeyFrameRequest(nowNanos);
-    }
-
-    /** When there may be something to {@link #poll} or to ask for though nothing came; {@link Long#MAX_VALUE} = never. */
-    public long nextDeadlineNanos() {
-        long deadline = Long.MAX_VALUE;
-        boolean placing = false;
-        for (TrackFrames track : tracks) {
-            deadline = Math.min(deadline, track.nextDeadlineNanos());
-            placing |= track.isPlacing();
-        }
-        TrackFrames next = next();
-        boolean isAlone = next != null && !placing;
-        return isAlone ? Math.min(deadline, next.first().arrivalNanos + MAX_WAIT_NANOS) : deadline;
-    }
-
-    /** Packets of the track that never came. */
-    public long lostPackets(MediaKind kind) {
-        return byKind[kind.ordinal()].lostPackets();
     }
 
     /** Pictures that came, but not whole, or without one that they need. */

@@ -9,9 +9,8 @@ abstract class Depacketizer {
     final FrameBytes out;
     /** {@code width << 16 | height} if a decoder can begin with the frame, else 0. */
     int keyFrameSize;
-    /** Where the frame has the decoder's parameters, if any. */
-    int parametersAt;
-    int parametersLength;
+    /** Whether the frame has the decoder's parameters so far. */
+    boolean hasParameters;
 
     Depacketizer(Codec codec, FrameBytes out) {
         this.codec = codec;
@@ -20,8 +19,7 @@ abstract class Depacketizer {
 
     void begin() {
         keyFrameSize = 0;
-        parametersAt = 0;
-        parametersLength = 0;
+        hasParameters = false;
     }
 
     /**

@@ -13,9 +13,6 @@ public final class Frame {
     int length;
     /** {@code width << 16 | height} of a key frame. */
     int size;
-    /** Counted from {@link #offset}. */
-    int parametersAt;
-    int parametersLength;
     /** When the first of it came to the server. */
     long arrivalNanos;
     /** Its RTP time, see {@link TrackClock#media}. */
@@ -69,15 +66,5 @@ public final class Frame {
     /** In pixels; 0 if it is no key frame. */
     public int height() {
         return size & 0xFFFF;
-    }
-
-    /** Where in {@link #bytes} the key frame has what a decoder is set up with: AV1's sequence header, the parameter sets of H.264 and H.265. */
-    public int parametersOffset() {
-        return offset + parametersAt;
-    }
-
-    /** 0 if it has none. */
-    public int parametersLength() {
-        return parametersLength;
     }
 }

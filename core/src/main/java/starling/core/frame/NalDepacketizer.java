@@ -150,10 +150,10 @@ abstract class NalDepacketizer extends Depacketizer {
         }
         boolean key = isKeySlice(type);
         boolean written = parameterSet(type) < 0 && !isSuperfluous(type);
-        if (written && (parameters.areDue() || key && parametersLength == 0)) {
-            parametersAt = out.length();
+        if (written && (parameters.areDue() || key && !hasParameters)) {
+            int before = out.length();
             parameters.write(out);
-            parametersLength = out.length() - parametersAt;
+            hasParameters = out.length() > before;
         }
         keyFrame |= key;
         unit = out.length();

@@ -51,7 +51,6 @@ final class PacketOrder {
     private long next;
     /** Behind the highest of those who waited. */
     private long end;
-    private long lost;
 
     PacketOrder(Output output) {
         this.output = output;
@@ -85,11 +84,6 @@ final class PacketOrder {
         }
     }
 
-    /** When {@link #onTimer} has something to do. */
-    long nextDeadlineNanos() {
-        return count == 0 ? Long.MAX_VALUE : missingSince[place(next)] + MAX_WAIT_NANOS;
-    }
-
     /** Nobody waits any longer; the next packet, whatever its number, is in order. */
     void restart() {
         flush();
@@ -113,11 +107,6 @@ final class PacketOrder {
         }
     }
 
-    /** Packets that never came. */
-    long lost() {
-        return lost;
-    }
-
     private void begin(long seq) {
         started = true;
         next = seq;
@@ -134,14 +123,12 @@ final class PacketOrder {
 
     /** Goes on with the first of those who wait, or with {@code seq} if nobody does. */
     private void giveUp(long seq) {
-        long from = next;
         if (count == 0) {
             next = seq;
         }
         while (count > 0 && waiting[place(next)] == null) {
             next++;
         }
-        lost += next - from;
         output.onLoss();
         passWaiting();
     }

@@ -68,7 +68,7 @@ final class TrackClock {
     }
 
     /** So long a frame may wait at present. */
-    long waitNanos() {
+    private long waitNanos() {
         return placed ? MAX_WAIT_NANOS : FIRST_WAIT_NANOS;
     }
 

@@ -111,16 +111,4 @@ final class TrackFrames {
         frame.presentationNanos = bFrames == null ? frame.timeNanos : bFrames.presentationNanos(frame);
         return frame;
     }
-
-    /** When {@link #onTimer} has something to do, or a key frame is to be asked for. */
-    long nextDeadlineNanos() {
-        long packets = order.nextDeadlineNanos();
-        long frame = isPlacing() ? arrivalNanos() + clock.waitNanos() : Long.MAX_VALUE;
-        long request = video == null ? Long.MAX_VALUE : video.nextDeadlineNanos();
-        return Math.min(request, Math.min(packets, frame));
-    }
-
-    long lostPackets() {
-        return order.lost();
-    }
 }

@@ -102,10 +102,6 @@ final class VideoAssembler implements PacketOrder.Output {
         return gate.poll(nowNanos);
     }
 
-    long nextDeadlineNanos() {
-        return gate.nextDeadlineNanos();
-    }
-
     /** Frames that came, but not whole, or not decodable without a lost one. */
     long dropped() {
         return dropped;
@@ -139,8 +135,6 @@ final class VideoAssembler implements PacketOrder.Output {
         }
         Frame frame = queue.add();
         frame.size = payloads.keyFrameSize;
-        frame.parametersAt = payloads.parametersAt;
-        frame.parametersLength = payloads.parametersLength;
         clock.onFrame(frame, timestamp, arrivalNanos);
     }
 }

@@ -298,7 +298,6 @@ public abstract sealed class IceAgent permits ServerIceAgent, ClientIceAgent {
         if (!codec.reader.has(sameRole)) {
             return false;
         }
-        counters.roleConflicts++;
         if (role.prevails(codec.reader.number64(sameRole, 0))) {
             codec.writeRoleConflict();
             send(path);
@@ -350,10 +349,8 @@ public abstract sealed class IceAgent permits ServerIceAgent, ClientIceAgent {
         boolean sameRole = check.controlling == role.isControlling();
         check.end();
         if (codec.reader.errorCode() != 487) {
-            counters.errorResponses++;
             return;
         }
-        counters.roleConflicts++;
         if (sameRole) {
             changeRole(nowNanos);
         }
@@ -399,7 +396,6 @@ public abstract sealed class IceAgent permits ServerIceAgent, ClientIceAgent {
     }
 
     private void drop(IcePair pair) {
-        counters.droppedPaths++;
         remove(pair);
         out.dropped(pair.path);
     }

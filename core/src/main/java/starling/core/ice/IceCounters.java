@@ -20,10 +20,6 @@ public final class IceCounters {
     public long notAuthentic;
     /** Responses to nothing outstanding, late ones included. */
     public long unknownTransactions;
-    public long errorResponses;
-    public long roleConflicts;
     /** Times another path was selected, the first not counted. */
     public long pathChanges;
-    /** Paths given up to make room or because nothing came from them. */
-    public long droppedPaths;
 }

@@ -11,8 +11,6 @@ import starling.core.buffer.BigEndian;
  * made up.
  */
 public final class UdpHeaders {
-    /** The longest, those over IPv6. */
-    public static final int MAX_SIZE = 48;
 
     private static final int UDP_SIZE = 8;
     private static final int IPV4_SIZE = 20;

@@ -1,6 +1,5 @@
 package starling.core.rtcp;
 
-import java.nio.charset.StandardCharsets;
 import starling.core.buffer.BigEndian;
 
 /**
@@ -15,7 +14,6 @@ public final class RtcpReader {
     private static final int REMB_SIZE = 20;
     private static final int TRANSPORT_CC_SIZE = 20;
     private static final int FIR_ENTRY_SIZE = 8;
-    private static final int CNAME_ITEM = 1;
 
     private byte[] b = new byte[0];
     private int end;
@@ -168,11 +166,6 @@ public final class RtcpReader {
         return BigEndian.u32(b, at + FEEDBACK_SIZE + FIR_ENTRY_SIZE * index);
     }
 
-    /** FIR: command number; a repeat of the same one asks for nothing new. */
-    public int firNumber(int index) {
-        return b[at + FEEDBACK_SIZE + FIR_ENTRY_SIZE * index + 4] & 0xFF;
-    }
-
     /** REMB: bits per second; {@link Long#MAX_VALUE} if it is larger than that. */
     public long rembBitrateBps() {
         long word = BigEndian.u24(b, at + 17);
@@ -189,37 +182,6 @@ public final class RtcpReader {
 
     public long rembSsrc(int index) {
         return BigEndian.u32(b, at + REMB_SIZE + 4 * index);
-    }
-
-    /** BYE: number of sources that leave. */
-    public int byeCount() {
-        return format();
-    }
-
-    public long byeSsrc(int index) {
-        return BigEndian.u32(b, at + 4 + 4 * index);
-    }
-
-    /** SDES: the CNAME of a source in this packet, or null. Allocates: not for the hot path. */
-    public String cname(long ssrc) {
-        int position = at + RtcpHeader.SIZE;
-        int stop = at + size;
-        for (int chunk = 0; chunk < format() && position + 4 <= stop; chunk++) {
-            boolean wanted = BigEndian.u32(b, position) == ssrc;
-            position += 4;
-            while (position + 2 <= stop && b[position] != 0) {
-                int length = b[position + 1] & 0xFF;
-                if (position + 2 + length > stop) {
-                    return null;
-                }
-                if (wanted && b[position] == CNAME_ITEM) {
-                    return new String(b, position + 2, length, StandardCharsets.UTF_8);
-                }
-                position += 2 + length;
-            }
-            position = at + (position - at) / 4 * 4 + 4;
-        }
-        return null;
     }
 
     private RtcpKind classify() {

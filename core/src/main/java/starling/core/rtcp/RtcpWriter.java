@@ -74,15 +74,6 @@ public final class RtcpWriter {
         return PLI_SIZE;
     }
 
-    /** Writes a full intra request; {@code number} grows with each new request (RFC 5104 4.3.1.1). */
-    public static int fir(byte[] b, int off, long senderSsrc, long mediaSsrc, int number) {
-        int size = FEEDBACK_SIZE + 8;
-        feedback(b, off, RtcpHeader.FIR_FORMAT, RtcpHeader.PAYLOAD_FEEDBACK, size, senderSsrc, 0);
-        BigEndian.put32(b, off + 12, mediaSsrc);
-        BigEndian.put32(b, off + 16, (long) (number & 0xFF) << 24);
-        return size;
-    }
-
     /** Writes a receiver estimated maximum bitrate for one SSRC; rounded down to 18 significant bits. */
     public static int remb(byte[] b, int off, long senderSsrc, long mediaSsrc, long bitrateBps) {
         int size = FEEDBACK_SIZE + 12;

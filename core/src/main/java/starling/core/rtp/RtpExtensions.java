@@ -149,16 +149,6 @@ public final class RtpExtensions {
         }
     }
 
-    /** Overwrites the data of an element of exactly {@code size} bytes (1..4); false if there is none such. */
-    public static boolean overwrite(byte[] b, int off, int id, long value, int size) {
-        int found = find(b, off, id);
-        if (found < 0 || length(found) != size) {
-            return false;
-        }
-        putUnsigned(b, position(found), value, size);
-        return true;
-    }
-
     /** The data of an element as an unsigned integer, or -1 if there is none or it is empty or over 4 bytes. */
     public static long unsigned(byte[] b, int off, int id) {
         int found = find(b, off, id);

@@ -22,10 +22,6 @@ public final class SrtpSendContext {
         this.ssrc = ssrc;
     }
 
-    public int ssrc() {
-        return ssrc;
-    }
-
     ReplayWindow sent() {
         return sent;
     }

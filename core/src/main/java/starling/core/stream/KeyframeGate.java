@@ -17,12 +17,9 @@ public final class KeyframeGate {
     private boolean sentBefore;
     private long sentAt;
     private long intervalNanos = MIN_INTERVAL_NANOS;
-    private long requests;
-    private long sent;
 
     /** Somebody needs a key frame. True: {@link #poll} says yes now. */
     public boolean request(long nowNanos) {
-        requests++;
         if (!waiting) {
             waiting = true;
             waitingSince = nowNanos;
@@ -48,7 +45,6 @@ public final class KeyframeGate {
         unanswered = true;
         sentBefore = true;
         sentAt = nowNanos;
-        sent++;
         return true;
     }
 
@@ -68,16 +64,6 @@ public final class KeyframeGate {
             return Long.MAX_VALUE;
         }
         return sentBefore ? Math.max(waitingSince, sentAt + intervalNanos) : waitingSince;
-    }
-
-    /** Wishes heard. */
-    public long requests() {
-        return requests;
-    }
-
-    /** PLIs sent. */
-    public long sent() {
-        return sent;
     }
 
     private boolean due(long nowNanos) {

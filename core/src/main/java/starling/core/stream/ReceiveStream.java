@@ -57,7 +57,6 @@ public final class ReceiveStream {
     private int leastFraction;
     private boolean senderReported;
     private long senderReportNtp;
-    private long senderReportRtp;
     private long senderReportAt;
 
     /** @param ssrc of the media, from the answer or learned from the first packet */
@@ -93,10 +92,6 @@ public final class ReceiveStream {
         return track;
     }
 
-    public long ssrc() {
-        return ssrc;
-    }
-
     /**
      * A decrypted packet of the media SSRC. Learns its number, and whether it begins a key frame.
      *
@@ -106,7 +101,6 @@ public final class ReceiveStream {
         byte[] b = p.bytes;
         int off = p.offset;
         if (!RtpHeader.isValid(b, off, p.length)) {
-            counters.malformed++;
             return MALFORMED;
         }
         long highest = window.highest();
@@ -136,13 +130,9 @@ public final class ReceiveStream {
      */
     public long onRtx(PacketBuffer p, long nowNanos) {
         if (!RtpHeader.isValid(p.bytes, p.offset, p.length)) {
-            counters.malformed++;
             return MALFORMED;
         }
-        counters.rtxPackets++;
-        counters.rtxBytes += p.length;
         if (!Rtx.unwrap(p, track.media().payloadType(), ssrc)) {
-            counters.paddingPackets++;
             return PADDING_ONLY;
         }
         if (!unwrapper.started()) {
@@ -181,11 +171,9 @@ public final class ReceiveStream {
     private long accept(PacketBuffer p, long seq, long highest, boolean retransmitted, long nowNanos) {
         int state = window.add(seq);
         if (state == SequenceWindow.TOO_OLD) {
-            counters.tooOld++;
             return TOO_OLD;
         }
         if (state == SequenceWindow.DUPLICATE) {
-            counters.duplicates++;
             return DUPLICATE;
         }
         if (seq > highest) {
@@ -195,14 +183,10 @@ public final class ReceiveStream {
         } else {
             nacks.onArrival(seq, retransmitted, nowNanos);
         }
-        if (retransmitted) {
-            counters.recovered++;
-        }
         p.sequence = seq;
         p.keyFrame = false;
         int payload = RtpHeader.payloadLength(p.bytes, p.offset, p.length);
         if (payload <= 0 || RtpHeader.payloadType(p.bytes, p.offset) != track.media().payloadType()) {
-            counters.paddingPackets++;
             p.length = 0;
             return seq;
         }
@@ -227,35 +211,11 @@ public final class ReceiveStream {
      * A sender report about the media SSRC.
      *
      * @param ntp NTP time of the report
-     * @param rtp the same moment on the RTP clock
      */
-    public void onSenderReport(long ntp, long rtp, long nowNanos) {
+    public void onSenderReport(long ntp, long nowNanos) {
         senderReported = true;
         senderReportNtp = ntp;
-        senderReportRtp = rtp;
         senderReportAt = nowNanos;
-    }
-
-    /** Whether a sender report came; its values are for {@link SendStream#onSourceReport}. */
-    public boolean hasSenderReport() {
-        return senderReported;
-    }
-
-    public long senderReportNtp() {
-        return senderReportNtp;
-    }
-
-    public long senderReportRtp() {
-        return senderReportRtp;
-    }
-
-    public long senderReportArrivalNanos() {
-        return senderReportAt;
-    }
-
-    /** Whether there is anything to report: a packet was received. */
-    public boolean hasReport() {
-        return firstSeq >= 0;
     }
 
     /** Reports claim at least this loss from now on, which makes an Opus encoder add in-band FEC. */
@@ -283,11 +243,7 @@ public final class ReceiveStream {
 
     /** Writes one NACK for what is due, or nothing (0). Call again while {@link #nextNackDeadlineNanos} has passed. */
     public int pollNacks(byte[] b, int off, long senderSsrc, long nowNanos) {
-        int size = nacks.poll(b, off, MAX_NACK_SIZE, senderSsrc, ssrc, nowNanos);
-        if (size > 0) {
-            counters.nackPackets++;
-        }
-        return size;
+        return nacks.poll(b, off, MAX_NACK_SIZE, senderSsrc, ssrc, nowNanos);
     }
 
     /** When {@link #pollNacks} has something to do; {@link Long#MAX_VALUE} = nothing is missing. */
@@ -310,19 +266,9 @@ public final class ReceiveStream {
         return firstSeq < 0 ? 0 : highestReceived - firstSeq + 1 - counters.packets;
     }
 
-    /** Interarrival jitter in units of the RTP clock. */
-    public long jitter() {
-        return jitter.value();
-    }
-
     /** Packets asked for by NACK, repeats included. */
     public long packetsAskedFor() {
         return nacks.asked();
-    }
-
-    /** Packets neither received nor recovered in time. */
-    public long packetsGivenUp() {
-        return nacks.givenUp();
     }
 
     public ReceiveCounters counters() {

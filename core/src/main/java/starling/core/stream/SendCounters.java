@@ -6,11 +6,6 @@ import starling.core.rtcp.ReportBlock;
 public final class SendCounters {
     long packets;
     long octets;
-    long retransmittedPackets;
-    long retransmittedOctets;
-    long nackedPackets;
-    long nacksUnknown;
-    long nacksSuppressed;
     /** At the last receiver report: the numbers used, and how many of them were never sent. */
     long reportedNumbers;
     long neverSent;
@@ -23,7 +18,6 @@ public final class SendCounters {
     private boolean resumed;
     int fractionLost;
     private int remoteLost;
-    long remoteJitter;
 
     SendCounters() {}
 
@@ -40,7 +34,6 @@ public final class SendCounters {
         resumed = false;
         reportedNumbers = numbers;
         neverSent = unsent;
-        remoteJitter = ReportBlock.jitter(b, blockOff);
     }
 
     /** Packets sent, retransmissions not included. */
@@ -51,30 +44,6 @@ public final class SendCounters {
     /** Payload bytes sent, without headers, padding and retransmissions (RFC 3550 6.4.1). */
     public long octets() {
         return octets;
-    }
-
-    public long retransmittedPackets() {
-        return retransmittedPackets;
-    }
-
-    /** Bytes of retransmissions with RTP header. */
-    public long retransmittedOctets() {
-        return retransmittedOctets;
-    }
-
-    /** Packets the receiver asked for, repeats included. */
-    public long nackedPackets() {
-        return nackedPackets;
-    }
-
-    /** Of these: never sent, or too long ago. */
-    public long nacksUnknown() {
-        return nacksUnknown;
-    }
-
-    /** Of these: answered less than a round trip before, or over the limit of retransmissions. */
-    public long nacksSuppressed() {
-        return nacksSuppressed;
     }
 
     /** 0..255 of 256, from the last receiver report: on the way from here to the receiver alone, as {@link #remoteLost}. */
@@ -108,10 +77,5 @@ public final class SendCounters {
         long grown = Math.max(0, remoteLost() - takenLosses);
         takenLosses += grown;
         return grown;
-    }
-
-    /** Interarrival jitter in units of the RTP clock, from the last receiver report. */
-    public long remoteJitter() {
-        return remoteJitter;
     }
 }

@@ -285,21 +285,15 @@ public final class SendStream {
      * One sequence number of a NACK.
      *
      * @return the source's number of the packet to send again; -1 if it is unknown, was sent again less than a round trip
-     *         ago, or the receiver asked for more than it was sent at all (counted)
+     *         ago, or the receiver asked for more than it was sent at all
      */
     public long onNack(int outgoingSeq, long nowNanos) {
-        counters.nackedPackets++;
         long seq = sequence.source(outgoingSeq & 0xFFFF);
         if (seq < 0) {
-            counters.nacksUnknown++;
             return -1;
         }
         firstRequest = !limit.remembers(outgoingSeq & 0xFFFF);
-        if (!limit.admit(outgoingSeq & 0xFFFF, reports.roundTripNanos(), nowNanos)) {
-            counters.nacksSuppressed++;
-            return -1;
-        }
-        return seq;
+        return limit.admit(outgoingSeq & 0xFFFF, reports.roundTripNanos(), nowNanos) ? seq : -1;
     }
 
     /**
@@ -315,11 +309,8 @@ public final class SendStream {
         int at = outOff + Rtx.OSN_SIZE;
         int length = copy(stored, edits, outgoing, out, at);
         rtxSequence = rtxSequence + 1 & 0xFFFF;
-        int written = Rtx.wrap(out, at, length, out, outOff, track.rtx().payloadType(), track.rtx().ssrc(),
+        return Rtx.wrap(out, at, length, out, outOff, track.rtx().payloadType(), track.rtx().ssrc(),
                 rtxSequence);
-        counters.retransmittedPackets++;
-        counters.retransmittedOctets += written;
-        return written;
     }
 
     /**
@@ -333,8 +324,6 @@ public final class SendStream {
             return 0;
         }
         int length = copy(stored, edits, outgoing, out, outOff);
-        counters.retransmittedPackets++;
-        counters.retransmittedOctets += length;
         counters.repaired += firstRequest && !video ? 1 : 0;
         return length;
     }

@@ -37,7 +37,6 @@ public final class TransportCcRecorder {
     private long highest;
     private int feedbackCount;
     private long deadlineNanos = Long.MAX_VALUE;
-    private long forgotten;
 
     /** A packet with that transport-wide sequence number arrived. */
     public void onPacket(int seq16, long arrivalNanos) {
@@ -52,7 +51,6 @@ public final class TransportCcRecorder {
         if (seq > highest) {
             advance(seq);
         } else if (seq <= highest - CAPACITY || arrivals[slot(seq)] != NOT_RECEIVED || !isOpen(seq)) {
-            forgotten++;
             return;
         }
         arrivals[slot(seq)] = arrivalNanos;
@@ -90,11 +88,6 @@ public final class TransportCcRecorder {
         return deadlineNanos;
     }
 
-    /** Packets that were not reported: repeated numbers, or too many or too old ones. */
-    public long forgotten() {
-        return forgotten;
-    }
-
     /** Whether a number below the highest can still be reported; one below {@code next} goes to the late ones. */
     private boolean isOpen(long seq) {
         if (seq >= next) {
@@ -118,7 +111,6 @@ public final class TransportCcRecorder {
         }
         highest = seq;
         if (seq - next >= CAPACITY) {
-            forgotten += seq - CAPACITY + 1 - next;
             next = seq - CAPACITY + 1;
         }
         dropForgottenLate();
@@ -131,7 +123,6 @@ public final class TransportCcRecorder {
             gone++;
         }
         if (gone > 0) {
-            forgotten += gone;
             removeLate(gone);
         }
     }

@@ -50,11 +50,6 @@ public final class StunHeader {
         return (type(b, off) & CLASS_MASK) == 0;
     }
 
-    /** Whether it is a success or an error response. */
-    public static boolean isResponse(byte[] b, int off) {
-        return (b[off] & 1) != 0;
-    }
-
     /**
      * The part of a Binding request's USERNAME before the colon: the receiver's ufrag (RFC 8445 section 7.2.2).
      *

@@ -12,17 +12,15 @@ final class TurnAccess {
     private final TurnNonces nonces;
     private final TurnReplies replies;
     private final TurnServerCore.Listener listener;
-    private final TurnAllocations allocations;
     private final TurnUsers users;
 
     /** @param reader has the present request */
     TurnAccess(StunReader reader, TurnNonces nonces, TurnReplies replies, TurnServerCore.Listener listener,
-            TurnAllocations allocations, TurnUsers users) {
+            TurnUsers users) {
         this.reader = reader;
         this.nonces = nonces;
         this.replies = replies;
         this.listener = listener;
-        this.allocations = allocations;
         this.users = users;
     }
 
@@ -41,7 +39,6 @@ final class TurnAccess {
         }
         TurnUser user = users.get(username);
         if (user == null || !replies.isRealmOfRequest() || !reader.isAuthentic(user.key)) {
-            users.others().notAuthentic++;
             return refuseStranger(lane, 401, nowNanos);
         }
         if (reader.hasUnknownRequired()) {
@@ -78,9 +75,6 @@ final class TurnAccess {
     }
 
     void refuse(TurnLane lane, TurnUser user, int code) {
-        if (code == 403) {
-            user.counters.refusedPeers++;
-        }
         replies.refuse(lane, user.key, code);
     }
 

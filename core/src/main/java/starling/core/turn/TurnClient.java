@@ -104,10 +104,6 @@ public final class TurnClient {
         return mapped;
     }
 
-    public InetSocketAddress peer() {
-        return peer;
-    }
-
     /** Begins to allocate; everything else follows by itself. */
     public void start(long nowNanos) {
         if (state != State.NEW) {

@@ -2,7 +2,7 @@ package starling.core.turn;
 
 import java.util.function.ObjLongConsumer;
 
-/** Messages of one user, or of all of a server core (group {@code turn} of a connection's statistics). One thread's. */
+/** The messages of one user (group {@code turn} of a connection's statistics). One thread's. */
 public final class TurnCounters {
     public long receivedAllocateRequest;
     public long receivedBindingRequest;
@@ -23,45 +23,6 @@ public final class TurnCounters {
     public long sentDataIndication;
     public long sentRefreshError;
     public long sentRefreshSuccess;
-
-    /** No STUN message, a wrong FINGERPRINT, or a message that a server has no use for. */
-    public long malformed;
-    /** Wrong user name or MESSAGE-INTEGRITY. The first request of a client, which has none, does not count. */
-    public long notAuthentic;
-    /** Peers asked for that are not this node. */
-    public long refusedPeers;
-    /** Send indications without allocation, permission or data. */
-    public long droppedSendIndications;
-    /** ChannelData that is malformed or on a channel that is not bound. */
-    public long droppedChannelData;
-
-    /** Adds another one's values to this one's. */
-    public void add(TurnCounters other) {
-        receivedAllocateRequest += other.receivedAllocateRequest;
-        receivedBindingRequest += other.receivedBindingRequest;
-        receivedChannelBindRequest += other.receivedChannelBindRequest;
-        receivedChannelData += other.receivedChannelData;
-        receivedCreatePermissionRequest += other.receivedCreatePermissionRequest;
-        receivedRefreshRequest += other.receivedRefreshRequest;
-        receivedSendIndication += other.receivedSendIndication;
-        sentAllocateError += other.sentAllocateError;
-        sentAllocateSuccess += other.sentAllocateSuccess;
-        sentBindingError += other.sentBindingError;
-        sentBindingSuccess += other.sentBindingSuccess;
-        sentChannelBindError += other.sentChannelBindError;
-        sentChannelBindSuccess += other.sentChannelBindSuccess;
-        sentChannelData += other.sentChannelData;
-        sentCreatePermissionError += other.sentCreatePermissionError;
-        sentCreatePermissionSuccess += other.sentCreatePermissionSuccess;
-        sentDataIndication += other.sentDataIndication;
-        sentRefreshError += other.sentRefreshError;
-        sentRefreshSuccess += other.sentRefreshSuccess;
-        malformed += other.malformed;
-        notAuthentic += other.notAuthentic;
-        refusedPeers += other.refusedPeers;
-        droppedSendIndications += other.droppedSendIndications;
-        droppedChannelData += other.droppedChannelData;
-    }
 
     /** The members of the reference's group {@code turn}, by name. */
     public void forEach(ObjLongConsumer<String> consumer) {

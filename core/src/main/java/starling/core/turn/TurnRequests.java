@@ -17,28 +17,25 @@ final class TurnRequests {
     private final StunReader reader;
     private final TurnReplies replies;
     private final TurnAllocations allocations;
-    private final TurnUsers users;
     private final TurnAccess access;
 
     /** @param reader has the present request */
     TurnRequests(TurnSettings settings, StunReader reader, TurnReplies replies,
-            TurnAllocations allocations, TurnUsers users, TurnAccess access) {
+            TurnAllocations allocations, TurnAccess access) {
         this.settings = settings;
         this.reader = reader;
         this.replies = replies;
         this.allocations = allocations;
-        this.users = users;
         this.access = access;
     }
 
     /** RFC 8656 section 7.2. */
     void onAllocate(TurnLane lane, long nowNanos) {
         TurnUser user = access.authenticate(lane, nowNanos);
-        users.counters(user).receivedAllocateRequest++;
         if (user == null) {
-            users.others().sentAllocateError++;
             return;
         }
+        user.counters.receivedAllocateRequest++;
         TurnAllocation allocation = lane.allocation();
         if (allocation != null && isRepeated(allocation)) {
             sendAllocated(allocation, nowNanos);
@@ -94,10 +91,13 @@ final class TurnRequests {
     /** RFC 8656 section 7.4. */
     void onRefresh(TurnLane lane, long nowNanos) {
         TurnUser user = access.authenticate(lane, nowNanos);
-        users.counters(user).receivedRefreshRequest++;
-        TurnAllocation allocation = user == null ? null : access.own(user, lane);
+        if (user == null) {
+            return;
+        }
+        user.counters.receivedRefreshRequest++;
+        TurnAllocation allocation = access.own(user, lane);
         if (allocation == null) {
-            users.counters(user).sentRefreshError++;
+            user.counters.sentRefreshError++;
             return;
         }
         if (user.peers.isOtherFamilyRequested(reader)) {
@@ -120,10 +120,13 @@ final class TurnRequests {
     /** RFC 8656 section 10.2. */
     void onCreatePermission(TurnLane lane, long nowNanos) {
         TurnUser user = access.authenticate(lane, nowNanos);
-        users.counters(user).receivedCreatePermissionRequest++;
-        TurnAllocation allocation = user == null ? null : access.own(user, lane);
+        if (user == null) {
+            return;
+        }
+        user.counters.receivedCreatePermissionRequest++;
+        TurnAllocation allocation = access.own(user, lane);
         if (allocation == null) {
-            users.counters(user).sentCreatePermissionError++;
+            user.counters.sentCreatePermissionError++;
             return;
         }
         int refusal = user.peers.refusal(reader);
@@ -140,10 +143,13 @@ final class TurnRequests {
     /** RFC 8656 section 12.2. */
     void onChannelBind(TurnLane lane, long nowNanos) {
         TurnUser user = access.authenticate(lane, nowNanos);
-        users.counters(user).receivedChannelBindRequest++;
-        TurnAllocation allocation = user == null ? null : access.own(user, lane);
+        if (user == null) {
+            return;
+        }
+        user.counters.receivedChannelBindRequest++;
+        TurnAllocation allocation = access.own(user, lane);
         if (allocation == null) {
-            users.counters(user).sentChannelBindError++;
+            user.counters.sentChannelBindError++;
             return;
         }
         int refusal = user.peers.refusal(reader);

@@ -20,7 +20,6 @@ public final class TurnServerCore {
     private final Listener listener;
     private final TurnAllocations allocations;
     private final TurnUsers users;
-    private final TurnCounters others;
     private final StunReader reader = new StunReader();
     private final TurnReplies replies;
     private final TurnRequests requests;
@@ -35,7 +34,7 @@ public final class TurnServerCore {
 
         /**
          * Whether somebody who has shown no password gets an answer. Its source may be forged, and answers are larger than
-         * questions. One that is withheld counts as sent in {@link TurnCounters}; a client asks again.
+         * questions. A client whose answer is withheld asks again.
          */
         default boolean answersStranger(TurnLane lane, long nowNanos) {
             return true;
@@ -50,10 +49,9 @@ public final class TurnServerCore {
         peers = new TurnPeers(settings.ownAddresses(), settings.relayedAddress());
         allocations = new TurnAllocations(settings, listener);
         users = new TurnUsers(allocations);
-        others = users.others();
         replies = new TurnReplies(reader, settings, nonces);
-        requests = new TurnRequests(settings, reader, replies, allocations, users,
-                new TurnAccess(reader, nonces, replies, listener, allocations, users));
+        requests = new TurnRequests(settings, reader, replies, allocations,
+                new TurnAccess(reader, nonces, replies, listener, users));
     }
 
     /** Users who are added from now on find this node there. What the others have goes on. */
@@ -113,11 +111,6 @@ public final class TurnServerCore {
         return user == null ? null : user.counters;
     }
 
-    /** The sum over all users, former ones too, and over messages that belong to none. */
-    public TurnCounters totals() {
-        return users.totals();
-    }
-
     public int allocationCount() {
         return allocations.size();
     }
@@ -131,7 +124,6 @@ public final class TurnServerCore {
     public TurnAllocation handleStun(TurnLane lane, PacketBuffer packet, long nowNanos) {
         if (!reader.read(packet.bytes, packet.offset, packet.length)
                 || reader.hasFingerprint() && !reader.hasValidFingerprint()) {
-            others.malformed++;
             return null;
         }
         switch (reader.type()) {
@@ -143,7 +135,9 @@ public final class TurnServerCore {
             case StunType.CREATE_PERMISSION_REQUEST -> requests.onCreatePermission(lane, nowNanos);
             case StunType.CHANNEL_BIND_REQUEST -> requests.onChannelBind(lane, nowNanos);
             case StunType.BINDING_REQUEST -> onBinding(lane, nowNanos);
-            default -> others.malformed++;
+            default -> {
+                // Other messages mean nothing to a server.
+            }
         }
         return null;
     }
@@ -151,22 +145,19 @@ public final class TurnServerCore {
     /**
      * A ChannelData message (RFC 8656 section 12.4) from an allocation's client. Allocates nothing.
      *
-     * @return true: the packet holds the payload alone now; false: malformed or no such channel (counted)
+     * @return true: the packet holds the payload alone now; false: malformed or no such channel
      */
     public boolean handleChannelData(TurnAllocation allocation, PacketBuffer packet) {
-        TurnCounters counters = allocation.user.counters;
         if (packet.length < TurnAllocation.CHANNEL_HEADER || allocation.isReleased()) {
-            counters.droppedChannelData++;
             return false;
         }
         int number = BigEndian.u16(packet.bytes, packet.offset);
         int size = BigEndian.u16(packet.bytes, packet.offset + 2);
         int peer = number < TurnRequests.FIRST_CHANNEL ? -1 : allocation.peerOfChannel(number);
         if (peer < 0 || size > packet.length - TurnAllocation.CHANNEL_HEADER) {
-            counters.droppedChannelData++;
             return false;
         }
-        counters.receivedChannelData++;
+        allocation.user.counters.receivedChannelData++;
         allocation.usePeer(peer);
         packet.offset += TurnAllocation.CHANNEL_HEADER;
         packet.length = size;
@@ -184,20 +175,13 @@ public final class TurnServerCore {
     }
 
     private void onBinding(TurnLane lane, long nowNanos) {
-        others.receivedBindingRequest++;
-        if (reader.has(StunAttribute.USERNAME)) {
-            others.malformed++;
-            return;
-        }
-        if (!listener.answersStranger(lane, nowNanos)) {
+        if (reader.has(StunAttribute.USERNAME) || !listener.answersStranger(lane, nowNanos)) {
             return;
         }
         if (reader.hasUnknownRequired()) {
-            others.sentBindingError++;
             replies.refuseUnknownAttributes(lane, null);
             return;
         }
-        others.sentBindingSuccess++;
         replies.success().xorAddress(StunAttribute.XOR_MAPPED_ADDRESS, lane.client());
         replies.send(lane, null);
     }
@@ -205,18 +189,18 @@ public final class TurnServerCore {
     /** RFC 8656 section 11.2. */
     private TurnAllocation onSend(TurnLane lane, PacketBuffer packet, long nowNanos) {
         TurnAllocation allocation = lane.allocation();
-        TurnCounters counters = allocation == null ? others : allocation.user.counters;
-        counters.receivedSendIndication++;
+        if (allocation == null) {
+            return null;
+        }
+        allocation.user.counters.receivedSendIndication++;
         int peer = reader.find(StunAttribute.XOR_PEER_ADDRESS);
         int data = reader.find(StunAttribute.DATA);
-        if (allocation == null || peer < 0 || data < 0 || reader.hasUnknownRequired()
+        if (peer < 0 || data < 0 || reader.hasUnknownRequired()
                 || !allocation.isPermitted(nowNanos)) {
-            counters.droppedSendIndications++;
             return null;
         }
         int index = allocation.user.peers.index(reader.xorAddress(peer));
         if (index < 0) {
-            counters.refusedPeers++;
             return null;
         }
         allocation.usePeer(index);

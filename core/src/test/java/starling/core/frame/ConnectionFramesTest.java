@@ -45,7 +45,6 @@ class ConnectionFramesTest {
         picture(10, 130);
         poll(5_029);
         assertEquals(List.of(), out);
-        assertEquals(5_030 * MILLIS, frames.nextDeadlineNanos());
 
         poll(5_030);
         poll(5_130);

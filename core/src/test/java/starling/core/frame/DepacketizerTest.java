@@ -1,6 +1,7 @@
 package starling.core.frame;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -91,13 +92,14 @@ class DepacketizerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"VP8, ''", "H264, 00000001" + SPS + "00000001 68ce", "AV1, 0a0b" + SEQUENCE,
+    @CsvSource({"H264, 00000001" + SPS + "00000001 68ce", "AV1, 0a0b" + SEQUENCE,
             "H265, 00000001 400180 00000001" + SPS_265 + "00000001 440180"})
-    void shouldTellWhatADecoderIsSetUpWith(Codec codec, String parameters) {
+    void shouldPutTheDecodersParametersIntoAKeyFrame(Codec codec, String parameters) {
         TrackSender sender = new TrackSender(codec, true);
         sender.frame(keyFrame(codec));
 
-        assertEquals(parameters.replace(" ", ""), sender.taken.get(0).parameters());
+        String frame = sender.taken.get(0).hex();
+        assertTrue(frame.contains(parameters.replace(" ", "")), frame);
     }
 
     @Test

@@ -61,9 +61,7 @@ public final class FrameFuzz {
     private static long poll(ConnectionFrames frames, long now, long before) {
         long last = before;
         for (Frame f = frames.poll(now); f != null; f = frames.poll(now)) {
-            boolean inside = f.length() > 0 && f.offset() + f.length() <= f.bytes().length
-                    && f.parametersOffset() >= f.offset()
-                    && f.parametersOffset() + f.parametersLength() <= f.offset() + f.length();
+            boolean inside = f.length() > 0 && f.offset() + f.length() <= f.bytes().length;
             if (!inside || f.timeNanos() <= last) {
                 throw new IllegalStateException("length " + f.length() + ", time " + f.timeNanos() + " after " + last);
             }

@@ -86,7 +86,6 @@ class LostPicturesTest {
 
         assertEquals(List.of(KEY, "55", "59", "5b5c"), obs.hex());
         assertEquals(0, obs.keyFramesAskedFor);
-        assertEquals(3, obs.frames.lostPackets(Codec.VP8.kind()));
     }
 
     @Test

@@ -1,7 +1,6 @@
 package starling.core.frame;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -61,7 +60,6 @@ class PacketOrderTest implements PacketOrder.Output {
         send(1);
         now = SECOND / 2;
         send(3);
-        assertEquals(SECOND * 3 / 2, order.nextDeadlineNanos());
         now = SECOND;
         send(5);
 
@@ -69,11 +67,8 @@ class PacketOrderTest implements PacketOrder.Output {
         assertEquals(List.of("!", "1"), out);
         order.onTimer(SECOND * 3 / 2);
         assertEquals(List.of("!", "1", "!", "3"), out);
-        assertEquals(2 * SECOND, order.nextDeadlineNanos());
         order.onTimer(2 * SECOND);
         assertEquals(List.of("!", "1", "!", "3", "!", "5"), out);
-        assertEquals(Long.MAX_VALUE, order.nextDeadlineNanos());
-        assertEquals(2, order.lost());
     }
 
     @Test
@@ -125,7 +120,6 @@ class PacketOrderTest implements PacketOrder.Output {
         send(3);
 
         assertEquals(List.of("!", "1", "!", "3", "!", "2", "3"), out);
-        assertTrue(order.nextDeadlineNanos() == Long.MAX_VALUE);
     }
 
     private void send(int number) {

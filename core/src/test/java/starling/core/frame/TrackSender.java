@@ -14,12 +14,9 @@ final class TrackSender {
     static final long INTERVAL_NANOS = 20 * MILLIS;
 
     /** A frame as it came out. */
-    record Taken(Codec codec, long timeNanos, int width, int height, boolean keyFrame, String parameters,
-            byte[] bytes) {
+    record Taken(Codec codec, long timeNanos, int width, int height, boolean keyFrame, byte[] bytes) {
         static Taken of(Codec codec, Frame f) {
-            String parameters = HexFormat.of().formatHex(f.bytes(), f.parametersOffset(),
-                    f.parametersOffset() + f.parametersLength());
-            return new Taken(codec, f.timeNanos(), f.width(), f.height(), f.isKeyFrame(), parameters,
+            return new Taken(codec, f.timeNanos(), f.width(), f.height(), f.isKeyFrame(),
                     Arrays.copyOfRange(f.bytes(), f.offset(), f.offset() + f.length()));
         }
 

@@ -62,12 +62,6 @@ class RtcpMutationTest {
                 }
                 sum += reader.kind() == RtcpKind.SENDER_REPORT ? reader.octetCount() : reader.senderSsrc();
             }
-            case SDES -> sum += reader.cname(0xB) == null ? 0 : 1;
-            case BYE -> {
-                for (int i = 0; i < reader.byeCount(); i++) {
-                    sum += reader.byeSsrc(i);
-                }
-            }
             case NACK -> {
                 for (int i = 0; i < reader.nackCount(); i++) {
                     sum += reader.nackSequence(i) + reader.nackBitmask(i);
@@ -75,7 +69,7 @@ class RtcpMutationTest {
             }
             case FIR -> {
                 for (int i = 0; i < reader.firCount(); i++) {
-                    sum += reader.firSsrc(i) + reader.firNumber(i);
+                    sum += reader.firSsrc(i);
                 }
             }
             case REMB -> {

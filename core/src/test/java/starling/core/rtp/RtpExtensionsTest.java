@@ -129,17 +129,6 @@ class RtpExtensionsTest {
         assertFalse(RtpHeader.hasExtensions(b, 0));
     }
 
-    @Test
-    void shouldOverwriteOnlyTheSameSize() {
-        byte[] b = packet("bede0001 11aabb00");
-
-        assertTrue(RtpExtensions.overwrite(b, 0, 1, 0x1234, 2));
-        assertFalse(RtpExtensions.overwrite(b, 0, 1, 0x123456, 3));
-        assertFalse(RtpExtensions.overwrite(b, 0, 2, 0x1234, 2));
-        assertEquals(0x1234, RtpExtensions.unsigned(b, 0, 1));
-        assertEquals(-1, RtpExtensions.unsigned(b, 0, 2));
-    }
-
     private static byte[] packet(String block) {
         return HexFormat.of().parseHex((FIXED + block + PAYLOAD).replace(" ", ""));
     }

@@ -23,8 +23,6 @@ class KeyframeGateTest {
         }
 
         assertEquals(1, sent);
-        assertEquals(100, gate.requests());
-        assertEquals(1, gate.sent());
     }
 
     @Test

@@ -29,7 +29,6 @@ class ReceiveStreamTest {
         assertEquals(2 * CYCLE, rtp(65_536, 1));
         assertEquals(CYCLE + 65_534, rtp(65_534, 2));
         assertEquals(ReceiveStream.DUPLICATE, rtp(65_535, 3));
-        assertEquals(1, stream.counters().duplicates());
     }
 
     @Test
@@ -76,7 +75,6 @@ class ReceiveStreamTest {
         assertEquals(Tracks.SSRC, RtpHeader.ssrc(p.bytes, p.offset));
         assertEquals(Tracks.VIDEO_PT, RtpHeader.payloadType(p.bytes, p.offset));
         assertTrue(p.keyFrame);
-        assertEquals(1, stream.counters().recovered());
         assertEquals(Long.MAX_VALUE, stream.nextNackDeadlineNanos());
         assertEquals(ReceiveStream.DUPLICATE,
                 stream.onRtx(rtx(Tracks.packet(Tracks.VIDEO_PT, Tracks.SSRC, 3, 0, false)), 0));
@@ -95,7 +93,6 @@ class ReceiveStreamTest {
 
     @Test
     void shouldReportLossOfTheIntervalAndInTotal() {
-        assertFalse(stream.hasReport());
         assertEquals(0, stream.writeReceiverReportBlock(b, 0, 0));
         for (int i = 0; i < 8; i++) {
             if (i != 3 && i != 5) {
@@ -128,13 +125,12 @@ class ReceiveStreamTest {
     @Test
     void shouldTellWhenTheLastSenderReportCame() {
         rtp(1, 0);
-        stream.onSenderReport(0x1111_2222_3333_4444L, 77, 100 * MILLIS);
+        stream.onSenderReport(0x1111_2222_3333_4444L, 100 * MILLIS);
 
         stream.writeReceiverReportBlock(b, 0, 1_600 * MILLIS);
 
         assertEquals(0x2222_3333L, ReportBlock.lastSenderReport(b, 0));
         assertEquals(98_304, ReportBlock.delaySinceLastSenderReport(b, 0));
-        assertEquals(77, stream.senderReportRtp());
     }
 
     @Test
@@ -193,7 +189,6 @@ class ReceiveStreamTest {
         assertEquals(0, stream.pollNacks(b, 0, 1, 1_000 * MILLIS));
         assertTrue(stream.pollKeyFrameRequest());
         assertFalse(stream.pollKeyFrameRequest());
-        assertEquals(1_000, stream.packetsGivenUp());
     }
 
     private long rtp(int seq, long nowNanos) {

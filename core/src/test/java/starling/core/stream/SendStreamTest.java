@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -178,7 +179,6 @@ class SendStreamTest {
                 HexFormat.of().formatHex(out, OFF, OFF + length));
         stream.rewriteRtx(in, PacketEdits.NONE, out, OFF);
         assertEquals(202, RtpHeader.sequenceNumber(out, OFF));
-        assertEquals(2, stream.counters().retransmittedPackets());
         assertEquals(1, stream.counters().packets());
         in.sequence = 999;
         assertEquals(0, stream.rewriteRtx(in, PacketEdits.NONE, out, OFF));
@@ -216,9 +216,6 @@ class SendStreamTest {
         assertEquals(-1, stream.onNack(100, SECOND + 49 * MILLIS));
         assertEquals(1_000, stream.onNack(100, SECOND + 50 * MILLIS));
         assertEquals(-1, stream.onNack(102, SECOND));
-        assertEquals(5, stream.counters().nackedPackets());
-        assertEquals(1, stream.counters().nacksSuppressed());
-        assertEquals(1, stream.counters().nacksUnknown());
     }
 
     @Test
@@ -264,7 +261,8 @@ class SendStreamTest {
         assertEquals(1, r.packetCount());
         assertEquals(4, r.octetCount());
         assertTrue(r.next());
-        assertEquals(Tracks.CONNECTION, r.cname(Tracks.OUT_SSRC));
+        assertEquals(Tracks.CONNECTION,
+                new String(r.bytes(), r.offset() + 10, r.bytes()[r.offset() + 9], StandardCharsets.US_ASCII));
         assertFalse(r.next());
     }
 
@@ -313,7 +311,6 @@ class SendStreamTest {
         assertEquals(80 * MILLIS, stream.roundTripNanos(), MILLIS / 10);
         assertEquals(10, stream.counters().fractionLost());
         assertEquals(20, stream.counters().remoteLost());
-        assertEquals(40, stream.counters().remoteJitter());
         ReportBlock.write(block, 0, Tracks.OUT_SSRC, 0, 0, 0, 0, 0x0999_0000L, 0);
         stream.onReceiverReport(block, 0, 99 * SECOND);
         assertEquals(80 * MILLIS, stream.roundTripNanos(), MILLIS / 10);

@@ -56,6 +56,7 @@ class StreamAllocationTest {
     private int freeCount;
     private long packetsOut;
     private long retransmitted;
+    private long recovered;
     private long rtcpBytes;
 
     @Test
@@ -80,7 +81,7 @@ class StreamAllocationTest {
         assertEquals(0, allocated, "bytes for " + packetsOut + " packets out, " + retransmitted
                 + " retransmissions, " + rtcpBytes + " bytes of RTCP");
         assertTrue(packetsOut > 0.9 * MEASURED * SINKS && retransmitted > MEASURED && rtcpBytes > MEASURED);
-        assertTrue(stream.counters().recovered() > 500 && store.heldBytes() >= 900_000);
+        assertTrue(recovered > 500 && store.heldBytes() >= 900_000);
     }
 
     private long measure(int from) {
@@ -119,6 +120,7 @@ class StreamAllocationTest {
             System.arraycopy(repeated.bytes, repeated.offset, p.bytes, p.offset, repeated.length);
             p.length = repeated.length;
             seq = stream.onRtx(p, now);
+            recovered += seq >= 0 ? 1 : 0;
         } else {
             transportCc.onPacket((int) RtpExtensions.unsigned(p.bytes, p.offset, 3), now);
             seq = stream.onRtp(p, now);
@@ -163,7 +165,7 @@ class StreamAllocationTest {
         gate.poll(now);
         rtcpBytes += transportCc.writeFeedback(b, 0, 1, 2, now);
         rtcpBytes += remb.writeFeedback(b, 0, 1, 2, now);
-        stream.onSenderReport(now << 4, now, now);
+        stream.onSenderReport(now << 4, now);
         rtcpBytes += stream.writeReceiverReportBlock(b, 0, now);
         for (SendStream sink : sinks) {
             report(sink, now);

@@ -63,7 +63,6 @@ class TransportCcRecorderTest {
         report(110 * MILLIS);
 
         assertEquals(List.of("6@244", "7@248", "8@240", "10@252"), reported);
-        assertEquals(1, recorder.forgotten());
     }
 
     @Test
@@ -140,7 +139,6 @@ class TransportCcRecorderTest {
         assertEquals(arrived.size(), times.size(), "seed " + seed);
         lost.forEach(seq -> assertTrue(seen.contains((seq & 0xFFFF) + "-") || seq > first + 19_900,
                 () -> "seed " + seed + ": " + seq));
-        assertEquals(0, recorder.forgotten());
     }
 
     private void report(long nowNanos) {

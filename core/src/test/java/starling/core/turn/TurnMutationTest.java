@@ -28,13 +28,15 @@ class TurnMutationTest {
     @Test
     void shouldSurviveDamagedMessagesOfStrangers() {
         turn.challenge(CLIENT);
+        long[] unanswered = new long[1];
         Mutations.forEach(requests(true), 100_000, 20_260_103L, b -> StunHeader.isStun(b, 0, b.length), b -> {
             turn.sent.clear();
             turn.now += 1_000_000;
             turn.stun(CLIENT, b, b.length);
+            unanswered[0] += turn.sent.isEmpty() ? 1 : 0;
         });
 
-        assertTrue(turn.core.totals().malformed > Repetitions.of(1_000));
+        assertTrue(unanswered[0] > Repetitions.of(1_000));
     }
 
     /** The damage lies behind the password: a client that is let in and sends nonsense. */
@@ -60,7 +62,7 @@ class TurnMutationTest {
         });
 
         assertTrue(signed[0] > Repetitions.of(50_000), signed[0] + " inputs behind the password");
-        TurnCounters totals = turn.core.totals();
+        TurnCounters totals = turn.core.counters("alice");
         assertTrue(totals.sentAllocateSuccess > 0 && totals.sentRefreshSuccess > 0
                 && totals.sentChannelBindSuccess > 0 && totals.sentCreatePermissionSuccess > 0);
     }

@@ -40,7 +40,6 @@ class TurnServerCoreTest {
 
         assertEquals(StunType.BINDING_SUCCESS, answer.type());
         assertEquals(CLIENT, answer.xorAddress(answer.find(StunAttribute.XOR_MAPPED_ADDRESS)));
-        assertEquals(1, turn.core.totals().sentBindingSuccess);
     }
 
     @Test
@@ -100,7 +99,6 @@ class TurnServerCoreTest {
         turn.begin(StunType.ALLOCATE_REQUEST).number(StunAttribute.REQUESTED_TRANSPORT, 17L << 24);
         assertEquals(401, turn.signed(CLIENT).errorCode());
 
-        assertEquals(2, turn.core.totals().notAuthentic);
         assertEquals(0, turn.core.allocationCount());
     }
 
@@ -303,7 +301,6 @@ class TurnServerCoreTest {
         assertEquals(403, turn.bind(CLIENT, 0x4000, address("192.0.2.1", 80)).errorCode());
         assertEquals(443, turn.permit(CLIENT, address("2001:db8::1", 80)).errorCode());
         assertFalse(allocation.canReach(turn.now));
-        assertEquals(4, allocation.counters().refusedPeers);
 
         assertEquals(StunType.CREATE_PERMISSION_SUCCESS, turn.permit(CLIENT, OWN).type());
         assertTrue(allocation.canReach(turn.now));
@@ -335,7 +332,6 @@ class TurnServerCoreTest {
         turn.sendIndication(CLIENT, OWN, "too late");
 
         assertEquals(List.of("in time"), turn.received);
-        assertEquals(1, allocation.counters().droppedSendIndications);
     }
 
     @Test
@@ -370,7 +366,6 @@ class TurnServerCoreTest {
 
         assertEquals(List.of("hello", "padded"), turn.received);
         assertEquals(2, allocation.counters().receivedChannelData);
-        assertEquals(5, allocation.counters().droppedChannelData);
         assertTrue(allocation.canReach(turn.now));
     }
 
@@ -476,7 +471,6 @@ class TurnServerCoreTest {
         assertEquals(2, turn.released.size());
         assertEquals(0, turn.core.allocationCount());
         assertNull(turn.core.counters("alice"));
-        assertEquals(2, turn.core.totals().sentAllocateSuccess);
         assertEquals(401, turn.allocate(CLIENT).errorCode());
     }
 
@@ -490,7 +484,6 @@ class TurnServerCoreTest {
         turn.deliver(CLIENT);
 
         assertEquals(0, turn.sent.size());
-        assertEquals(3, turn.core.totals().malformed);
     }
 
     @Test

@@ -292,7 +292,7 @@ final class IncomingEncoding implements Upstream {
 
     /** A sender report about the present stream. */
     void onSenderReport(long ntp, long rtp, long nowNanos) {
-        stream.onSenderReport(ntp, rtp, nowNanos);
+        stream.onSenderReport(ntp, nowNanos);
         if (!reported || nowNanos - reportedNanos >= REPORT_NANOS) {
             reported = true;
             reportedNanos = nowNanos;
