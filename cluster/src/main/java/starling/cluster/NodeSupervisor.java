@@ -43,6 +43,7 @@ import starling.media.members.MemberPort;
 import starling.media.port.BranchPort;
 import starling.media.port.Clocks;
 import starling.media.port.ClusterPort;
+import starling.media.port.Threads;
 
 /**
  * The clustered half of a node as its local half and its operator see it, through all of its lives: while it comes and goes,
@@ -66,11 +67,8 @@ final class NodeSupervisor implements ClusterPort, ClusterOperations {
     private final ClusterLives lives;
     private final Newcomers newcomers;
     private final NodeListing listing;
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "cluster-supervisor");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService timer = Executors
+            .newSingleThreadScheduledExecutor(Threads.daemon("cluster-supervisor"));
 
     private volatile Optional<LocalOverview> overview = Optional.empty();
     private volatile Optional<MemberPort> members = Optional.empty();

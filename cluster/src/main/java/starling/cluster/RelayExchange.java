@@ -17,6 +17,7 @@ import starling.cluster.node.NodeAddressCheck;
 import starling.cluster.node.NodeName;
 import starling.media.engine.MediaNode;
 import starling.media.engine.RelayEndpoint;
+import starling.media.port.Threads;
 
 /** Tells the media half, as often as that changes, which other nodes there are. On a thread of its own. */
 final class RelayExchange implements AutoCloseable {
@@ -27,11 +28,8 @@ final class RelayExchange implements AutoCloseable {
     private final Supplier<Collection<NodeFacts>> members;
     private final LongSupplier nanoClock;
     private final RelayPeers peers;
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "relay-exchange");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService timer = Executors
+            .newSingleThreadScheduledExecutor(Threads.daemon("relay-exchange"));
     private List<RelayEndpoint> told = List.of();
 
     /** @param members what the members of the cluster reported; empty while this node is none */

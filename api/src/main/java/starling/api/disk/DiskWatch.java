@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import starling.core.settings.NodeSettings;
+import starling.media.port.Threads;
 
 /**
  * Looks how much room there is where the node writes, and tells the operator before a disk is full. Nobody else waits for a disk
@@ -26,11 +27,7 @@ public final class DiskWatch implements AutoCloseable {
 
     DiskWatch(Map<WrittenDirectory, File> directories) {
         this.directories = Map.copyOf(directories);
-        this.threads = new ScheduledThreadPoolExecutor(directories.size(), task -> {
-            Thread thread = new Thread(task, "disk-watch");
-            thread.setDaemon(true);
-            return thread;
-        });
+        this.threads = new ScheduledThreadPoolExecutor(directories.size(), Threads.daemon("disk-watch"));
     }
 
     /** Of everything the node writes into; {@link #start} begins. */

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import starling.api.operation.ApiAnswer;
 import starling.api.operation.TargetDispatcher;
+import starling.media.port.Threads;
 
 /**
  * What is served on {@code api_port}: the operations at {@code /} and at {@link OperationPaths}, and what can be read ({@link ReadRoute}). Any thread may call.
@@ -169,7 +170,7 @@ final class ApiRoute {
         Body body = new Body();
         return request.entity().withoutSizeLimit().getDataBytes().limitWeighted(MAX_DRAINED_BYTES, b -> (long) b.size())
                 .completionTimeout(bodyTimeout).runFold(body, Body::add, materializer).exceptionally(failure -> {
-                    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+                    Throwable cause = Threads.unwrap(failure);
                     if (cause instanceof StreamLimitReachedException) {
                         return body.refuse(ApiAnswer.bodyTooLarge());
                     }

@@ -4,15 +4,12 @@ import akka.http.javadsl.model.ContentTypes;
 import akka.http.javadsl.model.HttpEntities;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.headers.RawHeader;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import starling.api.operation.ApiAnswer;
+import starling.core.json.Json;
 
 /** Answers in JSON. Any thread may call. */
 final class JsonResponse {
-    private static final ObjectMapper MAPPER = new ObjectMapper();
-
     private JsonResponse() {}
 
     static HttpResponse of(ApiAnswer answer) {
@@ -24,12 +21,8 @@ final class JsonResponse {
     }
 
     static HttpResponse of(int status, JsonNode body) {
-        try {
-            return HttpResponse.create().withStatus(status)
-                    .withEntity(HttpEntities.create(ContentTypes.APPLICATION_JSON, MAPPER.writeValueAsBytes(body)));
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a JSON tree could not be written", e);
-        }
+        return HttpResponse.create().withStatus(status)
+                .withEntity(HttpEntities.create(ContentTypes.APPLICATION_JSON, Json.bytes(body)));
     }
 
     /** To who does not show the token (RFC 6750 3). */

@@ -20,6 +20,7 @@ import starling.api.archive.FileLinks;
 import starling.cluster.StarlingNode;
 import starling.core.member.Notify;
 import starling.media.members.ListedChannel;
+import starling.media.port.Threads;
 
 /** The operator's page at {@value #PATH}: begins and ends recordings, and plays what this node has written. Any thread may call. */
 final class RecordingsPage {
@@ -52,11 +53,7 @@ final class RecordingsPage {
     /** Threads of its own, gone when nobody looks: those for HTTP wait for no disk. */
     private static Executor readers() {
         ThreadPoolExecutor threads = new ThreadPoolExecutor(READERS, READERS, IDLE_SECONDS, TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(), task -> {
-                    Thread thread = new Thread(task, "recordings");
-                    thread.setDaemon(true);
-                    return thread;
-                });
+                new LinkedBlockingQueue<>(), Threads.daemon("recordings"));
         threads.allowCoreThreadTimeOut(true);
         return threads;
     }

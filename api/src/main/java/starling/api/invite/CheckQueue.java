@@ -9,6 +9,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import starling.media.port.FairPlaces;
+import starling.media.port.Threads;
 
 /**
  * The one thread that checks tokens and reads keys. Anybody can have a signature checked, which for ES256 takes about a
@@ -22,11 +23,7 @@ final class CheckQueue {
 
     private final FairPlaces places;
     private final ThreadPoolExecutor thread = new ThreadPoolExecutor(1, 1, IDLE_SECONDS, TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(), work -> {
-                Thread made = new Thread(work, "invitations");
-                made.setDaemon(true);
-                return made;
-            });
+            new LinkedBlockingQueue<>(), Threads.daemon("invitations"));
 
     CheckQueue(int places) {
         this.places = new FairPlaces(places);

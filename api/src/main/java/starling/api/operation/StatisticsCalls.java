@@ -24,6 +24,7 @@ import starling.core.member.Notify;
 import starling.media.engine.LabelCounter;
 import starling.media.engine.LabelStats;
 import starling.media.members.ListedConnection;
+import starling.media.port.Threads;
 
 /** What connections have sent and received, as the server counts it, and what was said under each label of data channels. */
 record StatisticsCalls(Owner owner, AllMembers members, NodeControl node, InstantSource clock) {
@@ -48,12 +49,11 @@ record StatisticsCalls(Owner owner, AllMembers members, NodeControl node, Instan
     /** With what it gets now. */
     private CompletionStage<JsonNode> ofConnection(ListedConnection connection, ObjectNode parameters) {
         return node.mediaStats(connection.connection()).handleAsync((stats, failure) -> {
-            Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-            if (cause instanceof NoSuchElementException) {
-                throw Ids.noConnection(parameters);
-            }
             if (failure != null) {
-                throw new CompletionException(cause);
+                Throwable cause = Threads.unwrap(failure);
+                throw cause instanceof NoSuchElementException
+                        ? Ids.noConnection(parameters)
+                        : new CompletionException(cause);
             }
             return ReceivedVideoJson.putInto(ConnectionStatsJson.of(connection, stats, clock.instant()),
                     stats.videos(), node.rtcStats(connection), node::connectionName);

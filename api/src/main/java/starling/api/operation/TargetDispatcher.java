@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -29,6 +28,7 @@ import starling.cluster.members.AllMembers;
 import starling.cluster.node.ClusterException;
 import starling.core.json.Json;
 import starling.core.member.Member;
+import starling.media.port.Threads;
 
 /**
  * Finds and calls the operation that a request names. Knows no HTTP server: in come the method, the header and the body, out go
@@ -174,9 +174,7 @@ public final class TargetDispatcher {
     }
 
     private static ApiAnswer failed(Operation operation, Throwable failure) {
-        Throwable cause = failure instanceof CompletionException && failure.getCause() != null
-                ? failure.getCause()
-                : failure;
+        Throwable cause = Threads.unwrap(failure);
         if (cause instanceof ClusterException refused) {
             return ApiAnswer.refused(refused.error().text(), refused.getMessage());
         }

@@ -37,10 +37,7 @@ public final class HttpClients {
             return request.uri(url).build();
         }
         UrlHost host = UrlHost.of(url).orElseThrow(() -> new IOException(url + " has no host"));
-        String address = IpLiteral.host(InetAddress.getByName(host.name()))
-                + (host.port() < 0 ? "" : ":" + host.port());
-        String target = url.getRawPath() + (url.getRawQuery() == null ? "" : "?" + url.getRawQuery());
-        return request.uri(URI.create(url.getScheme() + "://" + address + target))
+        return request.uri(host.replaceIn(url, IpLiteral.host(InetAddress.getByName(host.name()))))
                 .version(HttpClient.Version.HTTP_1_1).setHeader("host", url.getRawAuthority()).build();
     }
 

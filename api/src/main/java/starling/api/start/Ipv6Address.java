@@ -103,12 +103,8 @@ final class Ipv6Address {
         /** From a line of {@code /proc/net/if_inet6}. */
         static Own of(String line) {
             String[] columns = line.strip().split("\\s+");
-            try {
-                return new Own(InetAddress.getByAddress(HexFormat.of().parseHex(columns[0])), columns[5],
-                        Integer.parseInt(columns[4], 16));
-            } catch (IOException e) {
-                throw new IllegalStateException(line + " (expected: an address of 16 bytes)", e);
-            }
+            return new Own(IpLiteral.of(HexFormat.of().parseHex(columns[0])), columns[5],
+                    Integer.parseInt(columns[4], 16));
         }
 
         /** Whether clients elsewhere may have been told it. */

@@ -31,6 +31,7 @@ import starling.core.id.ConnectionId;
 import starling.core.member.Notify;
 import starling.media.members.Examined;
 import starling.media.members.PastCalls;
+import starling.media.port.Threads;
 
 /** Looks up in {@code quality.jsonl} what was wrong in a call that is over. Any thread. */
 public final class PastQuality implements PastCalls {
@@ -47,11 +48,7 @@ public final class PastQuality implements PastCalls {
     private final Function<Instant, List<Path>> files;
     /** One file after the other is read, and by a thread that nobody else needs. */
     private final Executor reader = new ThreadPoolExecutor(0, 1, 1, TimeUnit.SECONDS,
-            new ArrayBlockingQueue<>(MAX_WAITING), task -> {
-                Thread thread = new Thread(task, "past-quality");
-                thread.setDaemon(true);
-                return thread;
-            });
+            new ArrayBlockingQueue<>(MAX_WAITING), Threads.daemon("past-quality"));
 
     /**
      * @param log what waits there is not in a file yet

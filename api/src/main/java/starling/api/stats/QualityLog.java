@@ -26,6 +26,7 @@ import starling.media.members.ListedConnection;
 import starling.media.port.ChannelReport;
 import starling.media.port.ConnectionFacts;
 import starling.media.port.NodeEvents;
+import starling.media.port.Threads;
 
 /**
  * {@code quality.jsonl}: once a minute a line for each connection with whose media something was wrong, also if it has ended or moved away meanwhile. So it can be told
@@ -43,11 +44,8 @@ public final class QualityLog implements NodeEvents, AutoCloseable {
     private final Map<ConnectionId, Examined> ended = new ConcurrentHashMap<>();
     /** Connections that have ended and are looked at. */
     private final Map<ConnectionId, CompletableFuture<?>> outstanding = new ConcurrentHashMap<>();
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "quality-log");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService timer = Executors
+            .newSingleThreadScheduledExecutor(Threads.daemon("quality-log"));
 
     /** @param lines takes a line; must not block */
     public QualityLog(Consumer<JsonNode> lines, InstantSource clock) {

@@ -16,6 +16,7 @@ import starling.core.conf.SettingWarning;
 import starling.core.settings.NodeSettings;
 import starling.core.settings.UploadSettings;
 import starling.core.settings.WebhookTlsSettings;
+import starling.media.port.Threads;
 
 /**
  * Logs a warning when a certificate in use is expiring, expired or not yet valid, and repeats it daily. Follows what the node has loaded,
@@ -28,11 +29,8 @@ public final class CertificateWatch implements AutoCloseable {
     private final Supplier<SSLContext> server;
     /** The files for outgoing connections are loaded only at the start. */
     private final List<CertificatePeriod> outgoing = new ArrayList<>();
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread daemon = new Thread(task, "certificate-watch");
-        daemon.setDaemon(true);
-        return daemon;
-    });
+    private final ScheduledExecutorService thread = Executors
+            .newSingleThreadScheduledExecutor(Threads.daemon("certificate-watch"));
     private volatile List<CertificatePeriod> periods = List.of();
     private List<SettingWarning> logged = List.of();
     private Instant nextRepeat = Instant.MIN;

@@ -2,8 +2,9 @@ package starling.api.upload;
 
 import java.net.InetAddress;
 import java.net.URI;
-import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
 import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
@@ -14,25 +15,22 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
 import software.amazon.awssdk.services.s3.endpoints.S3EndpointProvider;
+import starling.cluster.node.NodeAddressCheck;
 import starling.core.settings.IpLiteral;
 import starling.core.settings.UploadSettings;
 import starling.core.settings.UrlHost;
 
 /** Sets the SDK up so that {@code sora.conf} alone decides: it reads no profile, and asks only the named source of credentials. */
 final class S3Clients {
-    /** Resolves a host name. */
-    interface Resolver {
-        InetAddress resolve(String host) throws UnknownHostException;
-    }
-
     private S3Clients() {}
 
     /** @param patience for a request without a body */
     static S3Client of(UploadSettings settings, UploadAccess access, Duration patience) {
-        return of(settings, access, patience, InetAddress::getByName);
+        return of(settings, access, patience, NodeAddressCheck.SYSTEM.resolver());
     }
 
-    static S3Client of(UploadSettings settings, UploadAccess access, Duration patience, Resolver resolver) {
+    static S3Client of(UploadSettings settings, UploadAccess access, Duration patience,
+            Function<String, Optional<InetAddress>> resolver) {
         UploadCredentials credentials = new UploadCredentials(settings, access, patience);
         return builder(settings.endpoint(), resolver).region(Region.of(settings.region()))
                 .credentialsProvider(credentials)
@@ -51,26 +49,19 @@ final class S3Clients {
      * The SDK, the JDK's client and MinIO all refuse a host such as {@code minio_1}, so requests are sent to and signed for its IP
      * address. Each request resolves the name again, because containers change their address.
      */
-    private static S3ClientBuilder builder(URI endpoint, Resolver resolver) {
+    private static S3ClientBuilder builder(URI endpoint, Function<String, Optional<InetAddress>> resolver) {
         if (endpoint.getHost() != null) {
             return S3Client.builder().endpointOverride(endpoint);
         }
-        String host = UrlHost.of(endpoint).orElseThrow().name();
+        UrlHost host = UrlHost.of(endpoint).orElseThrow();
         S3EndpointProvider rules = S3EndpointProvider.defaultProvider();
-        return S3Client.builder().endpointOverride(withHost(endpoint, host, "unresolved.invalid"))
+        return S3Client.builder().endpointOverride(host.replaceIn(endpoint, "unresolved.invalid"))
                 .endpointProvider(request -> {
-                    try {
-                        URI resolved = withHost(endpoint, host, IpLiteral.host(resolver.resolve(host)));
-                        return rules.resolveEndpoint(
-                                request.toBuilder().endpoint(resolved.toString()).forcePathStyle(true).build());
-                    } catch (UnknownHostException e) {
-                        throw SdkClientException.create("unknown host " + host, e);
-                    }
+                    InetAddress address = resolver.apply(host.name())
+                            .orElseThrow(() -> SdkClientException.create("unknown host " + host.name()));
+                    return rules.resolveEndpoint(request.toBuilder()
+                            .endpoint(host.replaceIn(endpoint, IpLiteral.host(address)).toString()).forcePathStyle(true)
+                            .build());
                 });
-    }
-
-    private static URI withHost(URI url, String host, String replacement) {
-        return URI.create(url.getScheme() + "://" + replacement + url.getRawAuthority().substring(host.length())
-                + url.getRawPath());
     }
 }

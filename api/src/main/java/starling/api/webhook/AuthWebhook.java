@@ -8,7 +8,6 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.UnaryOperator;
@@ -24,6 +23,7 @@ import starling.core.terms.AuthAnswer;
 import starling.core.terms.AuthQuestion;
 import starling.core.terms.AuthVerdict;
 import starling.media.port.FairPlaces;
+import starling.media.port.Threads;
 
 /** Asks the application whether a client may enter ({@code docs/webhooks.md}, "Auth webhook"). Any thread. */
 public final class AuthWebhook implements AfterInvitation {
@@ -167,9 +167,7 @@ public final class AuthWebhook implements AfterInvitation {
     }
 
     private AuthVerdict unanswered(InetAddress client, ObjectNode body, Throwable failure) {
-        Throwable cause = failure instanceof CompletionException && failure.getCause() != null
-                ? failure.getCause()
-                : failure;
+        Throwable cause = Threads.unwrap(failure);
         return cause instanceof WebhookException known
                 ? failed(client, body, known.kind() + ": " + known.getMessage(), "")
                 : failed(client, body, "INTERNAL: " + cause, "");

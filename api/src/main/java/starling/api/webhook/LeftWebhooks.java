@@ -17,6 +17,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import starling.core.id.ChannelId;
+import starling.core.json.Json;
 
 /**
  * What a process had no time to send before its end, in a file for the next one: a body on each line, in the order in which they
@@ -35,7 +36,7 @@ final class LeftWebhooks {
 
     /** False: it cannot be written. */
     synchronized boolean add(ObjectNode body) {
-        byte[] text = StoredBodies.write(body);
+        byte[] text = Json.bytes(body);
         byte[] line = new byte[text.length + 1];
         line[0] = '\n'; // before the text: a line that a full disk has cut off must not take the next one with it
         System.arraycopy(text, 0, line, 1, text.length);

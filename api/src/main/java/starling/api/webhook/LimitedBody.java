@@ -1,9 +1,9 @@
 package starling.api.webhook;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.http.HttpResponse.BodySubscriber;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -23,9 +23,8 @@ public final class LimitedBody implements BodySubscriber<byte[]> {
 
     private final int limit;
     private final CompletableFuture<byte[]> body = new CompletableFuture<>();
-    private final List<byte[]> parts = new ArrayList<>();
+    private final ByteArrayOutputStream received = new ByteArrayOutputStream();
     private Flow.Subscription subscription;
-    private int size;
 
     public LimitedBody(int limit) {
         this.limit = limit;
@@ -45,16 +44,14 @@ public final class LimitedBody implements BodySubscriber<byte[]> {
     @Override
     public void onNext(List<ByteBuffer> buffers) {
         for (ByteBuffer buffer : buffers) {
-            if (buffer.remaining() > limit - size) {
-                parts.clear();
+            if (buffer.remaining() > limit - received.size()) {
                 subscription.cancel();
                 body.completeExceptionally(new TooLargeException(limit));
                 return;
             }
             byte[] part = new byte[buffer.remaining()];
             buffer.get(part);
-            parts.add(part);
-            size += part.length;
+            received.writeBytes(part);
         }
     }
 
@@ -65,12 +62,6 @@ public final class LimitedBody implements BodySubscriber<byte[]> {
 
     @Override
     public void onComplete() {
-        byte[] whole = new byte[size];
-        int at = 0;
-        for (byte[] part : parts) {
-            System.arraycopy(part, 0, whole, at, part.length);
-            at += part.length;
-        }
-        body.complete(whole);
+        body.complete(received.toByteArray());
     }
 }

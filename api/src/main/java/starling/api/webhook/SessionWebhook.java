@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +23,7 @@ import starling.core.settings.NodeSettings;
 import starling.core.terms.SessionAnswer;
 import starling.media.port.SessionFacts;
 import starling.media.port.SessionPort;
+import starling.media.port.Threads;
 
 /**
  * Tells the application that a session is about to begin, and waits for its terms ({@code docs/webhooks.md}, "Session webhook");
@@ -105,9 +105,7 @@ public final class SessionWebhook implements SessionPort {
     }
 
     private Optional<SessionTerms> unanswered(ObjectNode body, Throwable failure) {
-        Throwable cause = failure instanceof CompletionException && failure.getCause() != null
-                ? failure.getCause()
-                : failure;
+        Throwable cause = Threads.unwrap(failure);
         String error = cause instanceof WebhookException known ? known.kind().name() : "INTERNAL";
         log.error(body, "", error);
         return failed(error + ": " + cause.getMessage());

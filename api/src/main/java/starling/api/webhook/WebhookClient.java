@@ -1,7 +1,5 @@
 package starling.api.webhook;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,8 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
@@ -28,8 +24,10 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import starling.api.outgoing.HttpClients;
 import starling.api.tls.ClientTls;
+import starling.core.json.Json;
 import starling.core.settings.WebhookSettings;
 import starling.core.settings.WebhookTlsSettings;
+import starling.media.port.Threads;
 
 /**
  * Posts JSON to URLs of the configuration, HTTP/1.1, one attempt each, no redirects, no proxy. Any thread may call; nothing
@@ -41,7 +39,6 @@ public final class WebhookClient implements AutoCloseable {
     /** 500 requests per second against a receiver that hangs for 8 s. Each may hold a socket. */
     static final int MAX_OUTSTANDING = 4096;
     private static final int THREADS = 4;
-    private static final ObjectMapper MAPPER = new ObjectMapper();
 
     private final HttpClient.Builder builder;
     /** Made for the first request: it has a thread of its own and takes a while, and many nodes have no webhook. */
@@ -66,11 +63,8 @@ public final class WebhookClient implements AutoCloseable {
         authorization = settings.basic().map(basic -> "Basic " + Base64.getEncoder()
                 .encodeToString((basic.userId() + ":" + basic.password()).getBytes(StandardCharsets.UTF_8)));
         // The queue holds a few tasks for each outstanding request at most.
-        threads = new ThreadPoolExecutor(THREADS, THREADS, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
-            Thread thread = new Thread(task, "webhook");
-            thread.setDaemon(true);
-            return thread;
-        });
+        threads = new ThreadPoolExecutor(THREADS, THREADS, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
+                Threads.daemon("webhook"));
         threads.allowCoreThreadTimeOut(true);
         builder = HttpClients.builder().version(HttpClient.Version.HTTP_1_1)
                 .followRedirects(HttpClient.Redirect.NEVER).proxy(HttpClient.Builder.NO_PROXY).executor(threads);
@@ -101,7 +95,7 @@ public final class WebhookClient implements AutoCloseable {
      */
     public CompletableFuture<WebhookAnswer> post(URI url, Map<String, String> headers, ObjectNode body) {
         HttpRequest.Builder request = HttpRequest.newBuilder().header("content-type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofByteArray(bytes(body)));
+                .POST(HttpRequest.BodyPublishers.ofByteArray(Json.bytes(body)));
         headers.forEach(request::header);
         authorization.ifPresent(value -> request.header("authorization", value));
         HttpClient sender;
@@ -137,10 +131,7 @@ public final class WebhookClient implements AutoCloseable {
     }
 
     private WebhookException exception(Throwable failure) {
-        Throwable cause = failure;
-        while (cause instanceof CompletionException && cause.getCause() != null) {
-            cause = cause.getCause();
-        }
+        Throwable cause = Threads.unwrap(failure);
         if (cause instanceof TimeoutException) {
             return new WebhookException(WebhookException.Kind.TIMEOUT,
                     "no answer within " + timeout.toMillis() + " ms");
@@ -154,14 +145,6 @@ public final class WebhookClient implements AutoCloseable {
             }
         }
         return new WebhookException(WebhookException.Kind.UNREACHABLE, cause.toString());
-    }
-
-    private static byte[] bytes(ObjectNode body) {
-        try {
-            return MAPPER.writeValueAsBytes(body);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a JSON tree could not be written", e);
-        }
     }
 
     /** Who still waits for an answer gets none. */

@@ -13,7 +13,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -23,6 +22,7 @@ import starling.core.id.SessionId;
 import starling.core.json.ForeignJson;
 import starling.core.json.JsonText;
 import starling.core.member.Notify;
+import starling.media.port.Threads;
 
 /**
  * One kind of webhook from the finished body on: writes its log, posts it if there is a URL, and counts what became of it.
@@ -184,9 +184,7 @@ final class WebhookDelivery implements WebhookQueue.Receiver, AutoCloseable {
     @Override
     public void failed(ObjectNode body, Throwable failure) {
         counters.count(kind.failed);
-        Throwable cause = failure instanceof CompletionException && failure.getCause() != null
-                ? failure.getCause()
-                : failure;
+        Throwable cause = Threads.unwrap(failure);
         String error = cause instanceof WebhookException known ? known.kind().name() : "INTERNAL";
         logs.errors().write(line(body).put("error", error));
     }

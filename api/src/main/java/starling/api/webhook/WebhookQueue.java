@@ -21,6 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import starling.cluster.journal.OutboxStore;
 import starling.core.id.ChannelId;
+import starling.core.json.Json;
+import starling.media.port.Threads;
 
 /**
  * Posts webhooks to one URL, those of a channel in order. When the queue is full, the new webhook is refused. Any thread may call; one
@@ -66,11 +68,8 @@ final class WebhookQueue implements AutoCloseable {
     private boolean held;
     private boolean closed;
     private final AtomicBoolean awake = new AtomicBoolean();
-    private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(1, task -> {
-        Thread created = new Thread(task, "webhook-queue");
-        created.setDaemon(true);
-        return created;
-    }, new ThreadPoolExecutor.DiscardPolicy());
+    private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(1,
+            Threads.daemon("webhook-queue"), new ThreadPoolExecutor.DiscardPolicy());
     private @Nullable Future<?> timer;
 
     private WebhookQueue(Receiver receiver, WebhookLanes lanes, QueueLimit limit, @Nullable Outbox outbox,
@@ -111,7 +110,7 @@ final class WebhookQueue implements AutoCloseable {
     boolean offer(ChannelId channel, ObjectNode body, boolean periodic) {
         boolean taken = outbox == null
                 ? keep(lanes.laneOf(channel), body, body.toString().length(), periodic)
-                : store(outbox, lanes.laneOf(channel), body, StoredBodies.write(body), periodic);
+                : store(outbox, lanes.laneOf(channel), body, Json.bytes(body), periodic);
         if (taken) {
             wake();
         }

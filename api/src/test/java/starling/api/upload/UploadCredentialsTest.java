@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -28,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import software.amazon.awssdk.core.SdkSystemSetting;
 import starling.core.conf.SettingsReader;
+import starling.core.settings.IpLiteral;
 import starling.core.settings.UploadSettings;
 
 /** One mock on loopback is the storage, the instance metadata service, the container agent and STS. */
@@ -121,7 +121,7 @@ class UploadCredentialsTest {
         List<String> resolved = new CopyOnWriteArrayList<>();
         Bucket bucket = new Bucket(S3Clients.of(settings, new UploadAccess(settings), BucketCase.PATIENCE, host -> {
             resolved.add(host);
-            return InetAddress.getByName("127.0.0.1");
+            return IpLiteral.parse("127.0.0.1");
         }), settings);
 
         assertTrue(bucket.lists(""));

@@ -153,8 +153,13 @@ public final class Json {
 
     /** As {@link #write}; half of a surrogate pair, which has no UTF-8, is escaped. */
     public static String writeText(JsonNode tree) {
+        return new String(bytes(tree), StandardCharsets.UTF_8);
+    }
+
+    /** In UTF-8. */
+    public static byte[] bytes(JsonNode tree) {
         try {
-            return new String(MAPPER.writeValueAsBytes(tree), StandardCharsets.UTF_8);
+            return MAPPER.writeValueAsBytes(tree);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("a JSON tree could not be written", e);
         }

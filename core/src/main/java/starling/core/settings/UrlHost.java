@@ -31,6 +31,12 @@ public record UrlHost(String name, int port) {
         return host.filter(found -> found.port <= MAX_PORT);
     }
 
+    /** The URL of this host with another name or address in its place. */
+    public URI replaceIn(URI url, String replacement) {
+        return URI.create(url.getScheme() + "://" + replacement + (port < 0 ? "" : ":" + port) + url.getRawPath()
+                + (url.getRawQuery() == null ? "" : "?" + url.getRawQuery()));
+    }
+
     /** Whether a Java client can connect to the URL: its TLS verifies no certificate against a name that {@link URI} rejects. */
     public static boolean isCallable(URI url) {
         return of(url).isPresent()

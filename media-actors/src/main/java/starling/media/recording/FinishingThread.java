@@ -5,17 +5,15 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import starling.media.port.Threads;
 
 /** Does what may take long, one after the other; there as long as there is something to do. After its end it takes nothing more. */
 final class FinishingThread extends ThreadPoolExecutor {
     private static final Logger LOG = LoggerFactory.getLogger(FinishingThread.class);
 
     FinishingThread() {
-        super(1, 1, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
-            Thread thread = new Thread(task, "recorder-files");
-            thread.setDaemon(true);
-            return thread;
-        }, new DiscardPolicy());
+        super(1, 1, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), Threads.daemon("recorder-files"),
+                new DiscardPolicy());
         allowCoreThreadTimeOut(true);
     }
 
