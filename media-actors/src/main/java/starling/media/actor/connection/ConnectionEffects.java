@@ -394,6 +394,7 @@ final class ConnectionEffects {
         member.ifPresent(gone -> leave(gone, how));
         place.ifPresent(FairPlaces.Place::release);
         placing.cancel(false);
+        node.events().connectionEnded(how.cause());
         reporter.closed(how.code(), how.reason()); // first, as with all that is said: whoever hears it may go on at once
         socket.close(how.code(), how.reason());
     }

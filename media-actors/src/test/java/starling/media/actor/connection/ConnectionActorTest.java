@@ -18,6 +18,7 @@ import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -409,6 +410,8 @@ class ConnectionActorTest {
         end(client, ending);
 
         assertEquals(ending.close, readClose(client));
+        assertEquals(Set.of(Ending.BAD_MESSAGE, Ending.BINARY, Ending.NO_PONG).contains(ending),
+                fixture.counters.counts().signalingErrors() > 0);
         if (ending != Ending.SHUTDOWN && ending != Ending.NO_PONG) {
             assertEquals(client.id.value(), readUntil(other, "connection.destroyed"));
             probe.awaitAssert(() -> {
