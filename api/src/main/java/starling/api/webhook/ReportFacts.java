@@ -42,26 +42,14 @@ final class ReportFacts {
 
     /** Of a session's report. */
     static Optional<SessionFacts> session(ChannelReport report) {
-        return report instanceof ChannelReport.SessionCreated created
-                ? Optional.of(created.facts())
-                : report instanceof ChannelReport.SessionUpdated updated
-                        ? Optional.of(updated.facts())
-                        : report instanceof ChannelReport.SessionDestroyed destroyed
-                                ? Optional.of(destroyed.facts())
-                                : Optional.empty();
+        return report instanceof ChannelReport.OfSession session ? Optional.of(session.facts()) : Optional.empty();
     }
 
     /** Of a report that tells what the connection's media has come to. */
     static Optional<ConnectionFacts> connection(ChannelReport report) {
-        return report instanceof ChannelReport.ConnectionCreated created
-                ? Optional.of(created.facts())
-                : report instanceof ChannelReport.ConnectionDestroyed destroyed
-                        ? Optional.of(destroyed.facts())
-                        : report instanceof ChannelReport.ConnectionFailed failed
-                                ? Optional.of(failed.facts())
-                                : report instanceof ChannelReport.ConnectionUpdated updated
-                                        ? Optional.of(updated.facts())
-                                        : Optional.empty();
+        return report instanceof ChannelReport.OfConnection connection
+                ? Optional.of(connection.facts())
+                : Optional.empty();
     }
 
     /** Enough of a body to find out what it would have told. */

@@ -17,69 +17,49 @@ public sealed interface ChannelReport {
 
     ChannelId channel();
 
-    /** A connection's media is up. */
-    record ConnectionCreated(ConnectionFacts facts) implements ChannelReport {
+    /** A step in the life of a connection. */
+    sealed interface OfConnection extends ChannelReport {
+        ConnectionFacts facts();
+
         @Override
-        public ChannelId channel() {
-            return facts.member().channelId();
+        default ChannelId channel() {
+            return facts().member().channelId();
         }
     }
+
+    /** A step in the life of a session. */
+    sealed interface OfSession extends ChannelReport {
+        SessionFacts facts();
+
+        @Override
+        default ChannelId channel() {
+            return facts().channel();
+        }
+    }
+
+    /** A connection's media is up. */
+    record ConnectionCreated(ConnectionFacts facts) implements OfConnection {}
 
     /** A connection is still there. */
-    record ConnectionUpdated(ConnectionFacts facts) implements ChannelReport {
-        @Override
-        public ChannelId channel() {
-            return facts.member().channelId();
-        }
-    }
+    record ConnectionUpdated(ConnectionFacts facts) implements OfConnection {}
 
     /** A connection whose media was up is gone. */
-    record ConnectionDestroyed(ConnectionFacts facts, ConnectionEnd end) implements ChannelReport {
-        @Override
-        public ChannelId channel() {
-            return facts.member().channelId();
-        }
-    }
+    record ConnectionDestroyed(ConnectionFacts facts, ConnectionEnd end) implements OfConnection {}
 
     /** A connection goes on on another node, and its meter here has stopped. No webhook tells of it. */
-    record ConnectionMovedAway(ConnectionFacts facts) implements ChannelReport {
-        @Override
-        public ChannelId channel() {
-            return facts.member().channelId();
-        }
-    }
+    record ConnectionMovedAway(ConnectionFacts facts) implements OfConnection {}
 
     /** A connection that had entered is gone before its media came up. */
-    record ConnectionFailed(ConnectionFacts facts, ConnectionEnd end) implements ChannelReport {
-        @Override
-        public ChannelId channel() {
-            return facts.member().channelId();
-        }
-    }
+    record ConnectionFailed(ConnectionFacts facts, ConnectionEnd end) implements OfConnection {}
 
     /** A session has begun. */
-    record SessionCreated(SessionFacts facts) implements ChannelReport {
-        @Override
-        public ChannelId channel() {
-            return facts.channel();
-        }
-    }
+    record SessionCreated(SessionFacts facts) implements OfSession {}
 
     /** A session goes on. */
-    record SessionUpdated(SessionFacts facts) implements ChannelReport {
-        @Override
-        public ChannelId channel() {
-            return facts.channel();
-        }
-    }
+    record SessionUpdated(SessionFacts facts) implements OfSession {}
 
     /** A session is over. */
-    record SessionDestroyed(SessionFacts facts, SessionEnd end) implements ChannelReport {
-        @Override
-        public ChannelId channel() {
-            return facts.channel();
-        }
-    }
+    record SessionDestroyed(SessionFacts facts, SessionEnd end) implements OfSession {}
 
     /** Somebody has the focus now, or has it no longer; told where the connection is. */
     record FocusChanged(ConnectionFacts facts, FocusedMember focus) implements ChannelReport {
