@@ -10,10 +10,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import starling.cluster.ChannelOperations;
-import starling.cluster.FilterOperations;
-import starling.cluster.ModerationOperations;
-import starling.cluster.RecordingOperations;
-import starling.cluster.channel.StreamingChanged;
 import starling.cluster.members.AllMembers;
 import starling.cluster.move.MoveTally;
 import starling.cluster.move.MovedChannel;
@@ -33,14 +29,24 @@ import starling.core.member.RecordingTerms;
 import starling.core.member.Role;
 import starling.core.rights.Moderation;
 import starling.core.rights.ModerationChange;
+import starling.core.settings.RecordingSettings;
 import starling.core.spotlight.SpotlightChange;
+import starling.media.channel.Moderated;
 import starling.media.engine.MediaStats;
+import starling.media.feature.CoordinatorRequest;
+import starling.media.features.filters.ChangeFilters;
+import starling.media.features.moderation.ChangeModeration;
+import starling.media.features.recording.ChangeRecording;
+import starling.media.features.speech.StreamAudio;
+import starling.media.features.spotlight.ChangeSpotlight;
 import starling.media.members.ConnectionHistory;
 import starling.media.members.ConnectionRtcStats;
 import starling.media.members.ConnectionStats;
 import starling.media.members.ListedConnection;
+import starling.media.members.LocalRequest;
 import starling.media.members.MemberSelection;
 import starling.media.members.PackedText;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 /** A channel with one sender here, another on another node, and no more. */
 public final class FakeChannels implements ChannelOperations {
@@ -92,8 +98,9 @@ public final class FakeChannels implements ChannelOperations {
     public final FakeCaptures captures = new FakeCaptures();
     private String recording = "";
     private Moderation moderation = Moderation.NONE;
-    private final FilterOperations filters = new FakeFilters();
-    private final AllMembers members = new AllMembers("node-01@192.0.2.1", new FakeMembers(this), Optional::empty,
+    final FakeFilters filters = new FakeFilters();
+    private final FakeMembers here = new FakeMembers(this);
+    private final AllMembers members = new AllMembers("node-01@192.0.2.1", here, Optional::empty,
             TestInbox.<Object>create().getRef());
 
     @Override
@@ -101,56 +108,49 @@ public final class FakeChannels implements ChannelOperations {
         return members;
     }
 
+    /** The room is not streamed, and not recorded until somebody begins. */
     @Override
-    public FilterOperations filters() {
-        return filters;
+    @SuppressWarnings("unchecked") // each case returns the answer type of its request
+    public <R> CompletionStage<Optional<R>> ask(ChannelId channel, CoordinatorRequest<R> request) {
+        if (request instanceof ChangeSpotlight change) {
+            calls.add("spotlight " + change.change());
+        }
+        return done(channel.equals(ROOM) ? Optional.of((R) answer(request)) : Optional.empty());
     }
 
-    /** Only the room's sender is there to be sent away. */
-    @Override
-    public ModerationOperations moderation() {
-        return (channel, change, removal) -> {
-            if (!channel.equals(ROOM)) {
-                return done(Optional.empty());
-            }
-            ModerationChange.Outcome outcome = change.applyTo(moderation, List.of(CLIENT));
+    private Object answer(CoordinatorRequest<?> request) {
+        if (request instanceof ChangeFilters change) {
+            return filters.change("channel", change.change());
+        }
+        if (request instanceof ChangeModeration change) {
+            ModerationChange.Outcome outcome = change.change().applyTo(moderation, List.of(CLIENT));
             moderation = outcome.moderation();
-            int removed = removal.filter(gone -> gone.client().equals(CLIENT)).isPresent() ? 1 : 0;
-            return done(Optional.of(new ModerationOperations.Done(outcome, removed)));
-        };
+            return new ChangeModeration.Decision(SESSION, outcome.problem(), new Moderated(1, moderation.text()),
+                    List.of());
+        }
+        if (request instanceof ChangeRecording change) {
+            RecordingChange.Outcome outcome = new RecordingChange.Outcome(change.change().problem(recording),
+                    recording);
+            recording = outcome.problem().isEmpty() ? change.change().order() : recording;
+            return outcome;
+        }
+        if (request instanceof ChangeSpotlight change) {
+            boolean sends = change.change().connection().filter(sender -> !sender.equals(FakeControl.KNOWN)).isEmpty();
+            SpotlightChange.Outcome outcome = sends ? SpotlightChange.Outcome.DONE : SpotlightChange.Outcome.NO_SENDER;
+            return spotlight ? outcome : SpotlightChange.Outcome.NO_SPOTLIGHT;
+        }
+        assertInstanceOf(StreamAudio.class, request);
+        return false;
     }
 
-    /** The room is not streamed. */
     @Override
-    public CompletionStage<StreamingChanged> stream(ChannelId channel, boolean on) {
-        return CompletableFuture.completedStage(new StreamingChanged(channel.equals(ROOM), false));
+    public <R> CompletionStage<R> askHere(ChannelId channel, LocalRequest<?, R> request) {
+        return here.ask(channel, request);
     }
 
-    /** The room is not recorded until somebody begins. */
     @Override
-    public RecordingOperations recordings() {
-        return new RecordingOperations() {
-            @Override
-            public RecordingTerms.Limits limits() {
-                return new RecordingTerms.Limits(100, 10, true);
-            }
-
-            @Override
-            public Path directory() {
-                return archives;
-            }
-
-            @Override
-            public CompletionStage<Optional<RecordingChange.Outcome>> change(ChannelId channel,
-                    RecordingChange change) {
-                Optional<RecordingChange.Problem> problem = change.problem(recording);
-                String before = recording;
-                recording = problem.isEmpty() ? change.order() : recording;
-                return done(channel.equals(ROOM)
-                        ? Optional.of(new RecordingChange.Outcome(problem, before))
-                        : Optional.empty());
-            }
-        };
+    public RecordingSettings recording() {
+        return new RecordingSettings(archives.toString(), new RecordingTerms.Limits(100, 10, true));
     }
 
     @Override
@@ -167,17 +167,6 @@ public final class FakeChannels implements ChannelOperations {
     public CompletionStage<Optional<MovedChannel>> move(MemberSelection selection, String node) {
         calls.add("move " + selection.connection().map(ConnectionId::value).orElse("all") + " to " + node);
         return done(Optional.of(moved).filter(some -> new FakeMembers(this).count(selection) > 0));
-    }
-
-    @Override
-    public CompletionStage<SpotlightChange.Outcome> change(ChannelId channel, SpotlightChange change) {
-        calls.add("spotlight " + change);
-        if (!channel.equals(ROOM)) {
-            return done(SpotlightChange.Outcome.NO_CHANNEL);
-        }
-        boolean sends = change.connection().filter(sender -> !sender.equals(FakeControl.KNOWN)).isEmpty();
-        SpotlightChange.Outcome outcome = sends ? SpotlightChange.Outcome.DONE : SpotlightChange.Outcome.NO_SENDER;
-        return done(spotlight ? outcome : SpotlightChange.Outcome.NO_SPOTLIGHT);
     }
 
     private static <T> CompletionStage<T> done(T value) {

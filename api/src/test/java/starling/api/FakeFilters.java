@@ -4,57 +4,40 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import starling.cluster.FilterOperations;
-import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.member.FilterChange;
 import starling.core.member.ForwardingFilters;
-import starling.media.members.FilterPort;
+import starling.media.features.filters.FilterPage;
+import starling.media.features.filters.FilterRequest;
+import starling.media.features.filters.LocalFilters;
 
 /** Not the cluster: the filters of a channel with one connection, which gets neither sound nor pictures of another. */
-final class FakeFilters implements FilterOperations {
+final class FakeFilters {
+
     static final ConnectionId SENDER = new ConnectionId("0000000000000000000000000R");
 
     private final Map<String, ForwardingFilters> filters = new HashMap<>();
 
-    @Override
-    public CompletionStage<Optional<FilterChange.Outcome>> change(ChannelId channel, FilterChange change) {
-        return channel.equals(FakeChannels.ROOM) ? changed("channel", change) : done(Optional.empty());
-    }
-
-    @Override
-    public CompletionStage<Optional<FilterChange.Outcome>> change(ChannelId channel, ConnectionId receiver,
-            FilterChange change) {
-        boolean known = channel.equals(FakeChannels.ROOM) && receiver.equals(FakeControl.KNOWN);
-        return known ? changed("connection", change) : done(Optional.empty());
-    }
-
-    private CompletionStage<Optional<FilterChange.Outcome>> changed(String whose, FilterChange change) {
+    FilterChange.Outcome change(String whose, FilterChange change) {
         FilterChange.Outcome outcome = change.applyTo(filters.getOrDefault(whose, ForwardingFilters.NONE));
         filters.put(whose, outcome.filters());
-        return done(Optional.of(outcome));
+        return outcome;
     }
 
-    @Override
-    public CompletionStage<FilterPort.Paused> pause(ChannelId channel, ConnectionId receiver, ConnectionId sender,
-            boolean paused) {
-        if (!channel.equals(FakeChannels.ROOM) || !receiver.equals(FakeControl.KNOWN)) {
-            return done(FilterPort.Paused.NO_RECEIVER);
+    Object answer(FilterRequest<?> request) {
+        if (request instanceof FilterRequest.Change change && change.receiver().equals(FakeControl.KNOWN)) {
+            return Optional.of(change("connection", change.change()));
         }
-        return done(sender.equals(SENDER) ? FilterPort.Paused.DONE : FilterPort.Paused.NO_SENDER);
-    }
-
-    @Override
-    public CompletionStage<Listed> list(ChannelId channel, boolean blocked) {
-        List<ConnectionId> senders = blocked ? List.of(SENDER) : List.of();
-        return done(new Listed(filters.getOrDefault("channel", ForwardingFilters.NONE),
-                List.of(new FilterPort.ReceiverFilters(FakeControl.KNOWN,
-                        filters.getOrDefault("connection", ForwardingFilters.NONE).text(), senders, senders))));
-    }
-
-    private static <T> CompletionStage<T> done(T value) {
-        return CompletableFuture.completedStage(value);
+        if (request instanceof FilterRequest.Pause pause && pause.receiver().equals(FakeControl.KNOWN)) {
+            return pause.sender().equals(SENDER) ? LocalFilters.Paused.DONE : LocalFilters.Paused.NO_SENDER;
+        }
+        if (request instanceof FilterRequest.Listing listing) {
+            List<ConnectionId> senders = listing.blocked() ? List.of(SENDER) : List.of();
+            return new FilterPage(1, filters.getOrDefault("channel", ForwardingFilters.NONE).text(),
+                    List.of(new FilterPage.Receiver(FakeControl.KNOWN,
+                            filters.getOrDefault("connection", ForwardingFilters.NONE).text(), senders, senders)),
+                    true);
+        }
+        return request.absent();
     }
 }

@@ -12,6 +12,8 @@ import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
 import starling.core.media.Choice;
 import starling.core.member.Role;
+import starling.media.features.filters.FilterRequest;
+import starling.media.features.moderation.LocalModeration;
 import starling.media.members.CapturePort;
 import starling.media.members.ChoiceCall;
 import starling.media.members.ConnectionHistory;
@@ -19,16 +21,15 @@ import starling.media.members.ConnectionStats;
 import starling.media.members.EncodingWish;
 import starling.media.members.Examined;
 import starling.media.members.ExaminedChannel;
-import starling.media.members.FilterPort;
 import starling.media.members.ListedConnection;
 import starling.media.members.ListedSession;
+import starling.media.members.LocalRequest;
 import starling.media.members.MemberMetadata;
 import starling.media.members.MemberPort;
 import starling.media.members.MemberSelection;
 import starling.media.members.PictureWish;
 import starling.media.members.RtcStatsPage;
 import starling.media.members.SpotlightWish;
-import starling.media.port.RecorderPort;
 import starling.media.port.ResourceAnswer;
 import starling.media.port.ResourceRequest;
 
@@ -127,14 +128,25 @@ final class FakeMembers implements MemberPort {
                 : List.of();
     }
 
+    /** Only the room's sender is there to be sent away. */
     @Override
-    public FilterPort filters() {
-        throw new UnsupportedOperationException("see FakeFilters");
+    @SuppressWarnings("unchecked") // each case returns the answer type of its request
+    public <R> CompletionStage<R> ask(ChannelId channel, LocalRequest<?, R> request) {
+        if (!hasBranch(channel)) {
+            return done(request.absent());
+        }
+        Object answer = request instanceof LocalModeration.Enforce enforce
+                ? Integer.valueOf(
+                        enforce.order().removal().filter(gone -> gone.client().equals(FakeChannels.CLIENT)).isPresent()
+                                ? 1
+                                : 0)
+                : channels.filters.answer((FilterRequest<?>) request);
+        return done((R) answer);
     }
 
     @Override
-    public RecorderPort recorder() {
-        return RecorderPort.NONE;
+    public <S> Optional<S> service(Class<S> port) {
+        return Optional.empty();
     }
 
     /** Everybody gets something of who is on the other node, and of nobody else. */

@@ -1,14 +1,16 @@
 package starling.cluster;
 
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import starling.cluster.channel.StreamingChanged;
 import starling.cluster.members.AllMembers;
 import starling.cluster.move.MovedChannel;
 import starling.cluster.node.ClusterException;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
-import starling.core.spotlight.SpotlightChange;
+import starling.core.settings.RecordingSettings;
+import starling.media.feature.CoordinatorRequest;
+import starling.media.members.LocalRequest;
 import starling.media.members.MemberSelection;
 
 /**
@@ -29,8 +31,11 @@ public interface ChannelOperations {
     /** The same for a connection: the node that has it, or that where it began, which knows further; empty: it is here, or nowhere. */
     CompletionStage<Optional<String>> apiUrlOf(ConnectionId connection);
 
-    /** Changes who has the focus in a channel with spotlight, or how many may; on all its nodes. */
-    CompletionStage<SpotlightChange.Outcome> change(ChannelId channel, SpotlightChange change);
+    /** Asks a feature in the channel's coordinator. The answer is empty if there is no such channel. */
+    <R> CompletionStage<Optional<R>> ask(ChannelId channel, CoordinatorRequest<R> request);
+
+    /** Asks a feature in the channel on this node. */
+    <R> CompletionStage<R> askHere(ChannelId channel, LocalRequest<?, R> request);
 
     /**
      * Moves members to a node while they talk, from wherever they are; closes nobody. May take half a minute.
@@ -40,15 +45,11 @@ public interface ChannelOperations {
      */
     CompletionStage<Optional<MovedChannel>> move(MemberSelection selection, String node);
 
-    /** Begins or ends the audio streaming of a channel, on all its nodes. */
-    CompletionStage<StreamingChanged> stream(ChannelId channel, boolean on);
+    /** This node's limits for recordings, and where it puts their files. */
+    RecordingSettings recording();
 
-    /** The forwarding filters of channels and connections. */
-    FilterOperations filters();
-
-    /** Rights, mutes and locks. */
-    ModerationOperations moderation();
-
-    /** The recordings of channels. */
-    RecordingOperations recordings();
+    /** Holds a directory for each recording, named by its id. */
+    default Path recordingDirectory() {
+        return Path.of(recording().directory()).toAbsolutePath().normalize();
+    }
 }

@@ -3,12 +3,14 @@ package starling.cluster;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import starling.cluster.formation.FormationTimes;
 import starling.cluster.membership.NodeNames;
 import starling.cluster.node.NodeName;
 import starling.core.settings.NodeSettings;
+import starling.media.features.Features;
 
 /** The Akka configuration of a node's two actor systems: our files, {@code sora.conf}, and system properties on top. */
 final class ClusterConfig {
@@ -29,10 +31,14 @@ final class ClusterConfig {
      */
     static Config cluster(NodeSettings settings, long formation, FormationTimes times) {
         boolean clustered = settings.cluster().enabled();
+        List<String> roles = new ArrayList<>(
+                List.of(NodeNames.role(new NodeName(settings.nodeName())), NodeNames.formationRole(formation)));
+        Features.ALL
+                .forEach(feature -> feature.requests().forEach(type -> roles.add(NodeNames.requestRole(type.tag()))));
         Config own = ConfigFactory.parseMap(Map.of("akka.remote.artery.canonical.hostname",
                 clustered ? settings.nodeHost() : LOOPBACK, "akka.remote.artery.canonical.port",
                 clustered ? settings.cluster().listenMinPort() : 0, "akka.cluster.roles",
-                List.of(NodeNames.role(new NodeName(settings.nodeName())), NodeNames.formationRole(formation))));
+                roles));
         Config differing = clustered
                 ? failureDetector(times)
                 : ConfigFactory.parseResources(ClusterConfig.class.getClassLoader(), "starling-alone.conf");

@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import starling.cluster.channel.BranchesActor;
@@ -30,6 +30,7 @@ import starling.cluster.channel.ChannelActor;
 import starling.cluster.channel.ChannelSlots;
 import starling.cluster.channel.ChannelsHere;
 import starling.cluster.channel.PinnedAllocation;
+import starling.cluster.channel.RequestMessages;
 import starling.cluster.channel.SlotGuide;
 import starling.cluster.journal.PurgeReportActor;
 import starling.cluster.journal.VanishedSessions;
@@ -37,6 +38,7 @@ import starling.cluster.members.MemberCalls;
 import starling.cluster.membership.ClusterView;
 import starling.cluster.membership.LocalNode;
 import starling.cluster.membership.MembershipActor;
+import starling.cluster.membership.NodeNames;
 import starling.cluster.membership.NodeRef;
 import starling.cluster.move.ClusterMoves;
 import starling.cluster.node.NodeName;
@@ -46,6 +48,7 @@ import starling.cluster.trust.ClusterTrust;
 import starling.cluster.trust.RemotingTrust;
 import starling.core.id.ChannelId;
 import starling.media.channel.BranchNews;
+import starling.media.feature.CoordinatorRequest;
 import starling.media.members.MemberPort;
 import starling.media.port.Clocks;
 
@@ -188,19 +191,24 @@ final class ClusterSystem {
                 serves, nanoClock);
     }
 
-    /**
-     * Has a channel's bookkeeping change something; fails if it does not answer.
-     *
-     * @param cluster empty: this node is in none, not even one of its own
-     * @param request by this node, to be answered there
-     */
-    static <R> CompletionStage<R> change(Optional<ClusterSystem> cluster, ChannelId channel,
-            BiFunction<NodeRef, ActorRef<R>, ChannelActor.Command> request) {
-        return cluster.map(life -> AskPattern.ask(life.channels,
-                (ActorRef<R> replyTo) -> new ShardingEnvelope<>(channel.value(),
-                        request.apply(life.view.self(), replyTo)),
-                DELIVERY_LIMIT, life.system.scheduler()))
-                .orElseGet(() -> CompletableFuture.failedFuture(new IllegalStateException("no cluster")));
+    /** The names of the nodes whose version does not know this request. */
+    List<String> nodesWithout(CoordinatorRequest<?> request) {
+        return RequestMessages.typeOf(request, here)
+                .map(type -> NodeNames.without(NodeNames.requestRole(type.tag()),
+                        Cluster.get(system).state().getMembers()))
+                .orElse(List.of());
+    }
+
+    /** Asks a channel's coordinator; fails if it does not answer. */
+    <R> CompletionStage<Optional<R>> ask(ChannelId channel, CoordinatorRequest<R> request) {
+        return RequestMessages.ask(channel, request, view.self(), here, new RequestMessages.Sender() {
+            @Override
+            public <A> CompletionStage<A> ask(Function<ActorRef<A>, ChannelActor.Command> message) {
+                return AskPattern.ask(channels,
+                        (ActorRef<A> replyTo) -> new ShardingEnvelope<>(channel.value(), message.apply(replyTo)),
+                        DELIVERY_LIMIT, system.scheduler());
+            }
+        });
     }
 
     /** For the bookkeeping of the branch's channel. */

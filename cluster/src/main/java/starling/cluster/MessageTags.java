@@ -11,13 +11,16 @@ import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import starling.cluster.channel.ChannelActor;
 import starling.cluster.node.TaggedMessage;
 
 /** Serializes each {@link TaggedMessage} as its tag and CBOR. Akka creates it from {@code starling-cluster.conf}. */
 public final class MessageTags extends SerializerWithStringManifest {
 
     /** A released tag never changes and is never reused. */
-    private static final Map<String, Class<? extends TaggedMessage>> TYPES = Map.ofEntries();
+    private static final Map<String, Class<? extends TaggedMessage>> TYPES = Map.ofEntries(
+            Map.entry("channel.request", ChannelActor.Request.class),
+            Map.entry("channel.answer", ChannelActor.Answer.class));
     /** Sent with every message, so it never changes. Akka reserves 0 to 40. */
     private static final int IDENTIFIER = 5301;
 

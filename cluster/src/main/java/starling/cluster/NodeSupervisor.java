@@ -39,6 +39,7 @@ import starling.core.settings.NodeSettings;
 import starling.core.signaling.Placement;
 import starling.media.channel.BranchNews;
 import starling.media.channel.NodeLife;
+import starling.media.features.Features;
 import starling.media.members.MemberPort;
 import starling.media.port.BranchPort;
 import starling.media.port.Clocks;
@@ -86,7 +87,7 @@ final class NodeSupervisor implements ClusterPort, ClusterOperations {
         this.times = times;
         this.local = local;
         this.here = new ChannelsHere(branches,
-                settings.signaling().defaults().spotlight().focusDelay());
+                Features.ALL, settings.signaling().defaults());
         this.clocks = clocks;
         this.random = random;
         this.lives = new ClusterLives(settings, times, trust, local, here, clocks, this::equip);

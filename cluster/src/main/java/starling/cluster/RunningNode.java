@@ -17,7 +17,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import starling.cluster.channel.ChannelActor;
 import starling.cluster.drain.LoadBalancing;
 import starling.cluster.drain.MoveLog;
 import starling.cluster.drain.NodeDrain;
@@ -52,6 +51,7 @@ import starling.media.capture.PacketCaptures;
 import starling.media.engine.MediaAddresses;
 import starling.media.engine.MediaNode;
 import starling.media.forwarding.RtpForwardings;
+import starling.media.members.CapturePort;
 import starling.media.port.Approval;
 import starling.media.port.Clocks;
 import starling.media.port.ConnectionLimit;
@@ -64,6 +64,7 @@ import starling.media.port.RpcPort;
 import starling.media.port.SignalingInput;
 import starling.media.port.SignalingSocket;
 import starling.media.recording.Recorder;
+import starling.media.streaming.AudioStreamingPort;
 
 /** The two actor systems and the media half of one node, put together. */
 final class RunningNode implements StarlingNode {
@@ -102,13 +103,7 @@ final class RunningNode implements StarlingNode {
         Supplier<Optional<ClusterSystem>> cluster = () -> supervisor.current().filter(life -> life.view().member());
         Supplier<Optional<MemberCalls>> others = () -> cluster.get().map(ClusterSystem::memberCalls);
         AllMembers members = new AllMembers(node.facts().name().value(), node.registry(), others, system.ignoreRef());
-        this.channels = new ClusterChannels(members, new ClusterFilters(node.registry().filters(), members, cluster),
-                new ClusterModeration(members, cluster), new ClusterRecordings(recording, cluster),
-                (channel, change) -> ClusterSystem.change(cluster.get(), channel,
-                        (self, replyTo) -> new ChannelActor.ChangeSpotlight(self, change, replyTo)),
-                (channel, on) -> ClusterSystem.change(cluster.get(), channel,
-                        (self, replyTo) -> new ChannelActor.ChangeStreaming(self, on, replyTo)),
-                () -> cluster.get().flatMap(ClusterSystem::moves));
+        this.channels = new ClusterChannels(members, node.registry(), recording, cluster);
         this.journal = journal;
         this.recorder = recorder;
         RecordingParts parts = new RecordingParts(others);
@@ -170,8 +165,8 @@ final class RunningNode implements StarlingNode {
         PacketCaptures captures = new PacketCaptures(media, registry::connection,
                 new PacketCaptures.Node(name.value(), local.version(), settings.capture().decrypted()),
                 Clocks.SYSTEM, CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS));
-        registry.captures(captures);
-        registry.streams(listeners.streams());
+        registry.provide(CapturePort.class, captures);
+        registry.provide(AudioStreamingPort.class, listeners.streams());
         NodeEvents events = NodeEvents.all(registry, counters, journal.events(), forwardings, captures, new MoveLog(),
                 listeners.events());
         Recorder recorder = Recorder.start(Path.of(settings.recording().directory()), settings.webhooks().label(),

@@ -1,5 +1,6 @@
 package starling.cluster;
 
+import starling.media.features.speech.StreamAudio;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -20,7 +21,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import starling.cluster.channel.StreamingChanged;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
@@ -111,9 +111,10 @@ class AudioStreamingAcrossNodesTest {
         return new Person(client, id);
     }
 
-    private static StreamingChanged stream(int number, String channel, boolean on) throws Exception {
-        return NODES.get(number - 1).channels().stream(new ChannelId(channel), on).toCompletableFuture().get(30,
-                TimeUnit.SECONDS);
+    private static Optional<Boolean> stream(int number, String channel, boolean on) throws Exception {
+        return NODES.get(number - 1).channels().ask(new ChannelId(channel), new StreamAudio(on)).toCompletableFuture()
+                .get(30,
+                        TimeUnit.SECONDS);
     }
 
     private static void awaitStreamed(boolean streamed, Person... people) throws InterruptedException {
@@ -141,8 +142,8 @@ class AudioStreamingAcrossNodesTest {
     void shouldStreamOnAllNodesAndPushToWhoWantsIt() throws Exception {
         Person first = enter(1, "room", 1);
         Person second = enter(2, "room", 2);
-        assertEquals(new StreamingChanged(true, false), stream(3, "room", true));
-        assertEquals(new StreamingChanged(true, true), stream(1, "room", true));
+        assertEquals(Optional.of(false), stream(3, "room", true));
+        assertEquals(Optional.of(true), stream(1, "room", true));
         Person late = enter(3, "room", 3);
         Person beside = enter(2, "room", 4);
         awaitStreamed(true, first, second, late, beside);
@@ -160,10 +161,10 @@ class AudioStreamingAcrossNodesTest {
         STREAMED.get(late.id).onFailed("gone", true);
         assertEquals(late.id, first.client.awaitEvent("audio-streaming.failed").path("failed_connection_id").asText());
 
-        assertEquals(new StreamingChanged(true, true), stream(2, "room", false));
+        assertEquals(Optional.of(true), stream(2, "room", false));
         awaitStreamed(false, first, second, late, beside);
         awaitTold("room", "started", "failed", "stopped");
-        assertEquals(new StreamingChanged(false, false), stream(2, "nobody's", true));
+        assertEquals(Optional.empty(), stream(2, "nobody's", true));
     }
 
     @Test

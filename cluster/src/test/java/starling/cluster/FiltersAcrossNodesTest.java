@@ -1,5 +1,7 @@
 package starling.cluster;
 
+import starling.media.features.filters.ChangeFilters;
+import starling.media.features.filters.FilterPage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -22,7 +24,6 @@ import starling.core.media.TrackKey;
 import starling.core.member.FilterChange;
 import starling.core.member.FilterReader;
 import starling.core.settings.ClusterRelaySettings;
-import starling.media.members.FilterPort;
 
 /** Forwarding filters of channels on three whole nodes, but for HTTP and media. One story in order. */
 @Tag("slow")
@@ -56,7 +57,7 @@ class FiltersAcrossNodesTest {
 
     private static Optional<FilterChange.Problem> change(int node, String channel, FilterChange change)
             throws Exception {
-        return NODES.get(node).channels().filters().change(new ChannelId(channel), change).toCompletableFuture()
+        return NODES.get(node).channels().ask(new ChannelId(channel), new ChangeFilters(change)).toCompletableFuture()
                 .get(20, TimeUnit.SECONDS).orElseThrow().problem();
     }
 
@@ -81,12 +82,13 @@ class FiltersAcrossNodesTest {
         awaitBlocked(2, late, video);
         assertEquals(Optional.of(FilterChange.Problem.ALREADY_EXISTS), change(2, "room", NO_VIDEO));
         // A list lacks what a busy node has not told within two seconds.
-        FilterOperations.Listed listed = Await.await("all receivers", () -> NODES.get(2).channels().filters()
-                .list(new ChannelId("room"), true).toCompletableFuture().orTimeout(20, TimeUnit.SECONDS).join(),
+        FilterPage listed = Await.await("all receivers", () -> NODES.get(2).channels().members()
+                .filters(new ChannelId("room"), true).toCompletableFuture().orTimeout(20, TimeUnit.SECONDS).join(),
                 list -> list.receivers().size() == 3);
-        assertEquals(List.of("default"), listed.channel().filters().stream().map(filter -> filter.name()).toList());
+        assertEquals(List.of("default"), FilterReader.parse(listed.channel()).orElseThrow().filters().stream()
+                .map(filter -> filter.name()).toList());
         assertEquals(Set.of(here, there, late),
-                Set.copyOf(listed.receivers().stream().map(FilterPort.ReceiverFilters::connection).toList()));
+                Set.copyOf(listed.receivers().stream().map(FilterPage.Receiver::connection).toList()));
         listed.receivers().forEach(receiver -> assertEquals(List.of(sender), receiver.blockedVideo()));
 
         assertEquals(Optional.empty(), change(2, "room", FilterChange.delete("default")));

@@ -28,8 +28,8 @@ import starling.cluster.membership.PlannedView;
 import starling.cluster.node.NodeMode;
 import starling.cluster.placement.PlacementRule;
 import starling.core.id.ChannelId;
-import starling.core.signaling.Placement;
 import starling.core.member.ConnectRules;
+import starling.core.signaling.Placement;
 import starling.core.terms.ClientDefaults;
 import starling.core.terms.KeepAliveSettings;
 import starling.core.terms.SignalingLimits;
@@ -41,6 +41,7 @@ import starling.media.actor.command.NodeCommand;
 import starling.media.channel.BranchNews;
 import starling.media.channel.HubNews;
 import starling.media.channel.NodeLife;
+import starling.media.features.Features;
 import starling.media.port.Approval;
 import starling.media.port.Clocks;
 import starling.media.port.ClusterPort;
@@ -143,7 +144,8 @@ final class ManyBranches {
         hubNode = node;
         ActorRef<ClusterSharding.ShardCommand> shard = spawn(Behaviors.ignore(), "shard-" + node);
         hub = spawn(ChannelActor.create(ROOM, cluster.view(),
-                new ChannelsHere(new LocalRegistry(), Duration.ofSeconds(3)), shard, time::nanos), "hub-" + node);
+                new ChannelsHere(new LocalRegistry(), Features.ALL, ClientDefaults.STANDARD), shard, time::nanos),
+                "hub-" + node);
     }
 
     private ActorRef<BranchCommand> branch(int number) {
@@ -156,7 +158,7 @@ final class ManyBranches {
                 port(number), new ConnectionLimit(100_000), NodeEvents.all(), Approval.OPEN,
                 (caller, method, params) -> new CompletableFuture<>(), RecorderPort.NONE);
         ActorRef<NodeCommand> parent = spawn(Behaviors.ignore(), "node-" + number);
-        return spawn(BranchActor.create(context, new LocalRegistry(), parent, ROOM, Optional.empty()),
+        return spawn(BranchActor.create(context, Features.ALL, new LocalRegistry(), parent, ROOM, Optional.empty()),
                 "branch-" + number);
     }
 
@@ -219,6 +221,9 @@ final class ManyBranches {
         }
         if (news instanceof HubNews.AttachAgain again) {
             return again.life();
+        }
+        if (news instanceof HubNews.State state) {
+            return state.life();
         }
         if (news instanceof HubNews.Filters filters) {
             return filters.life();

@@ -70,11 +70,13 @@ import starling.core.spotlight.SpotlightChange;
 import starling.media.channel.Arrived;
 import starling.media.channel.Audience;
 import starling.media.channel.BranchNews;
+import starling.media.channel.FeatureState;
 import starling.media.channel.HubNews;
 import starling.media.channel.Moderated;
 import starling.media.channel.NewsPage;
 import starling.media.channel.NodeLife;
 import starling.media.channel.RecordingPart;
+import starling.media.features.filters.FilterPage;
 import starling.media.members.CaptureOrder;
 import starling.media.members.CapturedPart;
 import starling.media.members.ChoiceCall;
@@ -83,7 +85,6 @@ import starling.media.members.ConnectionRtcStats;
 import starling.media.members.EncodingWish;
 import starling.media.members.Examined;
 import starling.media.members.ExaminedChannel;
-import starling.media.members.FilterPort;
 import starling.media.members.ListedConnection;
 import starling.media.members.ListedSession;
 import starling.media.members.MemberMetadata;
@@ -228,7 +229,7 @@ final class MessageExamples {
                 new BranchesActor.ToBranch(BRANCH.channel(), new HubNews.Filters(5, 6, "[]")),
                 new MembersActor.ListFilters(BRANCH.channel(), true, Optional.of(MEMBER.connectionId()),
                         asker()),
-                new MembersActor.Filters(new FilterPort.Page(6, "[]", List.of(new FilterPort.ReceiverFilters(
+                new MembersActor.Filters(new FilterPage(6, "[]", List.of(new FilterPage.Receiver(
                         MEMBER.connectionId(), "[]", List.of(MEMBER.connectionId()), List.of())), true)),
                 new ChannelActor.BranchSays(NODE, new BranchNews.Recording(BRANCH.channel(), 5, 6, "{}")),
                 new BranchesActor.ToBranch(BRANCH.channel(), new HubNews.Recording(5, 6, "{}")),
@@ -330,6 +331,11 @@ final class MessageExamples {
                 new BranchesActor.ToBranch(BRANCH.channel(), new HubNews.Seats(5, 6,
                         List.of(MEMBER.connectionId()), List.of())),
                 new BranchesActor.ToBranch(BRANCH.channel(), new HubNews.Teller(5, true)),
+                new ChannelActor.Request("example.set", "{}", asker()), new ChannelActor.Answer(Optional.of("{}")),
+                new ChannelActor.BranchSays(NODE,
+                        new BranchNews.State(BRANCH.channel(), 5, new FeatureState("example", 6, "{}"))),
+                new BranchesActor.ToBranch(BRANCH.channel(),
+                        new HubNews.State(5, new FeatureState("example", 6, "{}"))),
                 new ChannelActor.Stop(),
                 new ChannelActor.Placed(NODE, "ws://127.0.0.1:5000/signaling", Optional.of(BRANCH.session()),
                         COUNTS),

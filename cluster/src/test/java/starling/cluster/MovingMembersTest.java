@@ -1,5 +1,6 @@
 package starling.cluster;
 
+import starling.media.features.filters.FilterRequest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -41,7 +42,6 @@ import starling.core.rights.Ruling;
 import starling.core.spotlight.SpotlightChange;
 import starling.media.channel.BranchNews;
 import starling.media.channel.HubNews;
-import starling.media.members.FilterPort;
 import starling.media.port.ChannelReport;
 import starling.media.port.ConnectionFacts;
 import starling.media.port.SessionEnd;
@@ -252,9 +252,8 @@ class MovingMembersTest {
         MovingClient alice = enter(0, Role.SENDRECV);
         MovingClient bob = enter(0, Role.SENDRECV);
         MovingClient carol = enter(0, Role.SENDRECV);
-        FilterPort filters = nodes.node(0).registry.filters();
-        filters.pause(MovingNodes.ROOM, alice.id, bob.id, true);
-        filters.changeFilters(MovingNodes.ROOM, bob.id, blocking("audio", alice));
+        nodes.node(0).registry.ask(MovingNodes.ROOM, new FilterRequest.Pause(alice.id, bob.id, true));
+        nodes.node(0).registry.ask(MovingNodes.ROOM, new FilterRequest.Change(bob.id, blocking("audio", alice)));
         nodes.<FiltersChanged>ask(
                 reply -> new ChannelActor.ChangeFilters(nodes.node(0).ref, blocking("audio", carol), reply));
         nodes.<SpotlightChanged>ask(reply -> new ChannelActor.ChangeSpotlight(nodes.node(0).ref,

@@ -56,6 +56,8 @@ import starling.media.actor.command.NodeCommand;
 import starling.media.channel.BranchNews;
 import starling.media.channel.HubNews;
 import starling.media.channel.NodeLife;
+import starling.media.features.Features;
+import starling.media.features.moderation.LocalModeration;
 import starling.media.members.ModerationOrder;
 import starling.media.port.Approval;
 import starling.media.port.ChannelReport;
@@ -233,7 +235,8 @@ final class MovingNodes implements AutoCloseable {
         CompletableFuture<Integer> removed = CompletableFuture.completedFuture(0);
         for (Node node : Stream.of(nodes).filter(each -> changed.nodes().contains(each.ref.name())).toList()) {
             CompletableFuture<Integer> there = new CompletableFuture<>();
-            send(asked, node, () -> node.registry.filters().moderate(order).thenAccept(there::complete));
+            send(asked, node,
+                    () -> node.registry.ask(ROOM, new LocalModeration.Enforce(order)).thenAccept(there::complete));
             removed = removed.thenCombine(there, Integer::sum);
         }
         return removed;
@@ -335,7 +338,8 @@ final class MovingNodes implements AutoCloseable {
     private void startHub(Node on) {
         hubNode = on;
         askedNanos = -1;
-        hub = kit.spawn(ChannelActor.create(ROOM, cluster.view(), new ChannelsHere(on.registry, Duration.ofSeconds(3)),
+        hub = kit.spawn(ChannelActor.create(ROOM, cluster.view(),
+                new ChannelsHere(on.registry, Features.ALL, ClientDefaults.STANDARD),
                 spawn(command -> {}), time::nanos));
     }
 

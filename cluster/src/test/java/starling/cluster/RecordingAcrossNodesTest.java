@@ -1,5 +1,6 @@
 package starling.cluster;
 
+import starling.media.features.recording.ChangeRecording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -96,8 +97,9 @@ class RecordingAcrossNodesTest {
 
     /** Any node may be asked. */
     private static void change(int number, String channel, String order) throws Exception {
-        assertEquals(Optional.empty(), NODES.get(number - 1).channels().recordings()
-                .change(new ChannelId(channel), new RecordingChange(order, Instant.now().toEpochMilli()))
+        assertEquals(Optional.empty(), NODES.get(number - 1).channels()
+                .ask(new ChannelId(channel),
+                        new ChangeRecording(new RecordingChange(order, Instant.now().toEpochMilli())))
                 .toCompletableFuture().get(20, TimeUnit.SECONDS).orElseThrow().problem());
     }
 

@@ -1,5 +1,6 @@
 package starling.cluster;
 
+import starling.media.features.spotlight.ChangeSpotlight;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -50,6 +51,7 @@ class SpotlightOnOneNodeTest {
     }
 
     private static Outcome change(StarlingNode node, SpotlightChange change) throws Exception {
-        return node.channels().change(ROOM, change).toCompletableFuture().get(20, TimeUnit.SECONDS);
+        return node.channels().ask(ROOM, new ChangeSpotlight(change)).toCompletableFuture().get(20, TimeUnit.SECONDS)
+                .orElse(SpotlightChange.Outcome.NO_CHANNEL);
     }
 }

@@ -1,5 +1,6 @@
 package starling.cluster;
 
+import starling.media.features.filters.FilterRequest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -251,7 +252,7 @@ class WhoHearsWhomTest {
 
     private void filter(Attendee receiver, String name) {
         instead(name).forEach(
-                change -> receiver.node.registry.filters().changeFilters(MovingNodes.ROOM, receiver.id, change));
+                change -> receiver.node.registry.ask(MovingNodes.ROOM, new FilterRequest.Change(receiver.id, change)));
         model.filteredFor.put(receiver, name);
     }
 

@@ -46,7 +46,7 @@ final class RecordingsPage {
 
     RecordingsPage(StarlingNode node, InstantSource clock) {
         this.node = node;
-        this.archives = new ArchiveDirectory(node.channels().recordings().directory());
+        this.archives = new ArchiveDirectory(node.channels().recordingDirectory());
         this.links = new FileLinks(new SecureRandom(), clock);
     }
 
@@ -69,7 +69,7 @@ final class RecordingsPage {
 
     private ObjectNode channels() {
         ObjectNode json = JsonNodeFactory.instance.objectNode().put("node_name", node.status().nodeName())
-                .put("directory", node.channels().recordings().directory().toString());
+                .put("directory", node.channels().recordingDirectory().toString());
         List<ListedChannel> all = node.control().channels();
         json.put("channels", all.size());
         Comparator<ListedChannel> order = Comparator.comparing(channel -> channel.recording().isEmpty());

@@ -1,5 +1,6 @@
 package starling.api.operation;
 
+import starling.media.features.speech.StreamAudio;
 import static starling.api.operation.Operation.changing;
 import static starling.api.operation.Operation.reading;
 
@@ -37,12 +38,9 @@ record AudioStreamingCalls(Owner owner, ChannelOperations channels, AudioStreami
                 throw new OperationException(OperationError.AUDIO_STREAMING_DISABLED,
                         "audio_streaming_url: not set (expected: the URL of a speech gateway in sora.conf, see docs/speech.md)");
             }
-            return channels.stream(channel, on);
-        }).thenApply(changed -> {
-            if (!changed.found()) {
-                throw Ids.noChannel(channel.value());
-            }
-            if (changed.before() == on) {
+            return channels.ask(channel, new StreamAudio(on));
+        }).thenApply(before -> {
+            if (before.orElseThrow(() -> Ids.noChannel(channel.value())) == on) {
                 throw unchanged(channel, on);
             }
             return Ids.OF_CHANNEL.echo(parameters);

@@ -6,19 +6,21 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import starling.cluster.FilterOperations;
+import starling.cluster.ChannelOperations;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.member.FilterChange;
 import starling.core.member.FilterReader;
 import starling.core.member.ForwardingFilter;
 import starling.core.member.ForwardingFilters;
+import starling.media.features.filters.ChangeFilters;
+import starling.media.features.filters.FilterRequest;
 
 /**
  * Creates, updates and deletes forwarding filters of a channel or of a connection; answers with the ids and the filter as it is
  * now ({@code docs/api.md}, "Forwarding filters").
  */
-record FilterCalls(Owner owner, FilterOperations filters) {
+record FilterCalls(Owner owner, ChannelOperations channels) {
     private static final String NAME = "name";
     private static final String NEW_VERSION = "new_version";
     private static final List<String> ACTIONS = List.of("block", "allow");
@@ -30,7 +32,7 @@ record FilterCalls(Owner owner, FilterOperations filters) {
                 change("Sora_20230628.CreateConnectionForwardingFilter", FilterChange.Kind.CREATE, true),
                 change("Sora_20230628.UpdateConnectionForwardingFilter", FilterChange.Kind.UPDATE, true),
                 change("Sora_20230628.DeleteConnectionForwardingFilter", FilterChange.Kind.DELETE, true),
-                new FilterList(owner, filters).operation());
+                new FilterList(owner, channels.members()).operation());
     }
 
     private Operation change(String target, FilterChange.Kind kind, boolean ofConnection) {
@@ -39,11 +41,12 @@ record FilterCalls(Owner owner, FilterOperations filters) {
             FilterChange change = change(kind, body);
             if (ofConnection) {
                 ConnectionId connection = Ids.connection(body);
-                return owner.check(connection).thenCompose(here -> filters.change(channel, connection, change))
+                return owner.check(connection)
+                        .thenCompose(here -> channels.askHere(channel, new FilterRequest.Change(connection, change)))
                         .thenApply(outcome -> answer(body, kind, ofConnection, change,
                                 outcome.orElseThrow(() -> Ids.noConnection(body))));
             }
-            return owner.check(channel).thenCompose(here -> filters.change(channel, change))
+            return owner.check(channel).thenCompose(here -> channels.ask(channel, new ChangeFilters(change)))
                     .thenApply(outcome -> answer(body, kind, ofConnection, change,
                             outcome.orElseThrow(() -> Ids.noChannel(channel.value()))));
         });

@@ -5,16 +5,17 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
-import starling.cluster.FilterOperations;
+import starling.cluster.members.AllMembers;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.media.MediaKind;
 import starling.core.member.FilterReader;
+import starling.core.member.ForwardingFilter;
 import starling.core.member.ForwardingFilters;
-import starling.media.members.FilterPort;
+import starling.media.features.filters.FilterPage;
 
 /** The forwarding filters of a channel and of its connections, and what they keep back. */
-record FilterList(Owner owner, FilterOperations filters) {
+record FilterList(Owner owner, AllMembers members) {
     private static final String BLOCKED = "blocked";
 
     Operation operation() {
@@ -22,26 +23,27 @@ record FilterList(Owner owner, FilterOperations filters) {
                 Parameters.of(Ids.CHANNEL, Parameters.Parameter.optional(BLOCKED, Parameters.Type.BOOLEAN)), body -> {
                     ChannelId channel = Ids.channel(body);
                     boolean blocked = body.path(BLOCKED).asBoolean(false);
-                    return owner.check(channel).thenCompose(here -> filters.list(channel, blocked))
+                    return owner.check(channel).thenCompose(here -> members.filters(channel, blocked))
                             .thenApply(listed -> json(listed, blocked));
                 });
     }
 
-    private static JsonNode json(FilterOperations.Listed listed, boolean withBlocked) {
+    private static JsonNode json(FilterPage listed, boolean withBlocked) {
+        List<ForwardingFilter> common = FilterReader.parse(listed.channel()).orElse(ForwardingFilters.NONE).filters();
         ObjectNode json = JsonNodeFactory.instance.objectNode();
-        listed.channel().filters().stream().findFirst()
+        common.stream().findFirst()
                 .ifPresent(first -> json.set("channel_forwarding_filter", first.json()));
         ArrayNode ofChannel = json.putArray("channel_forwarding_filters");
-        listed.channel().filters().forEach(filter -> ofChannel.add(filter.json()));
+        common.forEach(filter -> ofChannel.add(filter.json()));
         ArrayNode ofConnections = json.putArray("connection_forwarding_filters");
-        for (FilterPort.ReceiverFilters receiver : listed.receivers()) {
+        for (FilterPage.Receiver receiver : listed.receivers()) {
             FilterReader.parse(receiver.filters()).orElse(ForwardingFilters.NONE).filters()
                     .forEach(filter -> ofConnections.addObject()
                             .put(Ids.CONNECTION_ID, receiver.connection().value()).setAll(filter.json()));
         }
         if (withBlocked) {
             ArrayNode blocked = json.putArray(BLOCKED);
-            for (FilterPort.ReceiverFilters receiver : listed.receivers()) {
+            for (FilterPage.Receiver receiver : listed.receivers()) {
                 add(blocked, receiver.connection(), MediaKind.AUDIO, receiver.blockedAudio());
                 add(blocked, receiver.connection(), MediaKind.VIDEO, receiver.blockedVideo());
             }

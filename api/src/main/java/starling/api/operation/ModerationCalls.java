@@ -1,5 +1,7 @@
 package starling.api.operation;
 
+import starling.cluster.ChannelOperations;
+import starling.media.features.moderation.ChangeModeration;
 import static starling.api.operation.ModerationParameters.KIND;
 import static starling.api.operation.ModerationParameters.LOCKED;
 import static starling.api.operation.ModerationParameters.MAY_RETURN;
@@ -14,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import starling.cluster.ModerationOperations;
 import starling.core.id.ChannelId;
 import starling.core.id.ClientId;
 import starling.core.member.Member;
@@ -25,7 +26,7 @@ import starling.core.rights.Ruling;
 import starling.media.members.ModerationOrder;
 
 /** Mutes, rights, removals and the lock, for the application and for moderators ({@code docs/rights.md}). Any node answers. */
-record ModerationCalls(ModerationOperations moderation) {
+record ModerationCalls(ChannelOperations channels) {
     private static final String SERVICE = "Starling_20261226.";
 
     /** @param removal the reason, if the client is sent away */
@@ -84,16 +85,27 @@ record ModerationCalls(ModerationOperations moderation) {
         Wanted wanted = read.apply(body);
         Optional<ModerationOrder.Removal> removal = wanted.removal()
                 .map(reason -> new ModerationOrder.Removal(client.orElseThrow(), reason, by.isPresent()));
-        return moderation.change(channel, new ModerationChange(wanted.kind(), client, wanted.ruling(), by), removal)
-                .thenApply(found -> {
-                    ModerationOperations.Done done = found.orElseThrow(() -> Ids.noChannel(channel.value()));
-                    done.outcome().problem().ifPresent(problem -> {
+        return channels
+                .ask(channel, new ChangeModeration(new ModerationChange(wanted.kind(), client, wanted.ruling(), by)))
+                .thenCompose(found -> {
+                    ChangeModeration.Decision decision = found.orElseThrow(() -> Ids.noChannel(channel.value()));
+                    decision.problem().ifPresent(problem -> {
                         throw refusal(problem);
                     });
-                    if (removal.isPresent() && done.removed() == 0 && !wanted.ruling().bars()) {
-                        throw Ids.noClient(client.orElseThrow().value(), body);
+                    if (wanted.kind() == Kind.READ) {
+                        return Operation.now(body
+                                .setAll(Moderation.parse(decision.moderated().text()).orElse(Moderation.NONE).json()));
                     }
-                    return wanted.kind() == Kind.READ ? body.setAll(done.outcome().moderation().json()) : body;
+                    // The coordinator has sent it too, but the caller must know that it is in force even if the coordinator dies now.
+                    return channels.members()
+                            .moderate(new ModerationOrder(channel, decision.session(), decision.moderated(), removal),
+                                    decision.nodes())
+                            .thenApply(removed -> {
+                                if (removal.isPresent() && removed == 0 && !wanted.ruling().bars()) {
+                                    throw Ids.noClient(client.orElseThrow().value(), body);
+                                }
+                                return body;
+                            });
                 });
     }
 

@@ -1,5 +1,8 @@
 package starling.api.operation;
 
+import starling.cluster.ChannelOperations;
+import starling.media.features.filters.FilterRequest;
+import starling.media.features.filters.LocalFilters;
 import static starling.api.operation.Operation.changing;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -8,17 +11,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import starling.cluster.FilterOperations;
 import starling.cluster.NodeControl;
-import starling.cluster.members.AllMembers;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.member.SimulcastTerms;
 import starling.media.members.EncodingWish;
-import starling.media.members.FilterPort;
 
 /** Which of a sender's pictures a receiver gets, if any. */
-record PictureCalls(Owner owner, AllMembers members, FilterOperations filters, NodeControl node) {
+record PictureCalls(Owner owner, ChannelOperations channels, NodeControl node) {
     static final String RID = "rid";
     static final String RECEIVER = "recv_connection_id";
     static final String SENDER = "send_connection_id";
@@ -57,12 +57,14 @@ record PictureCalls(Owner owner, AllMembers members, FilterOperations filters, N
                     : Optional.of(SimulcastTerms.wanted(body.get(RID).textValue()));
             Optional<ConnectionId> ofSender = Ids.optionalConnection(sender, body);
             EncodingWish wish = new EncodingWish(Ids.channel(body), Ids.connection(receiver, body), ofSender, encoding);
-            return owner.check(wish.receiver()).thenCompose(here -> members.wish(wish)).thenApply(outcome -> {
-                if (outcome != EncodingWish.Outcome.DONE) {
-                    throw Ids.noConnection(outcome == EncodingWish.Outcome.NO_RECEIVER ? receiver : sender, body);
-                }
-                return parameters.echo(body);
-            });
+            return owner.check(wish.receiver()).thenCompose(here -> channels.members().wish(wish))
+                    .thenApply(outcome -> {
+                        if (outcome != EncodingWish.Outcome.DONE) {
+                            throw Ids.noConnection(outcome == EncodingWish.Outcome.NO_RECEIVER ? receiver : sender,
+                                    body);
+                        }
+                        return parameters.echo(body);
+                    });
         });
     }
 
@@ -73,10 +75,11 @@ record PictureCalls(Owner owner, AllMembers members, FilterOperations filters, N
             ChannelId channel = Ids.channel(body);
             ConnectionId receiver = Ids.connection(RECEIVER, body);
             ConnectionId sender = Ids.connection(SENDER, body);
-            return owner.check(receiver).thenCompose(here -> filters.pause(channel, receiver, sender, pauses))
+            return owner.check(receiver)
+                    .thenCompose(here -> channels.askHere(channel, new FilterRequest.Pause(receiver, sender, pauses)))
                     .thenApply(done -> {
-                        if (done != FilterPort.Paused.DONE) {
-                            throw Ids.noConnection(done == FilterPort.Paused.NO_RECEIVER ? RECEIVER : SENDER, body);
+                        if (done != LocalFilters.Paused.DONE) {
+                            throw Ids.noConnection(done == LocalFilters.Paused.NO_RECEIVER ? RECEIVER : SENDER, body);
                         }
                         return parameters.echo(body);
                     });

@@ -1,5 +1,7 @@
 package starling.api.operation;
 
+import starling.cluster.ChannelOperations;
+import starling.media.features.recording.ChangeRecording;
 import static starling.api.operation.Operation.changing;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -14,7 +16,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
-import starling.cluster.RecordingOperations;
 import starling.cluster.members.AllMembers;
 import starling.core.id.ChannelId;
 import starling.core.id.RecordingId;
@@ -31,7 +32,7 @@ import starling.media.members.ListedSession;
  * Begins and ends the recording of a channel; answers with the recording ({@code docs/recording.md}). Of the operations of 2016, which
  * recorded channels without anybody in them, only what takes their place is said.
  */
-record RecordingCalls(Owner owner, AllMembers members, RecordingOperations recordings, InstantSource clock) {
+record RecordingCalls(Owner owner, AllMembers members, ChannelOperations channels, InstantSource clock) {
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final String TODAY = "Sora_20231220.";
     private static final String LEGACY = "Sora_20161101.";
@@ -104,7 +105,7 @@ record RecordingCalls(Owner owner, AllMembers members, RecordingOperations recor
     }
 
     private RecordingTerms terms(ObjectNode parameters) {
-        RecordingTerms.Reading reading = RecordingTerms.read(parameters, "", recordings.limits());
+        RecordingTerms.Reading reading = RecordingTerms.read(parameters, "", channels.recording().limits());
         reading.problem().ifPresent(problem -> {
             throw new OperationException(OperationError.INVALID_RECORDING, problem);
         });
@@ -113,7 +114,7 @@ record RecordingCalls(Owner owner, AllMembers members, RecordingOperations recor
 
     /** @return the recording there was before */
     private CompletionStage<String> change(ChannelId channel, RecordingChange change) {
-        return recordings.change(channel, change).thenApply(outcome -> {
+        return channels.ask(channel, new ChangeRecording(change)).thenApply(outcome -> {
             RecordingChange.Outcome done = outcome.orElseThrow(() -> Ids.noChannel(channel.value()));
             done.problem().ifPresent(problem -> {
                 throw refusal(problem, channel);
@@ -137,7 +138,7 @@ record RecordingCalls(Owner owner, AllMembers members, RecordingOperations recor
         RecordingOrder.parse(order).ifPresent(recording -> {
             recording.putInto(json);
             recording.terms().metadata().putInto(json, "metadata");
-            json.put("directory", recordings.directory().resolve(recording.id().value()).toString());
+            json.put("directory", channels.recordingDirectory().resolve(recording.id().value()).toString());
         });
         return json;
     }

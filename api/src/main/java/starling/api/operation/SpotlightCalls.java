@@ -1,5 +1,6 @@
 package starling.api.operation;
 
+import starling.media.features.spotlight.ChangeSpotlight;
 import static starling.api.operation.Operation.changing;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -42,8 +43,8 @@ record SpotlightCalls(Owner owner, ChannelOperations channels) {
             SpotlightChange change = number
                     ? SpotlightChange.number(number(body))
                     : SpotlightChange.of(kind, Ids.connection(body));
-            return owner.check(channel).thenCompose(here -> channels.change(channel, change))
-                    .thenApply(outcome -> switch (outcome) {
+            return owner.check(channel).thenCompose(here -> channels.ask(channel, new ChangeSpotlight(change)))
+                    .thenApply(outcome -> switch (outcome.orElse(SpotlightChange.Outcome.NO_CHANNEL)) {
                         case DONE -> parameters.echo(body);
                         case NO_CHANNEL -> throw Ids.noChannel(channel.value());
                         case NO_SPOTLIGHT -> throw Ids.noSpotlight(body);

@@ -60,13 +60,13 @@ public final class TargetDispatcher {
         Owner owner = new Owner(channels, node);
         AllMembers members = channels.members();
         InstantSource clock = InstantSource.system();
-        ModerationCalls moderation = new ModerationCalls(channels.moderation());
+        ModerationCalls moderation = new ModerationCalls(channels);
         return Stream.of(new ClusterCalls(cluster, node).all(), new DrainCalls(node, webhooks, uploads).all(),
                 new ConnectionCalls(owner, members).all(), new SessionCalls(owner, members).all(),
-                new PictureCalls(owner, members, channels.filters(), node).all(),
+                new PictureCalls(owner, channels, node).all(),
                 new SpotlightCalls(owner, channels).all(), new ChoiceCalls(owner, members).all(),
-                new FilterCalls(owner, channels.filters()).all(), new MetadataCalls(owner, members, node).all(),
-                new RecordingCalls(owner, members, channels.recordings(), clock).all(moderation),
+                new FilterCalls(owner, channels).all(), new MetadataCalls(owner, members, node).all(),
+                new RecordingCalls(owner, members, channels, clock).all(moderation),
                 new ForwardingCalls(owner, node.forwarding()).all(), new CaptureCalls(members).all(),
                 new AudioStreamingCalls(owner, channels, node.streams()).all(),
                 new StatisticsCalls(owner, members, node, clock).all(), new RtcStatsCalls(owner, members, node).all(),

@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 
 /** What an application wants changed in a channel, one after the other, once all branches are known. Not thread safe. */
 final class Changes<T> {
-    /** Of filters, recording and spotlight together; more are not answered. */
+    /** Of all features together; more are not answered. */
     static final int MAX_WAITING = 300;
 
     private final Consumer<T> make;

@@ -19,6 +19,7 @@ import starling.cluster.journal.LostSession;
 import starling.cluster.membership.ClusterView;
 import starling.cluster.membership.NodeRef;
 import starling.cluster.node.ClusterMessage;
+import starling.cluster.node.TaggedMessage;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
@@ -26,6 +27,7 @@ import starling.core.member.ChannelCounts;
 import starling.core.member.CloseReason;
 import starling.core.member.FilterChange;
 import starling.core.member.RecordingChange;
+import starling.core.member.SessionTerms;
 import starling.core.rights.ModerationChange;
 import starling.core.spotlight.SpotlightChange;
 import starling.media.channel.BranchNews;
@@ -74,25 +76,27 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
     /** The answer to {@link BranchesActor.FindBranch} of a node without one; a branch sends its summary instead. */
     public record NoBranch(NodeRef node) implements Command, ClusterMessage {}
 
-    /** An application wants something else for the whole channel; {@code contacted}: the node that was asked to. */
+    /** Carries a {@link CoordinatorRequest}. {@link RequestMessages} converts them. */
     sealed interface Change extends Command, ClusterMessage {}
 
-    /** Changes the channel's forwarding filters. */
+    /** @param tag of its {@link ChannelFeature.RequestType} */
+    public record Request(String tag, String json, ActorRef<Answer> replyTo) implements Change, TaggedMessage {}
+
+    /** @param json empty if the channel does not exist */
+    public record Answer(Optional<String> json) implements TaggedMessage {}
+
+    /** This and the next four are the released forms of {@link Request}. Their class names are wire format. */
     public record ChangeFilters(NodeRef contacted, FilterChange change,
             ActorRef<FiltersChanged> replyTo) implements Change {}
 
-    /** Begins or ends a recording of the channel. */
     public record ChangeRecording(NodeRef contacted, RecordingChange change,
             ActorRef<RecordingChanged> replyTo) implements Change {}
 
-    /** Begins or ends the channel's audio streaming. */
     public record ChangeStreaming(NodeRef contacted, boolean on,
             ActorRef<StreamingChanged> replyTo) implements Change {}
 
-    /** Decides something about the session's clients, or asks what was. */
     public record ChangeModeration(ModerationChange change, ActorRef<ModerationChanged> replyTo) implements Change {}
 
-    /** Changes who has the focus, or how many may. */
     public record ChangeSpotlight(NodeRef contacted, SpotlightChange change,
             ActorRef<SpotlightChanged> replyTo) implements Change {}
 
@@ -104,8 +108,7 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
     /** The branches are to hear of the audience of others. */
     private record AudienceDue() implements Command {}
 
-    /** Somebody may get the focus now. */
-    private record FocusDue() implements Command {}
+    private record FeaturesDue() implements Command {}
 
     /** The answer to {@link Place}. */
     public sealed interface PlaceReply extends ClusterMessage {}
@@ -137,7 +140,7 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
     private final BranchStreams streams;
     private final AudienceDesk audience;
     private final SessionDesk desk;
-    private final SharedValues shared;
+    private final CoordinatorFeatures features;
     private final long youngUntilNanos;
     private long tickNanos;
 
@@ -154,9 +157,11 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
         this.streams = new BranchStreams(book, mail::tell, view::relays);
         this.audience = new AudienceDesk(streams, book.moving(), nanoClock);
         this.desk = new SessionDesk(book, this::tellOfSession);
-        this.shared = new SharedValues(book, mail::tell, desk, here.focusDelay().toNanos(), nanoClock);
         this.home = new ChannelHome(book, view, nanoClock);
         this.roll = new RollCall(view);
+        this.features = new CoordinatorFeatures(here.features(), here.settings(),
+                new CoordinatorFeatures.Context(book, desk, mail::tell, home::session, () -> !roll.isOpen(),
+                        nanoClock));
         this.waiting = new PlaceQueue(nanoClock);
         this.youngUntilNanos = nanoClock.getAsLong() + YOUTH.toNanos();
         here.keeps(id, true);
@@ -178,7 +183,7 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
                 .onMessage(BranchSays.class, this::onBranchSays)
                 .onMessage(NoBranch.class, this::onNoBranch)
                 .onMessage(Change.class, this::onChange)
-                .onMessage(FocusDue.class, this::onFocusDue)
+                .onMessage(FeaturesDue.class, this::onFeaturesDue)
                 .onMessage(AudienceDue.class, this::onAudienceDue)
                 .onMessage(Tick.class, this::onTick)
                 .onMessage(Stop.class, this::onStop)
@@ -205,8 +210,7 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
         NodeRef node = message.node();
         BranchNews news = message.news();
         long now = now();
-        if (news instanceof BranchNews.Summary summary
-                && !shared.moderation().knows(node, summary.life(), summary.moderated())) {
+        if (news instanceof BranchNews.Summary summary && !features.hasAdmissionState(node, summary)) {
             mail.tell(node, new HubNews.AttachAgain(summary.life())); // what is decided next would count as older than what was
         } else if (news instanceof BranchNews.Summary summary) {
             Optional<NodeRef> predecessor = book.predecessor(node);
@@ -253,8 +257,8 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
                 .filter(held -> held.life() == ofSession.life()).isPresent()) {
             home.session(desk.heard(node, ofSession, !roll.isOpen(), home.session()));
         }
-        shared.heard(node, news, !roll.isOpen());
-        armFocus();
+        features.received(node, news);
+        armFeatures();
         armAudience();
         return this;
     }
@@ -263,7 +267,7 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
     private void checked(NodeRef node) {
         removeGone(other -> !other.equals(node) && view.table().byRef(other).isEmpty());
         streams.checked(node);
-        book.branch(node).ifPresent(shared::tell);
+        book.branch(node).ifPresent(features::resend);
         settle();
     }
 
@@ -284,8 +288,11 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
         }
     }
 
+    /** A local channel must admit nobody before it has the state that decides who may enter. */
     private void tellOfSession(NodeRef node, HubNews news) {
-        mail.tell(node, shared.moderation().stamped(news));
+        mail.tell(node, news instanceof HubNews.SessionOpen open
+                ? new HubNews.SessionOpen(open.life(), open.session(), open.terms(), features.admissionRevision())
+                : news);
     }
 
     private void settle() {
@@ -303,36 +310,29 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
 
     private Behavior<Command> onChange(Change message) {
         changes.add(message, !roll.isOpen());
-        armFocus();
+        armFeatures();
         return this;
     }
 
     /** All branches are known. */
     private void change(Change message) {
-        if (message instanceof ChangeFilters filters) {
-            filters.replyTo().tell(shared.filters().change(filters.contacted(), filters.change()));
-        } else if (message instanceof ChangeRecording recording) {
-            recording.replyTo().tell(shared.recording().change(recording.change()));
-        } else if (message instanceof ChangeStreaming streaming) {
-            streaming.replyTo().tell(shared.streaming().change(streaming.on()));
-        } else if (message instanceof ChangeModeration moderation) {
-            moderation.replyTo().tell(shared.moderation().change(moderation.change(), home.session()));
-        } else if (message instanceof ChangeSpotlight spotlight) {
-            spotlight.replyTo().tell(new SpotlightChanged(shared.spotlight().change(spotlight.change())));
-            settle(); // the session's terms may be others
+        Optional<SessionTerms> before = desk.terms();
+        RequestMessages.answer(message, features, here);
+        if (!desk.terms().equals(before)) {
+            settle();
         }
     }
 
-    private Behavior<Command> onFocusDue(FocusDue message) {
-        shared.spotlight().onTimer();
-        armFocus();
+    private Behavior<Command> onFeaturesDue(FeaturesDue message) {
+        features.onTimer();
+        armFeatures();
         return this;
     }
 
-    private void armFocus() {
-        long wait = shared.spotlight().waitNanos();
+    private void armFeatures() {
+        long wait = features.waitNanos();
         if (wait < Long.MAX_VALUE) {
-            timers.startSingleTimer(FocusDue.class, new FocusDue(), Duration.ofNanos(wait));
+            timers.startSingleTimer(FeaturesDue.class, new FeaturesDue(), Duration.ofNanos(wait));
         }
     }
 
@@ -389,7 +389,7 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
         // Of this one more is known here than of the cluster.
         removeGone(other -> !other.equals(node) && view.table().byRef(other).isEmpty());
         ChannelBook.Held held = book.branch(node).orElseThrow();
-        shared.attached(held, !roll.isOpen());
+        features.attached(held);
         home.attached(held, roll.isOpen()).ifPresent(apart -> getContext().getLog().warn("channel {} has members on {}"
                 + " although it lives on {}: they stay apart until they connect again", id, node.name(), apart.name()));
         home.changed(held.knowsMoves());
@@ -408,7 +408,7 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
 
     private void closed(NodeRef node) {
         streams.close(node);
-        shared.closed(!roll.isOpen());
+        features.closed();
         streams.empty(node);
         desk.gone(node);
         if (book.isEmpty()) {
@@ -426,7 +426,7 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
             audienceChanged();
             settle();
             changes.settle();
-            shared.spotlight().membersLeft();
+            features.participantsLeft();
         }
         waiting.answer(this::decide);
         armTick();
@@ -451,7 +451,7 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
         List<ChannelBook.Held> gone = book.removeGone(isGone);
         for (ChannelBook.Held lost : gone) {
             streams.close(lost.node());
-            shared.closed(!roll.isOpen());
+            features.closed();
             desk.gone(lost.node());
             desk.over(Optional.empty());
             List<ConnectionId> members = book.lostWith(lost);

@@ -1,8 +1,10 @@
 package starling.cluster.channel;
 
-import static java.util.Objects.requireNonNull;
+import java.util.List;
+import java.util.stream.Stream;
+import starling.core.terms.ClientDefaults;
+import starling.media.feature.ChannelFeature;
 
-import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import starling.cluster.journal.LostSessions;
@@ -15,18 +17,29 @@ import starling.media.port.BranchPort;
 /** What is on this node of the cluster's channels, in all lives of its clustered half. Thread safe. */
 public final class ChannelsHere implements MembershipEvents {
     private final BranchPort branches;
-    private final Duration focusDelay;
+    private final List<ChannelFeature> features;
+    private final ClientDefaults settings;
     private final LostSessions lost = new LostSessions();
     private final Set<ChannelId> kept = ConcurrentHashMap.newKeySet();
 
-    /** @param focusDelay from somebody's first words to the focus, in channels whose bookkeeping is here */
-    public ChannelsHere(BranchPort branches, Duration focusDelay) {
-        this.branches = requireNonNull(branches, "branches");
-        this.focusDelay = requireNonNull(focusDelay, "focusDelay");
+    /** @param features run in the coordinators on this node, with these {@code settings} */
+    public ChannelsHere(BranchPort branches, List<ChannelFeature> features, ClientDefaults settings) {
+        this.branches = branches;
+        this.features = features;
+        this.settings = settings;
     }
 
-    Duration focusDelay() {
-        return focusDelay;
+    List<ChannelFeature> features() {
+        return features;
+    }
+
+    ClientDefaults settings() {
+        return settings;
+    }
+
+    /** The requests that these features answer, apart from those of the first release. */
+    public Stream<ChannelFeature.RequestType> requestTypes() {
+        return features.stream().flatMap(feature -> feature.requests().stream());
     }
 
     /** Their members on this node. */

@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import starling.cluster.membership.NodeRef;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
-import starling.core.member.SessionSpotlight;
 import starling.core.member.SessionTerms;
 import starling.media.channel.Arrived;
 import starling.media.channel.BranchNews;
@@ -229,14 +229,14 @@ final class SessionDesk {
         }
     }
 
-    /** The session's; empty if it has none, or has not begun. */
-    Optional<SessionSpotlight> spotlight() {
-        return terms.flatMap(SessionTerms::spotlight);
+    /** Empty until the session has begun. */
+    Optional<SessionTerms> terms() {
+        return terms;
     }
 
-    /** So many have the focus at once from now on, and clients that name another number are refused; {@link #settle} is to follow. */
-    void spotlightNumber(int number) {
-        terms = terms.map(now -> now.withSpotlightNumber(number));
+    /** {@link #settle} has to follow. */
+    void changeTerms(UnaryOperator<SessionTerms> change) {
+        terms = terms.map(change);
     }
 
     /**
@@ -252,7 +252,7 @@ final class SessionDesk {
         }
         branches.forEach((node, branch) -> {
             boolean outdated = branch.phase == SessionPhase.OPEN
-                    && terms.filter(now -> !now.spotlight().equals(branch.terms.spotlight())).isPresent();
+                    && terms.filter(now -> !branch.terms.updatedBy(now).equals(branch.terms)).isPresent();
             if (branch.phase == SessionPhase.WAITING || outdated) {
                 answer(node, branch, session);
             }

@@ -27,6 +27,8 @@ import starling.core.id.ChannelId;
 import starling.core.id.ClientId;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
+import starling.media.features.filters.FilterPage;
+import starling.media.features.moderation.LocalModeration;
 import starling.media.members.CapturedPart;
 import starling.media.members.ChoiceCall;
 import starling.media.members.ConnectionRtcStats;
@@ -105,7 +107,8 @@ public final class AllMembers {
      * @return how many connections it has sent away; a {@link ClusterException} unless all have answered
      */
     public CompletionStage<Integer> moderate(ModerationOrder order, List<String> nodes) {
-        CompletionStage<Integer> removed = confirmedBy(self, here.filters().moderate(order));
+        CompletionStage<Integer> removed = confirmedBy(self,
+                here.ask(order.channel(), new LocalModeration.Enforce(order)));
         Optional<MemberCalls> calls = cluster.get();
         for (MemberNode node : calls.map(MemberCalls::others).orElse(List.of())) {
             if (nodes.contains(node.name().value())) {
@@ -262,6 +265,13 @@ public final class AllMembers {
                 (after, to) -> new MembersActor.ListMetadata(channel, after, to), MemberMetadata::connection);
     }
 
+    /** The forwarding filters of a channel and of its receivers; with {@code blocked}, also the senders that each receiver does not get. */
+    public CompletionStage<FilterPage> filters(ChannelId channel, boolean blocked) {
+        return pages(MembersActor.Filters.class,
+                (after, to) -> new MembersActor.ListFilters(channel, blocked, after, to))
+                .thenApply(pages -> FilterPage.join(pages.stream().map(MembersActor.Filters::page).toList()));
+    }
+
     /** Who of a channel's established connections wants the results of audio streaming, in no order. */
     public CompletionStage<List<Subscription>> subscriptions(ChannelId channel) {
         return list(done(here.streams().subscriptions(channel, Optional.empty(), Integer.MAX_VALUE)),
@@ -328,7 +338,7 @@ public final class AllMembers {
     }
 
     /** The pages of a list, those of this node first. A node that falls silent is left out from there on. */
-    public <I, K, P extends MembersActor.Page<I, K>> CompletionStage<List<P>> pages(Class<P> type,
+    private <I, K, P extends MembersActor.Page<I, K>> CompletionStage<List<P>> pages(Class<P> type,
             BiFunction<Optional<K>, ActorRef<P>, MembersActor.Question<P>> question) {
         List<CompletableFuture<List<P>>> parts = new ArrayList<>();
         parts.add(pages("this node", after -> question.apply(after, nobody.narrow()).answer(here)));

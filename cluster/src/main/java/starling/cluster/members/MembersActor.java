@@ -17,6 +17,9 @@ import starling.core.id.RecordingId;
 import starling.core.id.SessionId;
 import starling.media.channel.RecordingPart;
 import starling.media.engine.MediaStats;
+import starling.media.features.filters.FilterPage;
+import starling.media.features.filters.FilterRequest;
+import starling.media.features.moderation.LocalModeration;
 import starling.media.members.CaptureOrder;
 import starling.media.members.CapturedPart;
 import starling.media.members.ChoiceCall;
@@ -25,7 +28,6 @@ import starling.media.members.ConnectionRtcStats;
 import starling.media.members.ConnectionStats;
 import starling.media.members.EncodingWish;
 import starling.media.members.ExaminedChannel;
-import starling.media.members.FilterPort;
 import starling.media.members.ListedConnection;
 import starling.media.members.ListedSession;
 import starling.media.members.MemberMetadata;
@@ -145,7 +147,8 @@ public final class MembersActor {
     public record Moderate(ModerationOrder order, ActorRef<Reached> replyTo) implements Question<Reached> {
         @Override
         public CompletionStage<Reached> answer(MemberPort here) {
-            return here.filters().moderate(order).thenApply(removed -> new Reached(true, removed));
+            return here.ask(order.channel(), new LocalModeration.Enforce(order))
+                    .thenApply(removed -> new Reached(true, removed));
         }
     }
 
@@ -232,20 +235,20 @@ public final class MembersActor {
             ActorRef<Filters> replyTo) implements Question<Filters> {
         @Override
         public CompletionStage<Filters> answer(MemberPort here) {
-            return here.filters().filters(channel, blocked, after).thenApply(Filters::new);
+            return here.ask(channel, new FilterRequest.Listing(blocked, after)).thenApply(Filters::new);
         }
     }
 
     /** The answer to {@link ListFilters}. */
-    public record Filters(FilterPort.Page page) implements Page<FilterPort.ReceiverFilters, ConnectionId> {
+    public record Filters(FilterPage page) implements Page<FilterPage.Receiver, ConnectionId> {
         @Override
-        public List<FilterPort.ReceiverFilters> listed() {
+        public List<FilterPage.Receiver> listed() {
             return page.receivers();
         }
 
         @Override
         public Optional<ConnectionId> next() {
-            return page.last() ? Optional.empty() : behind(page.receivers(), 1, FilterPort.ReceiverFilters::connection);
+            return page.last() ? Optional.empty() : behind(page.receivers(), 1, FilterPage.Receiver::connection);
         }
     }
 

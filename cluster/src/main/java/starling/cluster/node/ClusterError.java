@@ -36,6 +36,8 @@ public enum ClusterError {
     TEMPORARY_NODE("ClusterTemporaryNode"),
     /** No connection can move to this node at present; the message says why. */
     MOVE_REFUSED("MoveRefused"),
+    /** A node of the cluster runs a version that does not have the operation. */
+    NODE_OUTDATED("ClusterNodeOutdated"),
     /** It is not known whether the change took effect, or still will. */
     OUTCOME_UNKNOWN("ClusterOutcomeUnknown");
 

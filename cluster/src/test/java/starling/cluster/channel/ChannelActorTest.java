@@ -1,5 +1,7 @@
 package starling.cluster.channel;
 
+import starling.core.terms.ClientDefaults;
+import starling.media.features.Features;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -68,7 +70,7 @@ class ChannelActorTest {
     private final AtomicLong nanos = new AtomicLong(Long.MAX_VALUE - Duration.ofSeconds(1).toNanos());
     private final TestProbe<ChannelActor.PlaceReply> client = kit.createTestProbe();
     private final TestProbe<ClusterSharding.ShardCommand> shard = kit.createTestProbe();
-    private final ChannelsHere here = new ChannelsHere(new LocalRegistry(), Duration.ofSeconds(3));
+    private final ChannelsHere here = new ChannelsHere(new LocalRegistry(), Features.ALL, ClientDefaults.STANDARD);
     private PlannedView cluster;
     private ActorRef<ChannelActor.Command> channel;
 

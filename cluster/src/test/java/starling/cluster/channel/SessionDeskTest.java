@@ -130,7 +130,7 @@ class SessionDeskTest {
         says(B, 2, SessionPhase.OPEN, five, false);
         assertEquals(List.of(), sent());
 
-        desk.spotlightNumber(2);
+        desk.changeTerms(now -> now.withSpotlightNumber(2));
         desk.settle(known, session.orElseThrow());
 
         assertEquals(List.of("a SessionOpen", "b SessionOpen"), sent());
@@ -151,13 +151,13 @@ class SessionDeskTest {
 
     @Test
     void shouldHaveNoNumberWithoutSpotlight() {
-        desk.spotlightNumber(2);
+        desk.changeTerms(now -> now.withSpotlightNumber(2));
         says(A, 1, SessionPhase.OPEN, SessionTerms.NONE, true);
 
-        desk.spotlightNumber(2);
+        desk.changeTerms(now -> now.withSpotlightNumber(2));
         desk.settle(known, session.orElseThrow());
 
-        assertEquals(Optional.empty(), desk.spotlight());
+        assertEquals(Optional.empty(), desk.terms().flatMap(SessionTerms::spotlight));
 
         assertEquals(List.of(), sent());
     }

@@ -1,5 +1,7 @@
 package starling.cluster.channel;
 
+import starling.core.terms.ClientDefaults;
+import starling.media.features.Features;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -32,7 +34,7 @@ class SlotGuideTest {
     private final PlannedView cluster = new PlannedView(new Address("akka", "test"), OTHER,
             PlacementRule.ONE_NODE, nanos::get)
             .node(A, 1, NodeMode.NORMAL, true).node(B, 0, NodeMode.NORMAL, true);
-    private final ChannelsHere here = new ChannelsHere(new LocalRegistry(), Duration.ofSeconds(3));
+    private final ChannelsHere here = new ChannelsHere(new LocalRegistry(), Features.ALL, ClientDefaults.STANDARD);
     private final List<ChannelActor.Find> passedOn = new ArrayList<>();
     private final TestInbox<ChannelActor.PlaceReply> client = TestInbox.create();
     private final BehaviorTestKit<ChannelActor.Command> guide = BehaviorTestKit

@@ -63,6 +63,16 @@ public record SessionTerms(int maxConnections, String metadata, String filters,
         return withSpotlight(first.map(brought -> spotlight.orElse(brought)));
     }
 
+    /** Whether the coordinator may change these terms while the session runs. Only the spotlight can change. */
+    public boolean canChange() {
+        return spotlight.isPresent();
+    }
+
+    /** These terms with the changeable part of the coordinator's. */
+    public SessionTerms updatedBy(SessionTerms coordinator) {
+        return withSpotlight(coordinator.spotlight);
+    }
+
     /** The same with another number of those who have the focus; nothing changes without spotlight. */
     public SessionTerms withSpotlightNumber(int number) {
         return withSpotlight(spotlight.map(now -> now.changedTo(number)));

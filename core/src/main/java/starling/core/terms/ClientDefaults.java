@@ -1,8 +1,12 @@
 package starling.core.terms;
 
+import java.util.Optional;
 import starling.core.media.Codec;
 import starling.core.media.MediaOptions;
 import starling.core.media.WantedEncodings;
+import starling.core.member.Member;
+import starling.core.member.SessionSpotlight;
+import starling.core.member.SessionTerms;
 import starling.core.member.SimulcastTerms;
 import starling.core.member.SpotlightSettings;
 
@@ -28,4 +32,9 @@ public record ClientDefaults(int audioBitRate, Codec videoCodec, int videoBitRat
     public static final ClientDefaults STANDARD = new ClientDefaults(0, Codec.VP9, 500, 600, false, false,
             SimulcastTerms.STANDARD.wanted(), true, SpotlightSettings.STANDARD, MediaOptions.STANDARD, true,
             ScalabilityMode.L1T1);
+
+    /** Completes the terms of a session with what its first participant brings. */
+    public SessionTerms sessionTerms(SessionTerms given, Optional<Member> first) {
+        return given.begunWith(first.flatMap(member -> SessionSpotlight.of(member, spotlight)));
+    }
 }

@@ -35,7 +35,6 @@ import starling.media.actor.command.StreamChange;
 import starling.media.channel.HubNews;
 import starling.media.channel.NodeLife;
 import starling.media.engine.MediaNode;
-import starling.media.members.CapturePort;
 import starling.media.members.ChoiceCall;
 import starling.media.members.ConnectionHistory;
 import starling.media.members.ConnectionRtcStats;
@@ -43,10 +42,10 @@ import starling.media.members.ConnectionStats;
 import starling.media.members.EncodingWish;
 import starling.media.members.Examined;
 import starling.media.members.ExaminedChannel;
-import starling.media.members.FilterPort;
 import starling.media.members.ListedChannel;
 import starling.media.members.ListedConnection;
 import starling.media.members.ListedSession;
+import starling.media.members.LocalRequest;
 import starling.media.members.MemberMetadata;
 import starling.media.members.MemberPort;
 import starling.media.members.MemberSelection;
@@ -58,19 +57,17 @@ import starling.media.move.MovePort;
 import starling.media.port.Branch;
 import starling.media.port.BranchPort;
 import starling.media.port.NodeEvents;
-import starling.media.port.RecorderPort;
 import starling.media.port.ResourceAnswer;
 import starling.media.port.ResourceRequest;
 import starling.media.port.RtcReport;
 import starling.media.port.SignalingSocket;
-import starling.media.streaming.AudioStreamingPort;
 
 /** Which connections and branches live on this node; written by their actors, read from any thread. */
 public final class LocalRegistry implements BranchPort, MemberPort, BranchRegister, NodeEvents {
     /** Copies of ten thousand histories at once would outlive a collection, and fill the heap minute by minute. */
     private static final int REVIEWED_AT_ONCE = 100;
 
-    /** A connection answers at once; one that has just ended does not. */
+    /** An actor answers at once; one that has just ended does not. */
     private static final int ENDED_SECONDS = 3;
 
     /** In the luggage of a member that moves. */
@@ -85,14 +82,11 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
     private final RtcStatsTable rtcStats = new RtcStatsTable();
     private final Map<ChannelId, Local> branches = new ConcurrentHashMap<>();
     private final MoveWaits waits = new MoveWaits();
-    private final FilterPort filters = new BranchFilters(this::tell);
     private volatile Optional<ActorRef<NodeCommand>> node = Optional.empty();
     private final LocalMoves moves = new LocalMoves(id -> Optional.ofNullable(connections.get(id)), this::receive);
     private volatile MediaNode media;
-    private volatile RecorderPort recorder = RecorderPort.NONE;
+    private final Map<Class<?>, Object> services = new ConcurrentHashMap<>();
     private volatile PastCalls past = PastCalls.NONE;
-    private volatile CapturePort captures = CapturePort.NONE;
-    private volatile AudioStreamingPort streams = AudioStreamingPort.NONE;
 
     private record Local(Branch branch, ActorRef<BranchCommand> actor, SessionTally tally) {}
 
@@ -105,15 +99,19 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
         this.clock = clock;
     }
 
-    void nodeStarted(ActorRef<NodeCommand> actor, MediaNode mediaOfNode, RecorderPort recorderOfNode) {
+    void nodeStarted(ActorRef<NodeCommand> actor, MediaNode mediaOfNode) {
         node = Optional.of(actor);
         media = mediaOfNode;
-        recorder = recorderOfNode;
+    }
+
+    /** Makes a service of this node available to operations, under the type of its port. */
+    public <S> void provide(Class<S> port, S service) {
+        services.put(port, service);
     }
 
     @Override
-    public RecorderPort recorder() {
-        return recorder;
+    public <S> Optional<S> service(Class<S> port) {
+        return Optional.ofNullable(port.cast(services.get(port)));
     }
 
     void connectionStarted(ConnectionId id, ActorRef<ConnectionCommand> actor, SignalingSocket socket) {
@@ -326,8 +324,11 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
     }
 
     @Override
-    public FilterPort filters() {
-        return filters;
+    public <R> CompletionStage<R> ask(ChannelId channel, LocalRequest<?, R> request) {
+        CompletableFuture<R> reply = new CompletableFuture<>();
+        return tell(channel, new BranchCommand.Ask<>(request, reply))
+                ? reply.orTimeout(ENDED_SECONDS, TimeUnit.SECONDS)
+                : CompletableFuture.completedFuture(request.absent());
     }
 
     @Override
@@ -522,26 +523,6 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
     /** Connections that have entered a channel. */
     public List<ConnectionId> joined() {
         return members.all().toList();
-    }
-
-    @Override
-    public CapturePort captures() {
-        return captures;
-    }
-
-    /** By whom connections here are captured. */
-    public void captures(CapturePort by) {
-        captures = by;
-    }
-
-    @Override
-    public AudioStreamingPort streams() {
-        return streams;
-    }
-
-    /** By whom connections here are streamed. */
-    public void streams(AudioStreamingPort by) {
-        streams = by;
     }
 
     /** Sockets open now, those that have not said {@code connect} yet included. */

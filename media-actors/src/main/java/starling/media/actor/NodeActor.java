@@ -33,10 +33,12 @@ import starling.media.actor.connection.ArrivalActor;
 import starling.media.actor.connection.ConnectionActor;
 import starling.media.actor.connection.ConnectionInput;
 import starling.media.actor.connection.Turnstile;
+import starling.media.features.Features;
 import starling.media.members.MemberSelection;
 import starling.media.move.MoveForm;
 import starling.media.move.MoveRequest;
 import starling.media.port.NodeContext;
+import starling.media.port.RecorderPort;
 import starling.media.port.SignalingInput;
 import starling.media.port.SignalingSocket;
 
@@ -91,7 +93,8 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
         this.node = node;
         this.registry = registry;
         this.turnstile = new Turnstile(context.getExecutionContext());
-        registry.nodeStarted(context.getSelf(), node.media(), node.recorder());
+        registry.nodeStarted(context.getSelf(), node.media());
+        registry.provide(RecorderPort.class, node.recorder());
         if (node.settings().signaling().moves()) {
             CompletableFuture.runAsync(MoveForm::warmUp);
         }
@@ -298,7 +301,7 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
 
     private Channel startChannel(ChannelId id, Optional<SessionId> session) {
         ActorRef<BranchCommand> actor = getContext()
-                .spawnAnonymous(BranchActor.create(node, registry, getContext().getSelf(), id, session));
+                .spawnAnonymous(BranchActor.create(node, Features.ALL, registry, getContext().getSelf(), id, session));
         getContext().watch(actor);
         channelsByActor.put(actor, id);
         return new Channel(actor);

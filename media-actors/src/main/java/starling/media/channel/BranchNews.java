@@ -30,6 +30,7 @@ import starling.core.spotlight.HeardSpeaker;
         @JsonSubTypes.Type(value = BranchNews.Change.class, name = "change"),
         @JsonSubTypes.Type(value = BranchNews.Metadata.class, name = "metadata"),
         @JsonSubTypes.Type(value = BranchNews.Check.class, name = "check"),
+        @JsonSubTypes.Type(value = BranchNews.State.class, name = "state"),
         @JsonSubTypes.Type(value = BranchNews.Filters.class, name = "filters"),
         @JsonSubTypes.Type(value = BranchNews.Recording.class, name = "recording"),
         @JsonSubTypes.Type(value = BranchNews.Streaming.class, name = "streaming"),
@@ -159,51 +160,25 @@ public sealed interface BranchNews {
         }
     }
 
-    /**
-     * The channel's forwarding filters as the branch knows them; comes before a summary if there ever were any.
-     *
-     * @param revision of the filters: the larger, the newer
-     * @param filters as the text of {@code ForwardingFilters}
-     */
-    record Filters(ChannelId channel, long life, long revision, String filters) implements BranchNews {
-        public Filters {
+    /** The local channel's copy of a replicated state. It precedes each summary and check, unless the state was never set. */
+    record State(ChannelId channel, long life, FeatureState state) implements BranchNews {
+
+        public State {
             requireNonNull(channel, "channel");
-            requireNonNull(filters, "filters");
+            requireNonNull(state, "state");
         }
     }
 
-    /**
-     * The channel's recording as the branch knows it; comes before a summary if there ever was any.
-     *
-     * @param revision the larger, the newer
-     * @param order as the text of {@code RecordingOrder}; empty: it is over
-     */
-    record Recording(ChannelId channel, long life, long revision, String order) implements BranchNews {
-        public Recording {
-            requireNonNull(channel, "channel");
-            requireNonNull(order, "order");
-        }
-    }
+    /** This and the next four are the released forms of {@link State}. {@code StateMessages} converts them. */
+    record Filters(ChannelId channel, long life, long revision, String filters) implements BranchNews {}
 
-    /**
-     * Whether the channel's audio is streamed, as the branch knows it; comes before a summary if it ever was, and answers
-     * {@link HubNews.Streaming}.
-     *
-     * @param revision the larger, the newer
-     */
-    record Streaming(ChannelId channel, long life, long revision, boolean on) implements BranchNews {
-        public Streaming {
-            requireNonNull(channel, "channel");
-        }
-    }
+    record Recording(ChannelId channel, long life, long revision, String order) implements BranchNews {}
 
-    /** What was decided about the session's clients, as the branch knows it; comes before a summary or check if anything ever was. */
-    record Moderation(ChannelId channel, long life, Moderated moderated) implements BranchNews {
-        public Moderation {
-            requireNonNull(channel, "channel");
-            requireNonNull(moderated, "moderated");
-        }
-    }
+    record Streaming(ChannelId channel, long life, long revision, boolean on) implements BranchNews {}
+
+    record Moderation(ChannelId channel, long life, Moderated moderated) implements BranchNews {}
+
+    record Focus(ChannelId channel, long life, long revision, FocusState state) implements OfSpotlight {}
 
     /**
      * For the members of other branches who want the results of audio streaming.
@@ -245,18 +220,6 @@ public sealed interface BranchNews {
         public Speaking {
             requireNonNull(channel, "channel");
             candidates = List.copyOf(candidates);
-        }
-    }
-
-    /**
-     * Who has the focus as the branch knows it; comes before a summary if anybody ever had.
-     *
-     * @param revision the larger, the newer
-     */
-    record Focus(ChannelId channel, long life, long revision, FocusState state) implements OfSpotlight {
-        public Focus {
-            requireNonNull(channel, "channel");
-            requireNonNull(state, "state");
         }
     }
 

@@ -26,6 +26,7 @@ import starling.core.spotlight.HeardSpeaker;
         @JsonSubTypes.Type(value = HubNews.Change.class, name = "change"),
         @JsonSubTypes.Type(value = HubNews.Metadata.class, name = "metadata"),
         @JsonSubTypes.Type(value = HubNews.Checked.class, name = "checked"),
+        @JsonSubTypes.Type(value = HubNews.State.class, name = "state"),
         @JsonSubTypes.Type(value = HubNews.Filters.class, name = "filters"),
         @JsonSubTypes.Type(value = HubNews.Recording.class, name = "recording"),
         @JsonSubTypes.Type(value = HubNews.Streaming.class, name = "streaming"),
@@ -139,47 +140,30 @@ public sealed interface HubNews {
     }
 
     /**
-     * The channel's forwarding filters, all of them; outside the numbered stream, since each message says everything.
-     *
-     * @param life of the branch that is meant
-     * @param revision of the filters: the larger, the newer
-     * @param filters as the text of {@code ForwardingFilters}
-     */
-    record Filters(long life, long revision, String filters) implements HubNews {
-        public Filters {
-            requireNonNull(filters, "filters");
+    * The coordinator's copy of a replicated state. It is outside the numbered stream, because each message is complete.
+    *
+    * @param life of the local channel that is meant
+    */
+    record State(long life, FeatureState state) implements HubNews {
+
+        public State {
+            requireNonNull(state, "state");
         }
     }
 
-    /**
-     * Whether and how the channel is recorded; outside the numbered stream, too.
-     *
-     * @param life of the branch that is meant
-     * @param revision the larger, the newer
-     * @param order as the text of {@code RecordingOrder}; empty: it is not
-     */
-    record Recording(long life, long revision, String order) implements HubNews {
-        public Recording {
-            requireNonNull(order, "order");
-        }
-    }
+    /** This and the next four are the released forms of {@link State}. {@code StateMessages} converts them. */
+    record Filters(long life, long revision, String filters) implements HubNews {}
 
-    /**
-     * Whether the channel's audio is streamed; outside the numbered stream, too.
-     *
-     * @param revision the larger, the newer
-     */
+    record Recording(long life, long revision, String order) implements HubNews {}
+
     record Streaming(long life, long revision, boolean on) implements HubNews {}
+
+    record Moderation(long life, Moderated moderated) implements HubNews {}
+
+    record Focus(long life, long revision, FocusState state) implements OfSpotlight {}
 
     /** What another branch has told by {@link BranchNews.Sparing}; outside the numbered stream, too. */
     record Sparing(long life) implements HubNews {}
-
-    /** What was decided about the session's clients; outside the numbered stream, too. */
-    record Moderation(long life, Moderated moderated) implements HubNews {
-        public Moderation {
-            requireNonNull(moderated, "moderated");
-        }
-    }
 
     /** What another branch has said by {@link BranchNews.ToListeners}; not said again if it is lost. */
     record ToListeners(String json, boolean push) implements HubNews {
@@ -198,17 +182,6 @@ public sealed interface HubNews {
     record Heard(long life, List<HeardSpeaker> speakers) implements OfSpotlight {
         public Heard {
             speakers = List.copyOf(speakers);
-        }
-    }
-
-    /**
-     * Who has the focus.
-     *
-     * @param revision the larger, the newer
-     */
-    record Focus(long life, long revision, FocusState state) implements OfSpotlight {
-        public Focus {
-            requireNonNull(state, "state");
         }
     }
 

@@ -15,4 +15,8 @@ public record Moderated(long revision, String text) {
     public Moderated {
         requireNonNull(text, "text");
     }
+
+    public static Moderated of(FeatureState state) {
+        return new Moderated(state.revision(), state.text());
+    }
 }

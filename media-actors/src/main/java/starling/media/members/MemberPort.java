@@ -95,11 +95,16 @@ public interface MemberPort {
     /** What notify events tell of the established connections of a channel here, ordered by id. */
     List<MemberMetadata> metadata(ChannelId channel, Optional<ConnectionId> after, int limit);
 
-    /** The forwarding filters of the receivers here. */
-    FilterPort filters();
+    /** Asks a feature of a channel here. Fails with a {@code TimeoutException} after a few seconds. */
+    <R> CompletionStage<R> ask(ChannelId channel, LocalRequest<?, R> request);
+
+    /** A service of this node, by the type of its port; empty if the node has none. */
+    <S> Optional<S> service(Class<S> port);
 
     /** Records the members here. */
-    RecorderPort recorder();
+    default RecorderPort recorder() {
+        return service(RecorderPort.class).orElse(RecorderPort.NONE);
+    }
 
     /** Has a receiver here get other encodings; answers within a few seconds. */
     CompletionStage<EncodingWish.Outcome> wish(PictureWish wish);
@@ -115,12 +120,12 @@ public interface MemberPort {
 
     /** Shows what members here send and get. */
     default CapturePort captures() {
-        return CapturePort.NONE;
+        return service(CapturePort.class).orElse(CapturePort.NONE);
     }
 
     /** Knows who of the members here wants the results of audio streaming. */
     default AudioStreamingPort streams() {
-        return AudioStreamingPort.NONE;
+        return service(AudioStreamingPort.class).orElse(AudioStreamingPort.NONE);
     }
 
     /** Hands members here to other nodes, and takes theirs. */

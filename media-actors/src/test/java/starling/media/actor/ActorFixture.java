@@ -45,6 +45,7 @@ import starling.media.actor.connection.ScriptedMediaNode;
 import starling.media.channel.BranchNews;
 import starling.media.channel.HubNews;
 import starling.media.channel.NodeLife;
+import starling.media.features.Features;
 import starling.media.port.Approval;
 import starling.media.port.AuthPort;
 import starling.media.port.Clocks;
@@ -154,7 +155,7 @@ public final class ActorFixture {
 
     /** The branch of a channel that may have a session on other nodes. */
     public Behavior<BranchCommand> branch(ActorRef<NodeCommand> parent, ChannelId id, Optional<SessionId> session) {
-        return BranchActor.create(node(10), registry, parent, id, session);
+        return BranchActor.create(node(10), Features.ALL, registry, parent, id, session);
     }
 
     /** Somebody corrects the clock of day; nothing else changes by that. */

@@ -46,7 +46,6 @@ import starling.media.move.Belonging;
 import starling.media.port.Branch;
 import starling.media.port.MediaMeter;
 import starling.media.port.MovedConnection;
-import starling.media.port.RecorderPort;
 
 class LocalRegistryTest {
     private static final ChannelId ROOM = new ChannelId("room");
@@ -275,7 +274,7 @@ class LocalRegistryTest {
     @Test
     void shouldEndOnlyTheSessionThatIsNamed() {
         TestProbe<NodeCommand> node = kit.createTestProbe();
-        registry.nodeStarted(node.getRef(), new ScriptedMediaNode(), RecorderPort.NONE);
+        registry.nodeStarted(node.getRef(), new ScriptedMediaNode());
         open("room");
 
         assertFalse(registry.endSession(ROOM, SessionId.random(fixture.random)));
@@ -289,7 +288,7 @@ class LocalRegistryTest {
     @Test
     void shouldReviewManyConnectionsInPortions() {
         ScriptedMediaNode media = new ScriptedMediaNode();
-        registry.nodeStarted(kit.<NodeCommand>createTestProbe().getRef(), media, RecorderPort.NONE);
+        registry.nodeStarted(kit.<NodeCommand>createTestProbe().getRef(), media);
         open("room");
         for (int i = 0; i < 250; i++) {
             Member member = join("room", Role.RECVONLY);

@@ -36,6 +36,7 @@ final class BranchHearing {
     private final BranchContext branch;
     private final BranchSession session;
     private final BranchVoice voice;
+    private final LocalFeatures features;
     private final RemoteArrivals arrivals;
     private final Consumer<RemoteArrivals.Change> changed;
     private final Consumer<BranchCommand.Connected> announce;
@@ -50,12 +51,13 @@ final class BranchHearing {
      * @param changed told what has changed for the members here
      * @param announce announces a member of this node
      */
-    BranchHearing(BranchContext branch, BranchSession session, BranchVoice voice,
+    BranchHearing(BranchContext branch, BranchSession session, BranchVoice voice, LocalFeatures features,
             RemoteArrivals arrivals, Consumer<RemoteArrivals.Change> changed,
             Consumer<BranchCommand.Connected> announce) {
         this.branch = branch;
         this.session = session;
         this.voice = voice;
+        this.features = features;
         this.arrivals = arrivals;
         this.changed = changed;
         this.announce = announce;
@@ -113,7 +115,6 @@ final class BranchHearing {
             remote.attached(attached).ifPresent(difference -> attached(attached, difference));
         } else if (news instanceof HubNews.Listing listing) {
             apply(listing.node(), remote.listing(listing).map(this::searching));
-            session.recording().othersMayHaveEnded();
             if (session.isStaying() && listing.members().isEmpty()) {
                 idle();
             }
@@ -132,14 +133,11 @@ final class BranchHearing {
             voice.attach();
         } else if (news instanceof HubNews.OfSession ofSession) {
             session.gate().heard(ofSession);
-            if (ofSession instanceof HubNews.Teller) {
-                session.recording().othersMayHaveEnded();
-            }
         }
         if (remote.knowsAll()) {
             endSearch();
         }
-        session.recording().others(remote.hasBranches());
+        features.each(part -> part.received(news));
         if (waiting && remote.isComplete()) {
             announceEarly();
         }
@@ -206,7 +204,6 @@ final class BranchHearing {
         if (remote.knowsAll()) {
             endSearch();
         }
-        session.recording().others(remote.hasBranches());
         if (session.isStaying()) {
             idle();
         } else if (!alone) {

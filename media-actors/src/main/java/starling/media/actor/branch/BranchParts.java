@@ -1,5 +1,6 @@
 package starling.media.actor.branch;
 
-/** The parts of a {@link BranchActor} that have something of a member who moves. */
-record BranchParts(ChannelMembers members, BranchBook book, ChannelFilters filters, ChannelEvents events,
-        SenderPlaces places, SharedBitRate bitRate, BranchSession session, BranchVoice voice, BranchHearing hearing) {}
+/** The parts of a {@link BranchActor} that keep state about a migrating participant. */
+record BranchParts(ChannelMembers members, BranchBook book, LocalFeatures features, ChannelEvents events,
+        SenderPlaces places, BranchSession session,
+        BranchVoice voice, BranchHearing hearing) {}

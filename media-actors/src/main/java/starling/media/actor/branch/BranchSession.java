@@ -7,8 +7,6 @@ import java.util.function.Consumer;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
-import starling.core.member.FilterReader;
-import starling.core.member.ForwardingFilters;
 import starling.core.member.Member;
 import starling.core.member.SessionTerms;
 import starling.media.actor.command.BranchCommand;
@@ -38,12 +36,8 @@ final class BranchSession implements SessionGate.Door {
     private final ActorRef<NodeCommand> parent;
     private final ChannelId channel;
     private final ChannelMembers members;
-    private final ChannelFilters filters;
-    private final BranchModeration moderation;
     private final ChannelReports reports;
-    private final BranchRecording recording;
-    private final BranchSpotlight spotlight;
-    private final BranchStreaming streaming;
+    private final LocalFeatures features;
     private final SessionGate gate;
     private final Consumer<BranchCommand.Join> enter;
     private final boolean shared;
@@ -57,27 +51,22 @@ final class BranchSession implements SessionGate.Door {
     private int silences;
 
     /**
-     * @param known the channel's session, if it has one on other nodes
-     * @param enter takes a member in
-     */
-    BranchSession(BranchContext branch, BranchRegister register, ActorRef<NodeCommand> parent,
-            Optional<SessionId> known, ChannelMembers members, ChannelFilters filters, BranchModeration moderation,
-            Consumer<BranchCommand.Join> enter) {
+    * @param shared whether the channel has a session on other nodes
+    * @param enter takes a member in
+    */
+    BranchSession(BranchContext branch, BranchRegister register, ActorRef<NodeCommand> parent, boolean shared,
+            ChannelMembers members, ChannelReports reports,
+            LocalFeatures features, Consumer<BranchCommand.Join> enter) {
         this.branch = branch;
         this.node = branch.node();
         this.register = register;
         this.parent = parent;
         this.channel = branch.channel();
         this.members = members;
-        this.filters = filters;
-        this.moderation = moderation;
+        this.reports = reports;
+        this.features = features;
         this.enter = enter;
-        this.shared = known.isPresent();
-        this.reports = new ChannelReports(node, channel, known.orElseGet(() -> SessionId.random(node.random())),
-                members);
-        this.recording = new BranchRecording(branch, members, reports);
-        this.spotlight = new BranchSpotlight(branch, members, reports);
-        this.streaming = new BranchStreaming(branch, members, reports);
+        this.shared = shared;
         this.gate = new SessionGate(branch, shared, members, reports, this);
     }
 
@@ -91,22 +80,6 @@ final class BranchSession implements SessionGate.Door {
 
     ChannelReports reports() {
         return reports;
-    }
-
-    BranchModeration moderation() {
-        return moderation;
-    }
-
-    BranchRecording recording() {
-        return recording;
-    }
-
-    BranchSpotlight spotlight() {
-        return spotlight;
-    }
-
-    BranchStreaming streaming() {
-        return streaming;
     }
 
     /** Whether other nodes may have branches: then only the bookkeeping knows who is the last. */
@@ -251,7 +224,7 @@ final class BranchSession implements SessionGate.Door {
 
     @Override
     public Optional<ConnectionCommand> refusal(Member member) {
-        return moderation.refusal(member);
+        return features.refusal(member);
     }
 
     @Override
@@ -283,23 +256,19 @@ final class BranchSession implements SessionGate.Door {
     @Override
     public void changed(SessionTerms terms) {
         reports.terms(terms);
-        spotlight.terms(terms);
         branch.tally().terms(terms);
+        features.each(part -> part.terms(terms));
     }
 
     @Override
     public void opened(SessionTerms terms, boolean here) {
         node.events().sessionCreated(channel, session());
-        changed(terms);
-        filters.begin(FilterReader.parse(terms.filters()).orElse(ForwardingFilters.NONE));
-        filters.news().ifPresent(node.cluster()::tell);
+        reports.terms(terms);
         if (here) {
             used = true;
             reports.sessionCreated();
         }
-        recording.begin(terms.recording());
-        recording.news().ifPresent(node.cluster()::tell);
-        streaming.begin(terms.audioStreaming());
+        changed(terms); // the webhooks of features follow the session's
         idleIfEmpty();
     }
 

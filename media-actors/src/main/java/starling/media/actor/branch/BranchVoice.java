@@ -2,6 +2,7 @@ package starling.media.actor.branch;
 
 import java.time.Duration;
 import starling.media.actor.command.BranchCommand;
+import starling.media.feature.LocalPart;
 import starling.media.port.NodeContext;
 
 /** What a branch tells the channel's bookkeeping, and when. Part of {@link BranchActor}, whose timers it uses. */
@@ -22,18 +23,18 @@ final class BranchVoice {
     private final NodeContext node;
     private final ChannelMembers members;
     private final BranchBook book;
-    private final ChannelFilters filters;
+    private final LocalFeatures features;
     private final BranchSession session;
     private long nextAttachNanos;
     private long nextAudienceNanos;
 
-    BranchVoice(BranchContext branch, ChannelMembers members, BranchBook book, ChannelFilters filters,
+    BranchVoice(BranchContext branch, ChannelMembers members, BranchBook book, LocalFeatures features,
             BranchSession session) {
         this.branch = branch;
         this.node = branch.node();
         this.members = members;
         this.book = book;
-        this.filters = filters;
+        this.features = features;
         this.session = session;
         this.nextAudienceNanos = branch.now();
     }
@@ -50,15 +51,11 @@ final class BranchVoice {
 
     void summary() {
         nextAttachNanos = branch.now() + BranchContext.ATTACH_DISTANCE.toNanos();
-        filters.news().ifPresent(node.cluster()::tell);
-        session.moderation().news().ifPresent(node.cluster()::tell);
-        session.recording().news().ifPresent(node.cluster()::tell);
-        session.spotlight().news().ifPresent(node.cluster()::tell);
-        session.streaming().beforeSummary();
+        features.publish();
         book.summary(session.session(), members.size(), members.countsHere(), branch.now())
-                .forEach(page -> node.cluster().tell(page.behind(session.moderation().moderated().revision())));
+                .forEach(page -> node.cluster().tell(page.behind(features.admissionRevision())));
         session.gate().report();
-        session.spotlight().heardHere().forEach(node.cluster()::tell);
+        features.each(LocalPart::attached);
     }
 
     void changes() {
@@ -93,7 +90,7 @@ final class BranchVoice {
     /** @param alone whether no other node has members */
     void check(boolean alone) {
         changes();
-        session.moderation().news().ifPresent(node.cluster()::tell);
+        features.publish();
         node.cluster().tell(book.check(members.size(), members.countsHere(), false, branch.now()));
         armCheck(alone);
     }

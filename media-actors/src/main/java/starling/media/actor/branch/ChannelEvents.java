@@ -104,9 +104,9 @@ final class ChannelEvents {
     }
 
     /** For one member here, behind its welcome. */
-    void toOne(ChannelMembers.Entry entry, List<String> told) {
+    void toOne(ConnectionId id, List<String> told) {
         if (!told.isEmpty() && !isSilent()) {
-            welcomes.add(new Welcome(entry.member.connectionId(), () -> told));
+            welcomes.add(new Welcome(id, () -> told));
         }
     }
 

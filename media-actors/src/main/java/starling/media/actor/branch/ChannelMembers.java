@@ -22,16 +22,18 @@ import starling.core.member.RemoteTrack;
 import starling.core.member.Role;
 import starling.media.actor.command.ConnectionCommand;
 import starling.media.channel.NodeLife;
+import starling.media.feature.Participant;
+import starling.media.feature.Participants;
 import starling.media.port.MediaMeter;
 
 /**
  * The members of one channel as this node knows them, oldest first, and who of those on this node receives what. A pure
  * table: knows actors only as where to send, sends nothing itself.
  */
-final class ChannelMembers {
+final class ChannelMembers implements Participants {
 
     /** A member on this node or, always announced, on another. */
-    static class Known {
+    static class Known implements Participant {
         Member member;
         private final @Nullable NodeLife node;
         private TransportKind transport;
@@ -44,14 +46,18 @@ final class ChannelMembers {
             this.node = node;
         }
 
-        /** Which other node it is on; null: this one. */
-        @Nullable
-        NodeLife node() {
+        @Override
+        public Member member() {
+            return member;
+        }
+
+        @Override
+        public @Nullable NodeLife node() {
             return node;
         }
 
-        /** How often it had moved when it came to the node where it is. */
-        int moves() {
+        @Override
+        public int moves() {
             return moves;
         }
 
@@ -69,7 +75,8 @@ final class ChannelMembers {
             return number;
         }
 
-        long ageNanos(long nowNanos) {
+        @Override
+        public long ageNanos(long nowNanos) {
             return nowNanos - connectedNanos;
         }
 
@@ -80,7 +87,7 @@ final class ChannelMembers {
     }
 
     /** A member on this node; announced once its media is connected. */
-    static final class Entry extends Known {
+    static final class Entry extends Known implements Participant.Local {
         final ActorRef<ConnectionCommand> actor;
         final MediaMeter meter;
         /** Whether other nodes know only that there is one more; the {@link BranchBook} decides that. */
@@ -93,6 +100,16 @@ final class ChannelMembers {
             super(member, null);
             this.actor = actor;
             this.meter = meter;
+        }
+
+        @Override
+        public void send(ConnectionCommand command) {
+            actor.tell(command);
+        }
+
+        @Override
+        public List<RemoteTrack> tracks() {
+            return wanted;
         }
     }
 
@@ -126,8 +143,8 @@ final class ChannelMembers {
         return entries.size();
     }
 
-    /** Announced members, wherever they are. */
-    int announcedSize() {
+    @Override
+    public int announcedSize() {
         return announced.size() + audienceElsewhere.connections();
     }
 
@@ -216,8 +233,8 @@ final class ChannelMembers {
         departed.remove(entry.member.connectionId(), entry);
     }
 
-    /** Who is told events. */
-    Collection<Entry> listeners() {
+    @Override
+    public Collection<Entry> listeners() {
         return departed.isEmpty()
                 ? announcedHere.values()
                 : Stream.concat(announcedHere.values().stream(), departed.values().stream()).toList();
@@ -271,32 +288,33 @@ final class ChannelMembers {
         return announcements;
     }
 
-    /** A member of this node; null if it is none. */
-    Entry here(ConnectionId id) {
+    @Override
+    public Entry here(ConnectionId id) {
         return entries.get(id);
     }
 
-    Known announced(ConnectionId id) {
+    @Override
+    public Known announced(ConnectionId id) {
         return announced.get(id);
     }
 
-    /** On this node. */
-    Collection<Entry> all() {
+    @Override
+    public Collection<Entry> all() {
         return entries.values();
     }
 
-    /** Those on this node, oldest announcement first. */
-    Collection<Entry> announcedHere() {
+    @Override
+    public Collection<Entry> announcedHere() {
         return announcedHere.values();
     }
 
-    /** Everybody, oldest announcement first. */
-    Collection<Known> announced() {
+    @Override
+    public Collection<Known> announced() {
         return announced.values();
     }
 
-    /** Those of them who may send. */
-    Collection<Known> senders() {
+    @Override
+    public Collection<Known> senders() {
         return senders.values();
     }
 
@@ -330,11 +348,6 @@ final class ChannelMembers {
         }
         newcomers.clear();
         return changed;
-    }
-
-    /** What the member was told last. */
-    List<RemoteTrack> wanted(Entry entry) {
-        return entry.wanted;
     }
 
     /** Branches may have heard of the same senders in another order. */

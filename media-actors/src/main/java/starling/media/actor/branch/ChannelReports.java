@@ -7,7 +7,6 @@ import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
 import starling.core.member.ChannelCounts;
-import starling.core.member.FocusedMember;
 import starling.core.member.SessionTerms;
 import starling.media.channel.Audience;
 import starling.media.channel.BranchNews;
@@ -184,12 +183,8 @@ final class ChannelReports {
         report(new ChannelReport.ConnectionMovedAway(facts(entry, members.counts(), now(), nowNanos)));
     }
 
-    /** Whose branch this is tells it. */
-    void focusChanged(FocusedMember focus) {
-        ChannelMembers.Entry entry = members.here(focus.member().connectionId());
-        if (entry != null) {
-            report(new ChannelReport.FocusChanged(facts(entry, members.counts(), now(), node.clocks().nanos()), focus));
-        }
+    ConnectionFacts facts(ChannelMembers.Entry entry) {
+        return facts(entry, members.counts(), now(), node.clocks().nanos());
     }
 
     /** Members of other nodes that are not known one by one. */

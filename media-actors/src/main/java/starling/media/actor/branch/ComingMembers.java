@@ -100,7 +100,6 @@ final class ComingMembers {
         boolean listed = known || !ties.counted();
         parts.places().locate(entry);
         parts.book().arrived(entry, listed, belonging.from());
-        parts.filters().arrived(member, ties.withheld());
         session.arrived(id);
         if (session.reports().arrived(entry, ties, now)) {
             session.gate().report();
@@ -112,23 +111,20 @@ final class ComingMembers {
         }
         if (listed && !known) {
             parts.events().createdElsewhere(entry, session.session(), now);
-            session.moderation().announced(entry);
+            parts.features().each(part -> part.announced(entry));
         }
         parts.events().arrived(entry, now);
-        session.moderation().arrived(entry, ties.moderation());
+        parts.features().each(part -> part.imported(entry, ties));
         session.register();
         arrived.add(entry);
         entry.actor.tell(new ConnectionCommand.Joined(branch.self(), session.session()));
-        session.recording().arrived(entry);
-        session.spotlight().arrived(entry);
-        session.streaming().arrived(entry);
-        parts.bitRate().arrived(entry);
+        parts.features().each(part -> part.arrived(entry));
         return !known && !member.tracks().isEmpty();
     }
 
     /** The members here have been told what they are to get, if anything: who has come is told also if that is nothing. */
     void tracksTold() {
-        arrived.stream().filter(entry -> parts.members().wanted(entry).isEmpty())
+        arrived.stream().filter(entry -> entry.tracks().isEmpty())
                 .forEach(entry -> entry.actor.tell(new ConnectionCommand.PeersChanged(List.of())));
         arrived.clear();
     }

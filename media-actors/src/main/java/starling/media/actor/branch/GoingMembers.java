@@ -17,6 +17,7 @@ import starling.core.member.Member;
 import starling.media.actor.command.MemberMove;
 import starling.media.actor.elsewhere.Onward;
 import starling.media.channel.NodeLife;
+import starling.media.feature.MigrationEvents;
 import starling.media.move.Belonging;
 import starling.media.move.ChannelTies;
 import starling.media.port.MovedConnection;
@@ -70,18 +71,20 @@ final class GoingMembers {
         bearer = bearer.filter(described::containsKey).or(() -> Optional.of(id));
         ChannelTies ties = new ChannelTies(entry.counted,
                 session.reports().createdAt(id).map(Instant::toString).orElse(""),
-                members.wanted(entry).stream().map(track -> track.source().connection()).distinct().toList(),
-                parts.filters().describe(id), branch.tally().share(bearer.equals(Optional.of(id))),
-                parts.hearing().remote().forgotten(), session.reports().past(now),
-                session.moderation().describe(entry.member));
-        entry.actor.tell(new MemberMove.Described(entry.member.withFilters(parts.filters().ownFilters(id)),
+                entry.tracks().stream().map(track -> track.source().connection()).distinct().toList(),
+                ChannelTies.NONE.withheld(), branch.tally().share(bearer.equals(Optional.of(id))),
+                parts.hearing().remote().forgotten(), session.reports().past(now), ChannelTies.NONE.moderation(),
+                List.of());
+        MigrationEvents.Snapshot snapshot = parts.features().export(entry.member, ties);
+        entry.actor.tell(new MemberMove.Described(snapshot.member(),
                 new Belonging(branch.node().cluster().nodeName(), entry.moves() + 1, session.session(),
-                        TimeUnit.NANOSECONDS.toMillis(entry.ageNanos(now)), branch.node().events().luggage(id), ties)));
+                        TimeUnit.NANOSECONDS.toMillis(entry.ageNanos(now)), branch.node().events().luggage(id),
+                        snapshot.ties())));
     }
 
     void stay(ConnectionId id) {
         described.remove(id);
-        parts.filters().stays(id);
+        parts.features().each(part -> part.stayed(id));
     }
 
     void depart(MovedConnection moved) {
@@ -114,9 +117,7 @@ final class GoingMembers {
         Optional<Onward.Heard> heard = onward.after(id, entry.moves());
         described.remove(id);
         onward.watch(id);
-        parts.filters().left(id);
-        session.recording().departed(id);
-        session.streaming().left(id);
+        parts.features().each(part -> part.departed(id));
         parts.book().departed(entry);
         if (entry.counted) {
             members.remove(id);
@@ -127,7 +128,7 @@ final class GoingMembers {
                     transport, heard.map(Onward.Heard::moves).orElse(moves));
             parts.hearing().moved(id, known.moves());
             parts.places().locate(known);
-            heard.ifPresent(there -> session.recording().announcedElsewhere(known));
+            heard.ifPresent(there -> parts.features().each(part -> part.locatedElsewhere(known)));
             heard.filter(Onward.Heard::ended).ifPresent(there -> parts.hearing().vanished(id, there.moves()));
         }
         members.departed(entry);

@@ -29,23 +29,20 @@ final class RemoteArrivals {
     private final ChannelMembers members;
     private final ChannelEvents events;
     private final ChannelReports reports;
-    private final BranchRecording recording;
+    private final LocalFeatures features;
     private final SenderPlaces places;
     private final Onward onward;
-    private final BranchModeration moderation;
 
     RemoteArrivals(ChannelId channel, MemberNames names, ChannelMembers members, ChannelEvents events,
-            ChannelReports reports,
-            BranchRecording recording, SenderPlaces places, Onward onward, BranchModeration moderation) {
+            ChannelReports reports, LocalFeatures features, SenderPlaces places, Onward onward) {
         this.channel = channel;
         this.names = names;
         this.members = members;
         this.events = events;
         this.reports = reports;
-        this.recording = recording;
+        this.features = features;
         this.places = places;
         this.onward = onward;
-        this.moderation = moderation;
     }
 
     /** @param node whose members have changed */
@@ -60,7 +57,7 @@ final class RemoteArrivals {
                 ChannelMembers.Known moved = members.moved(before, facts.member(channel, names), node,
                         facts.transport(), facts.moves());
                 places.locate(moved);
-                recording.announcedElsewhere(moved);
+                features.each(part -> part.locatedElsewhere(moved));
                 continue;
             }
             long age = TimeUnit.MILLISECONDS.toNanos(facts.ageMillis());
@@ -69,9 +66,9 @@ final class RemoteArrivals {
             if (known != null) {
                 places.locate(known);
                 events.createdElsewhere(known, session, nowNanos);
-                moderation.announced(known);
+                features.each(part -> part.announced(known));
                 reports.createdElsewhere(known, nowNanos);
-                recording.announcedElsewhere(known);
+                features.each(part -> part.locatedElsewhere(known));
                 somebody = true;
                 tracks |= !known.member.tracks().isEmpty();
             }

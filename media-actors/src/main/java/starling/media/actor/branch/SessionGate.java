@@ -10,7 +10,6 @@ import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
 import starling.core.member.CloseReason;
 import starling.core.member.Member;
-import starling.core.member.SessionSpotlight;
 import starling.core.member.SessionTerms;
 import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.ConnectionCommand;
@@ -71,8 +70,8 @@ final class SessionGate {
     private final SessionSeats seats;
     private SessionPhase phase = SessionPhase.IDLE;
     private SessionTerms terms = SessionTerms.NONE;
-    /** Of the first who still waits: it is the session's if that begins here. */
-    private Optional<SessionSpotlight> spotlight = Optional.empty();
+    /** The first participant that still waits. It contributes to the terms if the session begins here. */
+    private Optional<Member> first = Optional.empty();
     private CompletionStage<Optional<SessionTerms>> asked;
     private long heardNanos;
     /** Members that are expected from other nodes, or have gone to them and are not released. */
@@ -156,9 +155,9 @@ final class SessionGate {
         }
     }
 
-    /** Tells the bookkeeping what is known here, and again who waits for a seat; of a channel on one node only its spotlight counts. */
+    /** Tells the bookkeeping what is known here, and again who waits for a seat; a channel on one node reports only if its terms can change. */
     void report() {
-        if (!shared && terms.spotlight().isEmpty()) {
+        if (!shared && !terms.canChange()) {
             return;
         }
         seats.report(reports.sessionId(), reports.standing(phase, terms));
@@ -216,17 +215,17 @@ final class SessionGate {
         // SessionOpening: that something was heard is all it says.
     }
 
-    /** A session of this node alone stays what it is, but for the number of its spotlight. */
+    /** A session of this node alone stays what it is, apart from the terms that can change. */
     private void goesOn(SessionId session, SessionTerms now) {
         if (shared) {
             door.adopt(session);
-        } else if (terms.spotlight().isEmpty() || now.spotlight().isEmpty()) {
+        } else if (!terms.canChange() || !now.canChange()) {
             return;
         }
         if (phase != SessionPhase.OPEN) {
             open(now, false);
-        } else if (!terms.spotlight().equals(now.spotlight())) {
-            terms = terms.withSpotlight(now.spotlight());
+        } else if (!terms.updatedBy(now).equals(terms)) {
+            terms = terms.updatedBy(now);
             door.changed(terms);
             report();
         }
@@ -282,14 +281,14 @@ final class SessionGate {
             return; // the bookkeeping has not heard yet from the branch that has the session
         }
         door.adopt(session);
-        SessionTerms first = begunWith(SessionTerms.NONE);
+        SessionTerms proposed = begunWith(SessionTerms.NONE);
         SessionPort application = node.approval().sessions();
         if (!application.asks()) {
-            open(first, true);
+            open(proposed, true);
             return;
         }
         phase = SessionPhase.ASKING;
-        reports.terms(first);
+        reports.terms(proposed);
         asked = application.created(reports.session());
         asked.whenComplete((answer, failure) -> branch.self()
                 .tell(new Answered(failure == null ? answer : Optional.empty())));
@@ -297,9 +296,8 @@ final class SessionGate {
 
     /** Who waited first may have gone meanwhile. */
     private SessionTerms begunWith(SessionTerms given) {
-        waiting.values().stream().findFirst().ifPresent(first -> spotlight = SessionSpotlight.of(first.member(),
-                node.settings().signaling().defaults().spotlight()));
-        return given.begunWith(spotlight);
+        first = waiting.values().stream().findFirst().map(BranchCommand.Join::member).or(() -> first);
+        return node.settings().signaling().defaults().sessionTerms(given, first);
     }
 
     private void open(SessionTerms newTerms, boolean here) {

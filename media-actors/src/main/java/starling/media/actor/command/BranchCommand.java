@@ -9,11 +9,11 @@ import starling.core.media.TransportKind;
 import starling.core.member.Member;
 import starling.media.channel.HubNews;
 import starling.media.channel.NodeLife;
-import starling.media.members.ModerationOrder;
+import starling.media.members.LocalRequest;
 import starling.media.port.ConnectionEnd;
 import starling.media.port.MediaMeter;
 
-/** What a channel's branch hears from outside, as far as it is no {@link FilterRequest}; local. */
+/** A message to a local channel. It does not cross nodes. */
 public interface BranchCommand {
 
     /** A member enters; answered with {@link ConnectionCommand.Joined}, and from then on told what to receive. */
@@ -37,8 +37,8 @@ public interface BranchCommand {
     /** A node is no longer in the cluster. */
     record NodeGone(NodeLife node) implements BranchCommand {}
 
-    /** Answered, when it is in force, with how many were sent away. */
-    record Moderate(ModerationOrder order, CompletableFuture<Integer> reply) implements BranchCommand {}
+    /** A request to the part of a feature. */
+    record Ask<P, R>(LocalRequest<P, R> request, CompletableFuture<R> reply) implements BranchCommand {}
 
     /** A member here takes this from now on, or has brought it along. */
     record Chosen(ConnectionId receiver, Choice choice) implements BranchCommand {}

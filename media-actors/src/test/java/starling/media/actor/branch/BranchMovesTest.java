@@ -1,5 +1,7 @@
 package starling.media.actor.branch;
 
+import starling.media.features.filters.FilterRequest;
+import starling.media.features.filters.LocalFilters;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
@@ -41,7 +43,6 @@ import starling.core.member.SessionTerms;
 import starling.media.actor.ActorFixture;
 import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.ConnectionCommand;
-import starling.media.actor.command.FilterRequest;
 import starling.media.actor.command.MemberMove;
 import starling.media.actor.command.NodeCommand;
 import starling.media.actor.command.StreamChange;
@@ -51,7 +52,6 @@ import starling.media.channel.HubNews;
 import starling.media.channel.Moderated;
 import starling.media.channel.NewsPage;
 import starling.media.channel.NodeLife;
-import starling.media.members.FilterPort;
 import starling.media.move.Belonging;
 import starling.media.move.ChannelTies;
 import starling.media.port.ChannelReport;
@@ -174,12 +174,12 @@ class BranchMovesTest {
         branch.tell(new BranchCommand.MetadataChanged(alice.connectionId(), metadata));
 
         assertEquals(metadata, describe().member().notifyMetadata());
-        assertEquals(FilterPort.Paused.NO_RECEIVER, pause());
+        assertEquals(LocalFilters.Paused.NO_RECEIVER, pause());
         branch.tell(new MemberMove.Stay(ROOM, alice.connectionId()));
-        assertEquals(FilterPort.Paused.DONE, pause());
+        assertEquals(LocalFilters.Paused.DONE, pause());
         describe();
         pass(MemberMove.DESCRIBED.toSeconds());
-        assertEquals(FilterPort.Paused.DONE, pause());
+        assertEquals(LocalFilters.Paused.DONE, pause());
     }
 
     @Test
@@ -395,9 +395,10 @@ class BranchMovesTest {
         return new MovedConnection(last.member(), last.belonging(), B.node(), TransportKind.DIRECT_UDP);
     }
 
-    private FilterPort.Paused pause() {
-        CompletableFuture<FilterPort.Paused> reply = new CompletableFuture<>();
-        branch.tell(new FilterRequest.Pause(alice.connectionId(), bob.connectionId(), true, reply));
+    private LocalFilters.Paused pause() {
+        CompletableFuture<LocalFilters.Paused> reply = new CompletableFuture<>();
+        branch.tell(new BranchCommand.Ask<>(new FilterRequest.Pause(alice.connectionId(), bob.connectionId(), true),
+                reply));
         return reply.join();
     }
 
@@ -408,7 +409,7 @@ class BranchMovesTest {
 
     private static ChannelTies ties(List<ConnectionId> senders, ChannelTies.Withheld withheld) {
         return new ChannelTies(false, "", senders, withheld, ChannelTies.Share.ONE, 0, Optional.empty(),
-                Moderated.NONE);
+                Moderated.NONE, List.of());
     }
 
     private static MemberFacts facts(Member member, int moves) {

@@ -1,5 +1,20 @@
 package starling.media.actor.branch;
 
+import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import akka.actor.testkit.typed.javadsl.TestInbox;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import starling.core.member.SessionTerms;
+import starling.media.actor.ActorFixture;
+import starling.media.actor.command.BranchCommand;
+import starling.media.actor.command.ConnectionCommand;
+import starling.media.actor.command.StreamChange;
+import starling.media.features.filters.FilterPage;
+import starling.media.features.filters.FilterRequest;
+import starling.media.features.filters.LocalFilters;
+import starling.media.features.moderation.LocalModeration;
+import starling.media.members.LocalRequest;
+import starling.media.port.NodeContext;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -34,24 +49,57 @@ import starling.core.member.SimulcastTerms;
 import starling.core.member.VideoParameters;
 import starling.core.sdp.CodecFormat;
 import starling.core.sdp.OpusParameters;
-import starling.media.actor.command.FilterRequest;
 import starling.media.channel.BranchNews;
 import starling.media.channel.HubNews;
-import starling.media.members.FilterPort;
 import starling.media.port.MediaMeter;
 
 /** Filters of a channel and of receivers, as one node enforces them. */
 class ChannelFiltersTest {
     private static final ChannelId ROOM = new ChannelId("room");
     private static final long LIFE = 5;
+    private static ActorTestKit kit;
     private static final MediaTerms MEDIA = new MediaTerms(true, OpusParameters.STANDARD, true, Codec.VP8,
             VideoParameters.NONE, 500);
 
     private final RandomGenerator random = RandomGenerator.of("L64X128MixRandom");
     private final ChannelMembers members = new ChannelMembers();
-    private final ChannelFilters filters = new ChannelFilters(ROOM, LIFE, members);
+    private final ActorFixture fixture = new ActorFixture(kit);
+    private final NodeContext node = fixture.node(100);
+    /** Without the shared bit rate, which needs timers. */
+    private final LocalFeatures filters = new LocalFeatures(List.of(LocalFilters.FEATURE, LocalModeration.FEATURE),
+            new BranchContext(node, ROOM, LIFE, null, null, null), members, new ChannelEvents(node, members), null,
+            null);
+    private final Map<String, TestInbox<ConnectionCommand>> inboxes = new HashMap<>();
     private final Map<ConnectionId, String> names = new HashMap<>();
     private final Map<String, Set<TrackKey>> told = new HashMap<>();
+
+    @BeforeAll
+    static void startKit() {
+        kit = ActorFixture.startKit();
+    }
+
+    @AfterAll
+    static void stopKit() {
+        kit.shutdownTestKit();
+    }
+
+    private void add(Member member) {
+        TestInbox<ConnectionCommand> inbox = TestInbox.create();
+        inboxes.put(member.clientId().value(), inbox);
+        ChannelMembers.Entry entry = new ChannelMembers.Entry(member, inbox.getRef(), MediaMeter.NONE);
+        members.add(entry);
+        filters.each(part -> part.entered(entry));
+    }
+
+    private void begin(ForwardingFilters first) {
+        filters.each(part -> part.terms(new SessionTerms(0, "", first.text(), "", Optional.empty())));
+    }
+
+    private <P, R> R ask(LocalRequest<P, R> request) {
+        CompletableFuture<R> reply = new CompletableFuture<>();
+        filters.answer(new BranchCommand.Ask<>(request, reply));
+        return reply.join();
+    }
 
     private Member enter(String client, Role role) {
         ConnectionId id = ConnectionId.random(random, 1);
@@ -61,23 +109,24 @@ class ChannelFiltersTest {
         Member member = new Member(new Member.Ids(id, new ClientId(client), new BundleId(id.value()), ROOM), role, true,
                 true, formats, Member.Metadata.NONE, "", Optional.empty());
         names.put(id, client);
-        filters.joined(member);
-        members.add(new ChannelMembers.Entry(member, null, MediaMeter.NONE));
+        add(member);
         members.announce(id, TransportKind.TURN_UDP, 0);
         return member;
     }
 
     private void leave(Member member) {
         members.remove(member.connectionId());
-        filters.left(member.connectionId());
+        filters.each(part -> part.left(member.connectionId()));
         told.remove(member.clientId().value());
     }
 
     /** What is kept back from each, after telling who is to be told; and how many were told. */
     private String blocked() {
-        Map<ChannelMembers.Entry, Set<TrackKey>> changed = filters.takeChanged();
-        changed.forEach((entry, sources) -> told.put(names.get(entry.member.connectionId()), sources));
-        assertTrue(filters.takeChanged().isEmpty(), "nobody is told twice");
+        filters.each(part -> part.beforeFlush(true));
+        inboxes.forEach((name, inbox) -> inbox.getAllReceived()
+                .forEach(change -> told.put(name, ((StreamChange.Blocked) change).sources())));
+        filters.each(part -> part.beforeFlush(true));
+        assertTrue(inboxes.values().stream().noneMatch(TestInbox::hasMessages), "nobody is told twice");
         members.takeChanged(true);
         return told.entrySet().stream().filter(each -> !each.getValue().isEmpty()).sorted(Map.Entry.comparingByKey())
                 .map(each -> each.getKey() + ":" + each.getValue().stream()
@@ -99,25 +148,20 @@ class ChannelFiltersTest {
     }
 
     private Optional<FilterChange.Outcome> change(Member receiver, FilterChange change) {
-        CompletableFuture<Optional<FilterChange.Outcome>> reply = new CompletableFuture<>();
-        filters.handle(new FilterRequest.Change(receiver.connectionId(), change, reply));
-        return reply.join();
+        return ask(new FilterRequest.Change(receiver.connectionId(), change));
     }
 
-    private FilterPort.Paused pause(Member receiver, Member sender, boolean paused) {
-        CompletableFuture<FilterPort.Paused> reply = new CompletableFuture<>();
-        filters.handle(new FilterRequest.Pause(receiver.connectionId(), sender.connectionId(), paused, reply));
-        return reply.join();
+    private LocalFilters.Paused pause(Member receiver, Member sender, boolean paused) {
+        return ask(new FilterRequest.Pause(receiver.connectionId(), sender.connectionId(), paused));
     }
 
-    private List<FilterPort.ReceiverFilters> list(boolean blocked) {
-        List<FilterPort.ReceiverFilters> all = new ArrayList<>();
+    private List<FilterPage.Receiver> list(boolean blocked) {
+        List<FilterPage.Receiver> all = new ArrayList<>();
         Optional<ConnectionId> after = Optional.empty();
         while (true) {
-            CompletableFuture<FilterPort.Page> reply = new CompletableFuture<>();
-            filters.handle(new FilterRequest.Tell(blocked, after, reply));
-            all.addAll(reply.join().receivers());
-            if (reply.join().last()) {
+            FilterPage page = ask(new FilterRequest.Listing(blocked, after));
+            all.addAll(page.receivers());
+            if (page.last()) {
                 return all;
             }
             after = Optional.of(all.get(all.size() - 1).connection());
@@ -131,30 +175,31 @@ class ChannelFiltersTest {
         enter("c", Role.SENDONLY);
         assertEquals("", blocked());
 
-        filters.adopt(new HubNews.Filters(LIFE, 3, noVideo().text()));
+        filters.replicate(new HubNews.Filters(LIFE, 3, noVideo().text()));
         assertEquals("a:[a-video, c-video] b:[a-video, c-video]", blocked());
 
         Member late = enter("d", Role.SENDONLY);
         assertEquals("a:[a-video, c-video, d-video] b:[a-video, c-video, d-video]", blocked());
         leave(late);
-        filters.adopt(new HubNews.Filters(LIFE, 3, "[]"));
-        filters.adopt(new HubNews.Filters(LIFE + 1, 9, "[]"));
+        filters.replicate(new HubNews.Filters(LIFE, 3, "[]"));
+        filters.replicate(new HubNews.Filters(LIFE + 1, 9, "[]"));
         assertEquals("a:[a-video, c-video] b:[a-video, c-video]", blocked());
-        filters.adopt(new HubNews.Filters(LIFE, 4, "[]"));
+        filters.replicate(new HubNews.Filters(LIFE, 4, "[]"));
         assertEquals("", blocked());
     }
 
     @Test
     void shouldBeginWithTheSessionsFiltersOnlyIfNothingIsKnownYet() {
         enter("a", Role.SENDRECV);
-        filters.begin(ForwardingFilters.NONE);
-        assertEquals(Optional.empty(), filters.news());
+        begin(ForwardingFilters.NONE);
+        assertEquals(Optional.empty(), Optional.ofNullable(fixture.cluster.news.poll()));
 
-        filters.begin(noVideo());
+        begin(noVideo());
         assertEquals("a:[a-video]", blocked());
-        assertEquals(Optional.of(new BranchNews.Filters(ROOM, LIFE, 1, noVideo().text())), filters.news());
-        filters.adopt(new HubNews.Filters(LIFE, 2, "[]"));
-        filters.begin(noVideo());
+        assertEquals(Optional.of(new BranchNews.Filters(ROOM, LIFE, 1, noVideo().text())),
+                Optional.ofNullable(fixture.cluster.news.poll()));
+        filters.replicate(new HubNews.Filters(LIFE, 2, "[]"));
+        begin(noVideo());
         assertEquals("", blocked());
     }
 
@@ -182,8 +227,7 @@ class ChannelFiltersTest {
         Member filtered = new Member(plain.ids(), Role.RECVONLY, true, true, List.of(), Member.Metadata.NONE, "",
                 Optional.of(new Member.Details(MEDIA, Capabilities.NONE, SimulcastTerms.STANDARD, JsonText.NONE,
                         Optional.empty(), noVideo())));
-        filters.joined(filtered);
-        members.add(new ChannelMembers.Entry(filtered, null, MediaMeter.NONE));
+        add(filtered);
 
         assertEquals("b:[a-video]", blocked());
     }
@@ -194,16 +238,16 @@ class ChannelFiltersTest {
         Member b = enter("b", Role.SENDRECV);
         enter("c", Role.SENDRECV);
 
-        assertEquals(FilterPort.Paused.DONE, pause(a, b, true));
-        assertEquals(FilterPort.Paused.DONE, pause(a, b, true));
+        assertEquals(LocalFilters.Paused.DONE, pause(a, b, true));
+        assertEquals(LocalFilters.Paused.DONE, pause(a, b, true));
         assertEquals("a:[b-video]", blocked());
-        assertEquals(FilterPort.Paused.DONE, pause(a, b, false));
+        assertEquals(LocalFilters.Paused.DONE, pause(a, b, false));
         assertEquals("", blocked());
         pause(a, b, true);
         leave(b);
         assertEquals("", blocked());
-        assertEquals(FilterPort.Paused.NO_SENDER, pause(a, b, true));
-        assertEquals(FilterPort.Paused.NO_RECEIVER, pause(b, a, true));
+        assertEquals(LocalFilters.Paused.NO_SENDER, pause(a, b, true));
+        assertEquals(LocalFilters.Paused.NO_RECEIVER, pause(b, a, true));
     }
 
     @Test
@@ -217,15 +261,15 @@ class ChannelFiltersTest {
         enter("quiet", Role.RECVONLY);
         blocked();
 
-        List<FilterPort.ReceiverFilters> receivers = list(true);
-        assertEquals(20, receivers.stream().map(FilterPort.ReceiverFilters::connection).distinct().count());
+        List<FilterPage.Receiver> receivers = list(true);
+        assertEquals(20, receivers.stream().map(FilterPage.Receiver::connection).distinct().count());
         assertEquals(20, receivers.size());
-        for (FilterPort.ReceiverFilters receiver : receivers) {
+        for (FilterPage.Receiver receiver : receivers) {
             assertEquals(List.of(sender.connectionId()), receiver.blockedAudio());
             assertEquals(List.of(sender.connectionId()), receiver.blockedVideo());
         }
         assertEquals(List.of(), list(false).get(0).blockedVideo());
-        filters.adopt(new HubNews.Filters(LIFE, 1, noVideo().text()));
+        filters.replicate(new HubNews.Filters(LIFE, 1, noVideo().text()));
         blocked();
         assertEquals(21, list(true).size());
         assertEquals(20, list(false).size());

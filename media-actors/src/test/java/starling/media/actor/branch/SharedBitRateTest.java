@@ -40,6 +40,7 @@ import starling.media.channel.BranchNews;
 import starling.media.channel.HubNews;
 import starling.media.channel.NewsPage;
 import starling.media.channel.NodeLife;
+import starling.media.features.bitrate.SharedBitRate;
 import starling.media.port.ConnectionEnd;
 import starling.media.port.MediaMeter;
 

@@ -1,0 +1,33 @@
+package starling.media.feature;
+
+import java.util.Optional;
+import starling.core.id.ConnectionId;
+import starling.core.member.Member;
+import starling.media.actor.command.ConnectionCommand;
+
+/** What a feature learns about participants that join and leave. */
+public interface ParticipantEvents {
+
+    /** Returns the command that ends the connection if it may not enter. */
+    default Optional<ConnectionCommand> refusal(Member member) {
+        return Optional.empty();
+    }
+
+    /** A participant has entered here. Its media is not open yet. */
+    default void entered(Participant.Local participant) {}
+
+    /** The clients here are notified of a new participant on any node. */
+    default void announced(Participant participant) {}
+
+    /** The media of a participant here is connected. Follows {@link #announced}. */
+    default void connected(Participant.Local participant) {}
+
+    /** A participant is on another node: it has joined there or migrated there. */
+    default void locatedElsewhere(Participant participant) {}
+
+    /** Participants on other nodes have joined or left. */
+    default void othersChanged() {}
+
+    /** The connection of a participant here has ended. */
+    default void left(ConnectionId id) {}
+}

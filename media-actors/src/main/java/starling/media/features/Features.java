@@ -1,0 +1,26 @@
+package starling.media.features;
+
+import java.util.List;
+import starling.media.feature.ChannelFeature;
+import starling.media.features.bitrate.SharedBitRate;
+import starling.media.features.filters.LocalFilters;
+import starling.media.features.moderation.LocalModeration;
+import starling.media.features.recording.LocalRecording;
+import starling.media.features.speech.LocalSpeech;
+import starling.media.features.spotlight.LocalSpotlight;
+import starling.media.features.subscriptions.LocalSubscriptions;
+
+/** The registration of all channel features. Their parts are called in this order. */
+public final class Features {
+
+    public static final List<ChannelFeature> ALL = List.of(
+            LocalFilters.FEATURE, //
+            LocalModeration.FEATURE, //
+            LocalRecording.FEATURE, //
+            LocalSpotlight.FEATURE, //
+            LocalSpeech.FEATURE, //
+            LocalSubscriptions.FEATURE, //
+            SharedBitRate.FEATURE);
+
+    private Features() {}
+}
