@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import starling.cluster.channel.ChannelActor;
+import starling.cluster.members.ConnectionEntity;
+import starling.cluster.members.MembersActor;
 import starling.cluster.node.TaggedMessage;
 
 /** Serializes each {@link TaggedMessage} as its tag and CBOR. Akka creates it from {@code starling-cluster.conf}. */
@@ -20,7 +22,14 @@ public final class MessageTags extends SerializerWithStringManifest {
     /** A released tag never changes and is never reused. */
     private static final Map<String, Class<? extends TaggedMessage>> TYPES = Map.ofEntries(
             Map.entry("channel.request", ChannelActor.Request.class),
-            Map.entry("channel.answer", ChannelActor.Answer.class));
+            Map.entry("channel.answer", ChannelActor.Answer.class),
+            Map.entry("connection.locate", ConnectionEntity.Locate.class),
+            Map.entry("connection.located", ConnectionEntity.Located.class),
+            Map.entry("connection.begin-move", ConnectionEntity.BeginMove.class),
+            Map.entry("connection.decision", ConnectionEntity.Decision.class),
+            Map.entry("connection.end-move", ConnectionEntity.EndMove.class),
+            Map.entry("connection.ask-epoch", MembersActor.AskEpoch.class),
+            Map.entry("connection.epoch", MembersActor.Epoch.class));
     /** Sent with every message, so it never changes. Akka reserves 0 to 40. */
     private static final int IDENTIFIER = 5301;
 

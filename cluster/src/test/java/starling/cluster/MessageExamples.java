@@ -19,6 +19,7 @@ import starling.cluster.channel.SpotlightChanged;
 import starling.cluster.channel.StreamingChanged;
 import starling.cluster.journal.LostSession;
 import starling.cluster.journal.PurgeReportActor;
+import starling.cluster.members.ConnectionEntity;
 import starling.cluster.members.MembersActor;
 import starling.cluster.membership.MembershipActor;
 import starling.cluster.membership.NodeFacts;
@@ -110,10 +111,11 @@ final class MessageExamples {
             new NodeUrls("ws://127.0.0.1:5000/signaling", "http://127.0.0.1:3000/"), "2026.1.0",
             new NodeFacts.Sharing(
                     Optional.of(new RelayFacts(Long.MIN_VALUE, "::1", List.of(49010, 49011), "c2VjcmV0")),
-                    PlacementRule.ANY_NODE, true, true),
+                    PlacementRule.ANY_NODE, true, true, true),
             Map.of("cluster_relay", "true", "api_token", "salt:hash"));
     private static final ChannelCounts COUNTS = new ChannelCounts(1, 2, 3);
     private static final NodeLife LIFE = new NodeLife("node-02@127.0.0.2", Long.MAX_VALUE);
+    private static final ConnectionEntity.Location LOCATION = new ConnectionEntity.Location(LIFE.node(), 2);
     private static final MemberFacts MEMBER = new MemberFacts(
             ConnectionId.random(new Random(1), 7), new ClientId("client"),
             new BundleId("bundle"), Role.SENDONLY, true, true,
@@ -252,6 +254,11 @@ final class MessageExamples {
                 new MovesActor.Hand(MemberSelection.of(BRANCH.channel(), MEMBER.connectionId()), LIFE.node(), asker()),
                 new MoveTally(3, Map.of("it needs its WebSocket", 2)),
                 new MembersActor.Locate(MEMBER.connectionId(), asker()),
+                new MembersActor.AskEpoch(MEMBER.connectionId(), asker()), new MembersActor.Epoch(Optional.of(2)),
+                new ConnectionEntity.Locate(asker()), new ConnectionEntity.Located(Optional.of(LOCATION)),
+                new ConnectionEntity.BeginMove(Long.MIN_VALUE, LOCATION, asker()),
+                new ConnectionEntity.Decision(ConnectionEntity.Verdict.STALE),
+                new ConnectionEntity.EndMove(Long.MIN_VALUE, Optional.of(LOCATION)),
                 new MembersActor.StartCapture(
                         new CaptureOrder(MEMBER.connectionId(), "c0ffee", 600, true, "alice at 192.0.2.7"), asker()),
                 new MembersActor.TakeCapture(MEMBER.connectionId(), "c0ffee", true, asker()),

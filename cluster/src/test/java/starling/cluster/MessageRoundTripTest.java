@@ -8,6 +8,7 @@ import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.typed.javadsl.Adapter;
 import akka.serialization.Serialization;
 import akka.serialization.SerializationExtension;
+import akka.serialization.SerializerWithStringManifest;
 import akka.serialization.jackson.JacksonCborSerializer;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaModifier;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import starling.cluster.members.MembersActor;
 import starling.cluster.node.ClusterMessage;
+import starling.cluster.node.TaggedMessage;
 
 /** What one node writes the other must be able to read: every message that crosses, with the binding of production. */
 class MessageRoundTripTest {
@@ -74,8 +76,9 @@ class MessageRoundTripTest {
 
     private static Object throughCbor(Object message) {
         Serialization serialization = SerializationExtension.get(Adapter.toClassic(kit.system()));
-        JacksonCborSerializer cbor = assertInstanceOf(JacksonCborSerializer.class,
-                serialization.findSerializerFor(message));
+        SerializerWithStringManifest cbor = (SerializerWithStringManifest) serialization.findSerializerFor(message);
+        assertEquals(message instanceof TaggedMessage ? MessageTags.class : JacksonCborSerializer.class,
+                cbor.getClass());
         byte[] bytes = serialization.serialize(message).get();
         assertTrue(bytes.length < 1000, message + " takes " + bytes.length + " bytes");
         return serialization.deserialize(bytes, cbor.identifier(), cbor.manifest(message)).get();

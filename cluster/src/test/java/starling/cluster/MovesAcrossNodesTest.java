@@ -5,7 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static starling.cluster.ClusterFixture.get;
 import static starling.cluster.ClusterFixture.name;
 import static starling.cluster.MovingMembers.ROOM;
+import static starling.media.move.MoveOutcome.Kind.BUSY;
+import static starling.media.move.MoveOutcome.Kind.GONE;
+import static starling.media.move.MoveOutcome.Kind.MOVED;
 
+import akka.actor.typed.ActorSystem;
+import akka.cluster.sharding.typed.javadsl.ClusterSharding;
+import akka.cluster.sharding.typed.javadsl.EntityTypeKey;
 import com.typesafe.config.ConfigFactory;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,8 +33,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import starling.cluster.members.AllMembers;
+import starling.cluster.members.ConnectionDirectory;
+import starling.cluster.members.ConnectionEntity.Location;
 import starling.cluster.members.MembersActor;
 import starling.cluster.move.ClusterMoves;
+import starling.cluster.move.Destinations;
 import starling.cluster.move.MoveTally;
 import starling.cluster.move.MovedChannel;
 import starling.cluster.node.ClusterError;
@@ -41,9 +50,10 @@ import starling.media.members.CapturedPart;
 import starling.media.members.ListedSession;
 import starling.media.members.MemberSelection;
 import starling.media.move.MoveAnswer;
+import starling.media.move.MoveOutcome;
 import starling.media.move.MoveRequest;
 
-/** Connections go from node to node and are found there. One cluster for all, which loses a node at the end. */
+/** Connections go from node to node and are found there. One cluster for all, whose first node stops, returns and dies at the end. */
 @Tag("slow")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MovesAcrossNodesTest {
@@ -64,6 +74,10 @@ class MovesAcrossNodesTest {
         cluster.rule = PlacementRule.GATHER;
         cluster.members = number -> Optional.of(table(number).port());
         cluster.startAndForm(3);
+        awaitReports();
+    }
+
+    private static void awaitReports() throws InterruptedException {
         Await.await("reports of all", () -> IntStream.of(1, 2, 3).allMatch(node -> cluster.connected(node).size() == 3
                 && moves(node).destinations().obstacle().isEmpty()));
     }
@@ -81,6 +95,7 @@ class MovesAcrossNodesTest {
             table.here.clear();
             table.pushed.clear();
             table.looks.set(0);
+            table.departures.set(0);
         });
     }
 
@@ -186,6 +201,72 @@ class MovesAcrossNodesTest {
     }
 
     @Test
+    @Order(1)
+    void shouldAskOnlyTheNodeThatTheEntityKnows() throws Exception {
+        ConnectionId moved = enter(1, 1);
+        assertEquals(MOVED, get(move(moved, 1, 2)));
+        assertEquals(at(2, 1), locate(1, moved));
+        table(3).looks.set(0);
+
+        assertEquals(List.of(1, 2), way(1, moved));
+        assertEquals(1, push(1, moved));
+        assertEquals(0, table(3).looks.get());
+    }
+
+    @Test
+    @Order(1)
+    void shouldRefuseTheMoveOfAStaleCopy() throws Exception {
+        ConnectionId moved = enter(1, 1);
+        assertEquals(List.of(MOVED, MOVED), List.of(get(move(moved, 1, 2)), get(move(moved, 2, 1))));
+        assertEquals(at(1, 2), locate(3, moved));
+        table(2).here.add(moved);
+
+        assertEquals(GONE, get(move(moved, 2, 3)));
+        assertEquals(1, table(2).departures.get());
+    }
+
+    @Test
+    @Order(1)
+    void shouldRefuseASecondMoveAndRouteCallsDuringTheFirst() throws Exception {
+        ConnectionId moving = enter(1, 1);
+        get(move(moving, 1, 2));
+        CompletionStage<MoveOutcome.Kind> first = beginSlowMove(moving, 2, 3);
+
+        assertEquals(BUSY, get(move(moving, 2, 1)));
+        assertEquals(List.of(1, 1), List.of(push(1, moving), table(2).pushed.size()));
+        table(2).gate.complete(null);
+        assertEquals(MOVED, get(first));
+        assertEquals(List.of(1, 1), List.of(push(1, moving), table(3).pushed.size()));
+    }
+
+    /** A node of the previous release moves a connection without its entity, and sends its questions through it. */
+    @Test
+    @Order(1)
+    void shouldWorkWithWhatThePreviousReleaseDoes() throws Exception {
+        ConnectionId moved = enter(1, 1);
+        ActorSystem<?> system = cluster.node(3).current().orElseThrow().system();
+        assertEquals(new MembersActor.Reached(true, 1),
+                get(ClusterSharding.get(system)
+                        .entityRefFor(EntityTypeKey.create(Object.class, "connection"),
+                                moved.value()).<MembersActor.Reached>ask(to -> new MembersActor.Locate(moved, to),
+                                        Duration.ofSeconds(30))));
+        get(move(moved, 1, 2));
+        get(table(2).move(moved, moves(2).destinations().target(name(3))));
+
+        assertEquals(at(3, 2), locate(2, moved));
+        assertEquals(MOVED, get(move(moved, 3, 1)));
+    }
+
+    @Test
+    @Order(1)
+    void shouldAllocateNoShardForAnInventedId() throws Exception {
+        ConnectionId invented = id(9);
+
+        assertEquals(List.of(1), way(1, invented));
+        assertTrue(directory(1).locate(invented).toCompletableFuture().isCompletedExceptionally());
+    }
+
+    @Test
     @Order(2)
     void shouldRefuseNodesThatTakeNobody() throws Exception {
         enter(2, 2);
@@ -201,7 +282,10 @@ class MovesAcrossNodesTest {
     @Test
     @Order(3)
     void shouldFindAConnectionWhoseFirstNodeIsGone() throws Exception {
-        ConnectionId moved = enter(1, 2);
+        ConnectionId moved = enter(1, 1);
+        ConnectionId moving = enter(1, 1);
+        assertEquals(List.of(MOVED, MOVED), List.of(get(move(moved, 1, 2)), get(move(moving, 1, 2))));
+        CompletionStage<MoveOutcome.Kind> during = beginSlowMove(moving, 2, 3);
         NodeSupervisor first = cluster.node(1);
 
         cluster.stop(1);
@@ -210,6 +294,64 @@ class MovesAcrossNodesTest {
         assertEquals(Optional.of("it is stopping"), first.refusesMoves());
         assertEquals(List.of(3, 2), way(3, moved));
         assertEquals(1, push(3, moved));
+        assertEquals(at(2, 1), locate(3, moved));
+        table(2).gate.complete(null);
+        assertEquals(List.of(MOVED, MOVED), List.of(get(during), get(move(moved, 2, 3))));
+        assertEquals(List.of(at(3, 2), at(3, 2)), List.of(locate(3, moved), locate(3, moving)));
+
+        cluster.start(1);
+        cluster.awaitReady(1, 2, 3);
+        awaitReports();
+        assertEquals(MOVED, get(move(moved, 3, 1)));
+        assertEquals(List.of(at(1, 3), at(3, 2)), List.of(locate(1, moved), locate(1, moving)));
+    }
+
+    @Test
+    @Order(4)
+    void shouldMoveAndRouteWhileTheEntityIsCutOffAndRecoverAfterItsDeath() throws Exception {
+        ConnectionId moved = enter(1, 1);
+        get(move(moved, 1, 2));
+        cluster.isolate(1);
+        Await.await("its silence is noticed",
+                () -> cluster.connected(2).size() == 2 && cluster.connected(3).size() == 2);
+
+        assertEquals(MOVED, get(move(moved, 2, 3)));
+        assertEquals(List.of(2, 3), way(2, moved));
+
+        cluster.kill(1);
+        assertEquals(at(3, 2), locate(2, moved));
+        table(2).here.add(moved);
+        assertEquals(GONE, get(move(moved, 2, 3)));
+    }
+
+    private static CompletionStage<MoveOutcome.Kind> move(ConnectionId connection, int from, int to) {
+        Destinations others = moves(from).destinations();
+        return others.move(table(from), connection, others.target(name(to))).thenApply(MoveOutcome::kind);
+    }
+
+    /** The move has its grant, and waits for the gate of its node. */
+    private static CompletionStage<MoveOutcome.Kind> beginSlowMove(ConnectionId connection, int from, int to)
+            throws Exception {
+        int before = table(from).departures.get();
+        table(from).gate = new CompletableFuture<>();
+        CompletionStage<MoveOutcome.Kind> outcome = move(connection, from, to);
+        Await.await("the move has begun", () -> table(from).departures.get() > before);
+        return outcome;
+    }
+
+    /** Waits until the entity finds the connection. */
+    private static Location locate(int asked, ConnectionId connection) throws Exception {
+        return Await.await("the entity's answer",
+                () -> get(directory(asked).locate(connection).exceptionally(unavailable -> Optional.empty())),
+                Optional::isPresent).orElseThrow();
+    }
+
+    private static Location at(int node, int epoch) {
+        return new Location(name(node), epoch);
+    }
+
+    private static ConnectionDirectory directory(int node) {
+        return cluster.node(node).current().orElseThrow().memberCalls().directory();
     }
 
     private static ClusterError refusal(String node) throws Exception {

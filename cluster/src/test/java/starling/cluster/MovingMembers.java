@@ -2,6 +2,7 @@ package starling.cluster;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -31,6 +32,12 @@ final class MovingMembers implements MovePort {
     static final byte[] STATE = new byte[MoveRequest.MAX_BODY_BYTES];
 
     final Set<ConnectionId> here = ConcurrentHashMap.newKeySet();
+    /** Of those that have moved here. */
+    final Map<ConnectionId, Integer> epochs = new ConcurrentHashMap<>();
+    /** How many moves have begun here. */
+    final AtomicInteger departures = new AtomicInteger();
+    /** Moves from here wait until this is complete. */
+    volatile CompletableFuture<Void> gate = CompletableFuture.completedFuture(null);
     final Set<ConnectionId> immovable = ConcurrentHashMap.newKeySet();
     final List<String> pushed = new CopyOnWriteArrayList<>();
     /** How often somebody has wanted to know whether a connection is here. */
@@ -83,7 +90,11 @@ final class MovingMembers implements MovePort {
             return CompletableFuture
                     .completedStage(new MoveOutcome(MoveOutcome.Kind.IMMOVABLE, "it needs its WebSocket"));
         }
-        return to.ask(new MoveRequest(connection, 1, MoveRequest.Step.GO, 0, STATE), Duration.ofSeconds(20))
+        departures.incrementAndGet();
+        // The number of the move carries the next epoch.
+        MoveRequest go = new MoveRequest(connection, epochs.getOrDefault(connection, 0) + 1L, MoveRequest.Step.GO, 0,
+                STATE);
+        return gate.thenCompose(open -> to.ask(go, Duration.ofSeconds(20)))
                 .thenApply(answer -> {
                     here.remove(connection);
                     return MoveOutcome.MOVED;
@@ -91,7 +102,14 @@ final class MovingMembers implements MovePort {
     }
 
     @Override
+    public Optional<Integer> epoch(ConnectionId connection) {
+        looks.incrementAndGet();
+        return Optional.of(epochs.getOrDefault(connection, 0)).filter(epoch -> here.contains(connection));
+    }
+
+    @Override
     public CompletionStage<MoveAnswer> answer(MoveRequest request) {
+        epochs.put(request.connection(), (int) request.move());
         here.add(request.connection());
         return CompletableFuture.completedStage(new MoveAnswer("", request.body()));
     }

@@ -425,6 +425,9 @@ class MovingMembersTest {
     }
 
     private void expectLocated() {
+        clients.stream().filter(client -> client.moves > 0).forEach(
+                client -> assertEquals(Optional.of(client.moves), client.node.registry.moves().epoch(client.id),
+                        scene));
         Map<ConnectionId, Integer> places = clients.stream()
                 .filter(client -> client.moves > 0 && client.member.role().sends())
                 .collect(Collectors.toMap(client -> client.id, client -> client.node.key()));

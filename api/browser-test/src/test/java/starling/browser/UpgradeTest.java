@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -25,6 +27,7 @@ class UpgradeTest {
     private static final int CHANNELS = 6;
     private static final int PEOPLE = 3;
     private static final int NODES = 3;
+    private static final String PUSH = "Sora_20160711.PushConnection";
     private static final int DRAIN_SECONDS = 20;
     /** The stop that follows closes the rest. */
     private static final int LEFT_AT_DEADLINE = 3;
@@ -36,6 +39,54 @@ class UpgradeTest {
         try (Cluster cluster = Cluster.start("upgrade", "127.0.43.", "", before)) {
             assertNobodyAway("upgrade", cluster, Directories.root());
             assertNobodyAway("way-back", cluster, before);
+        }
+    }
+
+    /** Calls migrate between nodes of both versions in both directions, and outlive their first node. */
+    @Test
+    void shouldMoveAndFindCallsWhileNodesAreReplacedAndBack() throws Exception {
+        Path before = ReleaseBefore.build(System.getProperty("upgrade.from"));
+        String name = "upgrade-by-moving";
+        Instant began = Instant.now();
+        try (Cluster cluster = Cluster.start(name, "127.0.43.", "cluster_affinity = false\n", before)) {
+            Process people = LoadProcess.start(name, List.of("stay", "--movable", "--url=" + cluster.signalingUrl(1),
+                    "--channels=" + CHANNELS, "--people=" + PEOPLE, "--json"));
+            try {
+                cluster.node(1).await("have everybody",
+                        () -> Files.readAllLines(LoadProcess.progress(name)).contains("measuring"));
+                JsonNode connections = cluster.node(1).operation("Sora_20201013.ListConnections", "");
+                assertEquals(CHANNELS * PEOPLE, connections.size());
+                for (Path program : List.of(Directories.root(), before)) {
+                    for (int number = 1; number <= NODES; number++) {
+                        NodeProcess node = cluster.node(number);
+                        assertEquals(0, node.drain("--move", 3 * DRAIN_SECONDS));
+                        replace(cluster, number, program);
+                        assertFoundFromEveryNode(cluster, connections);
+                    }
+                }
+                assertUnderstood(cluster, began);
+            } finally {
+                people.destroy();
+                assertTrue(people.waitFor(30, TimeUnit.SECONDS));
+            }
+        }
+    }
+
+    private static void assertFoundFromEveryNode(Cluster cluster, JsonNode connections) throws Exception {
+        List<NodeProcess> nodes = IntStream.rangeClosed(1, NODES).mapToObj(cluster::node).toList();
+        for (NodeProcess first : nodes) {
+            first.awaitConnected(NODES);
+            for (JsonNode connection : connections) {
+                String push = "{\"channel_id\": %s, \"connection_id\": %s, \"data\": {}}"
+                        .formatted(connection.get("channel_id"), connection.get("connection_id"));
+                HttpResponse<String> answer = first.post(PUSH, push);
+                for (int redirects = 0; answer.statusCode() == 307 && redirects < 2; redirects++) {
+                    String location = answer.headers().firstValue("location").orElseThrow();
+                    answer = nodes.stream().filter(node -> location.startsWith(node.address().apiUrl())).findFirst()
+                            .orElseThrow().post(PUSH, push);
+                }
+                assertEquals(200, answer.statusCode(), first.address().name() + " " + push + ": " + answer.body());
+            }
         }
     }
 

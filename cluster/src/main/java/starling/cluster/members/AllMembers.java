@@ -137,17 +137,17 @@ public final class AllMembers {
     public <A> CompletionStage<A> ask(Class<A> type, ConnectionId connection,
             Function<ActorRef<A>, ? extends MembersActor.Question<A>> question, Predicate<A> missed) {
         Supplier<CompletionStage<A>> own = () -> question.apply(nobody.narrow()).answer(here);
-        return whereabouts().map(where -> where.ask(type, connection, question, missed, own)).orElseGet(own);
+        return router().map(router -> router.ask(type, connection, question, missed, own)).orElseGet(own);
     }
 
     /** The other node that a call about a connection is sent to, which has it or knows further; empty: it is here, or nowhere. */
     public CompletionStage<Optional<MemberNode>> owner(ConnectionId connection) {
         return here.afterMove(connection).thenCompose(
-                over -> whereabouts().map(where -> where.next(connection)).orElseGet(() -> done(Optional.empty())));
+                over -> router().map(router -> router.next(connection)).orElseGet(() -> done(Optional.empty())));
     }
 
-    private Optional<Whereabouts> whereabouts() {
-        return cluster.get().map(calls -> new Whereabouts(here, calls));
+    private Optional<ConnectionRouter> router() {
+        return cluster.get().map(calls -> new ConnectionRouter(here, calls));
     }
 
     /** The next part of a capture, from the node where that was begun: the connection may have ended since, or moved on. */
@@ -156,8 +156,8 @@ public final class AllMembers {
                 connection, capture, stop, to);
         Predicate<MembersActor.Captured> missed = answer -> answer.part().state() == CapturedPart.State.NO_CAPTURE;
         return question.apply(nobody.narrow()).answer(here)
-                .thenCompose(own -> whereabouts().filter(where -> missed.test(own))
-                        .map(where -> where.anywhere(MembersActor.Captured.class, connection, question, missed)
+                .thenCompose(own -> router().filter(router -> missed.test(own))
+                        .map(router -> router.anywhere(MembersActor.Captured.class, connection, question, missed)
                                 .thenApply(found -> found.orElse(own)))
                         .orElseGet(() -> done(own)))
                 .thenApply(MembersActor.Captured::part);
@@ -189,8 +189,8 @@ public final class AllMembers {
 
     /** Passes on what a client without a WebSocket asks of its connection. These never move, and a stranger cannot have all nodes asked. */
     public CompletionStage<ResourceAnswer> ask(ResourceRequest request) {
-        return whereabouts()
-                .map(where -> where.askOrigin(MembersActor.Asked.class, request.connection(),
+        return router()
+                .map(router -> router.askOrigin(MembersActor.Asked.class, request.connection(),
                         to -> new MembersActor.Ask(request, to)))
                 .orElseGet(() -> done(Optional.empty()))
                 .thenCompose(there -> there.map(asked -> done(asked.answer())).orElseGet(() -> here.ask(request)));

@@ -4,7 +4,7 @@ import akka.cluster.sharding.typed.ShardingEnvelope;
 import akka.cluster.sharding.typed.ShardingMessageExtractor;
 import starling.core.id.ConnectionId;
 
-/** A connection's shard is the key of the node where it began, which is part of its id. One that has moved is found by {@link Whereabouts}. */
+/** A connection's shard is the key of the node where it began, which is part of its id. The shard stays there when the connection migrates. */
 final class ConnectionShards<M> extends ShardingMessageExtractor<ShardingEnvelope<M>, M> {
 
     @Override

@@ -5,10 +5,6 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Adapter;
-import akka.actor.typed.javadsl.AskPattern;
-import akka.cluster.sharding.typed.ShardingEnvelope;
-import akka.cluster.sharding.typed.javadsl.ClusterSharding;
-import akka.cluster.sharding.typed.javadsl.Entity;
 import akka.pattern.Patterns;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,22 +19,19 @@ import starling.cluster.node.ClusterMessage;
 import starling.core.id.ConnectionId;
 import starling.media.members.MemberPort;
 
-/** The way to the members on other nodes: to all of them, or to one connection wherever it is. Thread safe. */
+/** Sends questions to one other node or to all. Thread safe. */
 public final class MemberCalls {
-    /** The first call to a node's connections waits until the cluster has said where they are. */
-    private static final Duration CONNECTION_LIMIT = Duration.ofSeconds(5);
-
     private final ActorSystem<?> system;
     private final ClusterView view;
-    private final ActorRef<ShardingEnvelope<MembersActor.Command>> connections;
     private final Duration limit;
+    private final ConnectionDirectory directory;
 
-    private MemberCalls(ActorSystem<?> system, ClusterView view,
-            ActorRef<ShardingEnvelope<MembersActor.Command>> connections) {
+    private MemberCalls(ActorSystem<?> system, ClusterView view, MemberPort here) {
         this.system = system;
         this.view = view;
-        this.connections = connections;
         this.limit = system.settings().config().getDuration("starling.member-call-limit");
+        this.directory = new ConnectionDirectory(system, view, this, here,
+                system.systemActorOf(MembersActor.create(here), MembersActor.NAME, Props.empty()), limit.dividedBy(2));
     }
 
     /**
@@ -47,12 +40,11 @@ public final class MemberCalls {
      * @param view of the same life of the clustered half as the system
      */
     public static MemberCalls start(ActorSystem<?> system, ClusterView view, MemberPort here) {
-        ActorRef<MembersActor.Command> members = system.systemActorOf(MembersActor.create(here), MembersActor.NAME,
-                Props.empty());
-        return new MemberCalls(system, view, ClusterSharding.get(system).init(Entity
-                .of(ConnectionEntity.KEY, entity -> ConnectionEntity.create(members, entity.getShard()))
-                .withMessageExtractor(new ConnectionShards<>())
-                .withAllocationStrategy(new NodeKeyAllocation(view))));
+        return new MemberCalls(system, view, here);
+    }
+
+    public ConnectionDirectory directory() {
+        return directory;
     }
 
     /** One node's answer; empty: it has none. */
@@ -107,15 +99,5 @@ public final class MemberCalls {
     /** The node where a connection began; empty: that is this one, or none of the cluster. */
     Optional<MemberNode> origin(ConnectionId connection) {
         return view.table().byKey(connection.nodeKey()).filter(node -> !node.ref().equals(view.self()));
-    }
-
-    /** Asks a node about one connection; fails after some seconds without an answer. */
-    <T> CompletionStage<T> ask(MemberNode node, Class<T> type, ConnectionId connection,
-            Function<ActorRef<T>, ? extends MembersActor.Command> question) {
-        return node.name().key() == connection.nodeKey()
-                ? AskPattern.<ShardingEnvelope<MembersActor.Command>, T>ask(connections,
-                        replyTo -> new ShardingEnvelope<>(connection.value(), question.apply(replyTo)),
-                        CONNECTION_LIMIT, system.scheduler()).thenApply(type::cast)
-                : ask(node, MembersActor.NAME, type, CONNECTION_LIMIT, question);
     }
 }

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import starling.cluster.node.ClusterMessage;
+import starling.cluster.node.TaggedMessage;
 import starling.core.id.ChannelId;
 import starling.core.id.ClientId;
 import starling.core.id.ConnectionId;
@@ -111,6 +112,17 @@ public final class MembersActor {
             return done(new Reached(found, found ? 1 : 0));
         }
     }
+
+    /** Asks for the epoch of a connection on that node. Only for nodes that report {@code epochs}: older ones drop it. */
+    public record AskEpoch(ConnectionId connection, ActorRef<Epoch> replyTo) implements Question<Epoch>, TaggedMessage {
+        @Override
+        public CompletionStage<Epoch> answer(MemberPort here) {
+            return done(new Epoch(here.moves().epoch(connection)));
+        }
+    }
+
+    /** @param epoch empty if the connection is not on that node */
+    public record Epoch(Optional<Integer> epoch) implements TaggedMessage {}
 
     /** Ends the selected connections of that node; {@code reason} is JSON text or empty. */
     public record Disconnect(MemberSelection selection, String reason,

@@ -15,8 +15,8 @@ import starling.cluster.membership.ClusterView;
 import starling.cluster.membership.MemberNode;
 
 /**
- * The shard named like a node's key belongs on that node. While the node is away its shard may sit anywhere and say that
- * the connections are gone; it moves, being without state, when the node is there.
+ * The shard named like a node's key belongs on that node. While the node is away, the first node that needs the shard
+ * hosts it. It returns with the node, and its entities recover their state there.
  */
 final class NodeKeyAllocation extends ShardCoordinator.AbstractShardAllocationStrategy {
     private final ClusterView view;

@@ -84,7 +84,7 @@ public final class ClusterView {
     public NodeFacts ownFacts() {
         return new NodeFacts(self.name(), new NodeMembership(self.incarnation(), epoch, memberSince, local.temporary()),
                 local.mode(), local.places(), local.urls(), local.version(),
-                new NodeFacts.Sharing(local.relay(), local.settings().rule(), true, local.hosts()),
+                new NodeFacts.Sharing(local.relay(), local.settings().rule(), true, local.hosts(), true),
                 local.settings().told());
     }
 

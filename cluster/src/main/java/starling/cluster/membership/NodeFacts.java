@@ -44,13 +44,15 @@ public record NodeFacts(String nodeName, @JsonUnwrapped NodeMembership membershi
      * @param rule how far its channels may spread; an older release does not say so, only how to exchange media
      * @param moves whether it can move connections, and follow those that have moved; an older release does not say so
      * @param hosts whether a connection has been on its way to it since it started
+     * @param epochs whether its connection entities keep locations and epochs; an older release does not say so
      */
     public record Sharing(Optional<RelayFacts> relay, PlacementRule rule,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean moves,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean hosts) {
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean hosts,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean epochs) {
         /** Of a node that none has moved to. */
         public Sharing(Optional<RelayFacts> relay, PlacementRule rule, boolean moves) {
-            this(relay, rule, moves, false);
+            this(relay, rule, moves, false, false);
         }
 
         public Sharing {

@@ -6,6 +6,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import starling.cluster.placement.NodeLoad;
 import starling.core.id.ChannelId;
+import starling.core.id.ConnectionId;
+import starling.media.move.MoveOutcome;
+import starling.media.move.MovePort;
 import starling.media.move.MoveTarget;
 
 /** The other nodes, as one sees them that hands over connections. Any thread; never blocks. */
@@ -21,4 +24,7 @@ public interface Destinations {
 
     /** The way to one of them. */
     MoveTarget target(String node);
+
+    /** Migrates a connection of this node to one of them by {@link MovePort#move}, unless the connection's entity refuses. */
+    CompletionStage<MoveOutcome> move(MovePort port, ConnectionId connection, MoveTarget target);
 }

@@ -178,9 +178,10 @@ public final class MoveRound {
         int count = Math.min(most, group.waiting.size());
         for (int i = 0; i < count; i++) {
             ConnectionId connection = group.waiting.remove();
-            underWay.add(new Attempt(connection, group, node, nowNanos, group.silences, port.move(connection, target)
-                    .exceptionally(fault -> new MoveOutcome(MoveOutcome.Kind.REFUSED, fault.toString()))
-                    .toCompletableFuture()));
+            underWay.add(new Attempt(connection, group, node, nowNanos, group.silences,
+                    destinations.move(port, connection, target)
+                            .exceptionally(fault -> new MoveOutcome(MoveOutcome.Kind.REFUSED, fault.toString()))
+                            .toCompletableFuture()));
         }
         group.node = node;
         choice.sent(node, count);

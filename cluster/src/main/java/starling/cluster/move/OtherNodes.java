@@ -12,8 +12,11 @@ import starling.cluster.members.MembersActor;
 import starling.cluster.membership.ClusterView;
 import starling.cluster.placement.NodeLoad;
 import starling.core.id.ChannelId;
+import starling.core.id.ConnectionId;
 import starling.media.members.MemberSelection;
 import starling.media.move.MoveAnswer;
+import starling.media.move.MoveOutcome;
+import starling.media.move.MovePort;
 import starling.media.move.MoveRequest;
 import starling.media.move.MoveTarget;
 
@@ -42,6 +45,11 @@ record OtherNodes(ClusterView view, MemberCalls calls) implements Destinations {
 
     static int members(MemberCalls.Answer<MembersActor.Reached> answer) {
         return answer.value().map(MembersActor.Reached::members).orElse(0);
+    }
+
+    @Override
+    public CompletionStage<MoveOutcome> move(MovePort port, ConnectionId connection, MoveTarget target) {
+        return new GrantedMoves(view.self().name(), calls.directory(), Later.SYSTEM).move(port, connection, target);
     }
 
     @Override

@@ -90,6 +90,16 @@ public final class FakeMoves implements MovePort, Destinations {
     }
 
     @Override
+    public CompletionStage<MoveOutcome> move(MovePort port, ConnectionId connection, MoveTarget target) {
+        return port.move(connection, target);
+    }
+
+    @Override
+    public Optional<Integer> epoch(ConnectionId connection) {
+        return Optional.of(0);
+    }
+
+    @Override
     public CompletionStage<MoveAnswer> answer(MoveRequest request) {
         return MovePort.NONE.answer(request);
     }

@@ -26,6 +26,7 @@ final class LocalMoves implements MovePort {
     private record Wish(CompletableFuture<MoveOutcome> reply, ActorRef<?> asked) {}
 
     private final Function<ConnectionId, Optional<ActorRef<ConnectionCommand>>> connections;
+    private final MemberTable members;
     private final Predicate<ConnectionCommand.MoveStep> newcomers;
     /** Outcomes that are not known yet, and who was asked: a connection that comes back has two actors for a while. */
     private final Set<Wish> awaited = ConcurrentHashMap.newKeySet();
@@ -34,9 +35,10 @@ final class LocalMoves implements MovePort {
      * @param connections finds the actor of one; empty if it is not here
      * @param newcomers starts and ends actors for connections that are to come, in order; false if the node has none yet
      */
-    LocalMoves(Function<ConnectionId, Optional<ActorRef<ConnectionCommand>>> connections,
+    LocalMoves(Function<ConnectionId, Optional<ActorRef<ConnectionCommand>>> connections, MemberTable members,
             Predicate<ConnectionCommand.MoveStep> newcomers) {
         this.connections = connections;
+        this.members = members;
         this.newcomers = newcomers;
     }
 
@@ -55,6 +57,11 @@ final class LocalMoves implements MovePort {
         }
         return wish.reply().completeOnTimeout(GONE, MOVE_SECONDS, TimeUnit.SECONDS)
                 .whenComplete((outcome, failure) -> awaited.remove(wish));
+    }
+
+    @Override
+    public Optional<Integer> epoch(ConnectionId connection) {
+        return members.row(connection).map(MemberTable.Row::epoch);
     }
 
     /** It has ended and is found no more, perhaps with a wish in its mailbox. */

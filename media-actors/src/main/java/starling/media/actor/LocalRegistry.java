@@ -83,7 +83,8 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
     private final Map<ChannelId, Local> branches = new ConcurrentHashMap<>();
     private final MoveWaits waits = new MoveWaits();
     private volatile Optional<ActorRef<NodeCommand>> node = Optional.empty();
-    private final LocalMoves moves = new LocalMoves(id -> Optional.ofNullable(connections.get(id)), this::receive);
+    private final LocalMoves moves = new LocalMoves(id -> Optional.ofNullable(connections.get(id)), members,
+            this::receive);
     private volatile MediaNode media;
     private final Map<Class<?>, Object> services = new ConcurrentHashMap<>();
     private volatile PastCalls past = PastCalls.NONE;
@@ -161,8 +162,9 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
             Member member = arrive.moved().member();
             Belonging belonging = arrive.moved().belonging();
             connections.put(member.connectionId(), arrive.connection());
-            members.arrived(member, Optional.ofNullable(belonging.luggage().get(CREATED)).map(Instant::parse)
-                    .orElseGet(() -> clock.instant().minusMillis(belonging.ageMillis())));
+            members.arrived(member, belonging.moves(),
+                    Optional.ofNullable(belonging.luggage().get(CREATED)).map(Instant::parse)
+                            .orElseGet(() -> clock.instant().minusMillis(belonging.ageMillis())));
             Optional.ofNullable(belonging.luggage().get(RTC_STATS))
                     .ifPresent(luggage -> rtcStats.unpack(member.connectionId(), luggage));
             tally.ifPresent(here -> here.arrived(belonging.ties().share()));

@@ -20,10 +20,11 @@ final class MemberTable {
      * @param name of the member
      * @param joined when it entered the channel
      * @param created when its media came up; empty before
+     * @param epoch how often it has migrated
      */
-    record Row(Member member, String name, Instant joined, Optional<Instant> created) {
-        Row(Member member, Instant joined, Optional<Instant> created) {
-            this(member, member.name(), joined, created);
+    record Row(Member member, String name, Instant joined, Optional<Instant> created, int epoch) {
+        Row(Member member, Instant joined, Optional<Instant> created, int epoch) {
+            this(member, member.name(), joined, created, epoch);
         }
     }
 
@@ -33,12 +34,12 @@ final class MemberTable {
     private final Map<ConnectionId, Instant> described = new ConcurrentHashMap<>();
 
     void joined(Member member, Instant now) {
-        put(new Row(member, now, Optional.empty()));
+        put(new Row(member, now, Optional.empty(), 0));
     }
 
     /** One has moved here, whose media came up then. */
-    void arrived(Member member, Instant created) {
-        put(new Row(member, created, Optional.of(created)));
+    void arrived(Member member, int epoch, Instant created) {
+        put(new Row(member, created, Optional.of(created), epoch));
     }
 
     /** Its metadata stays as it is until then; a change that is being made is finished first. */
@@ -73,7 +74,7 @@ final class MemberTable {
         rows.computeIfPresent(channel, (id, members) -> {
             members.computeIfPresent(connection, (c, row) -> {
                 first[0] = row.created().isEmpty();
-                return first[0] ? new Row(row.member(), row.name(), row.joined(), Optional.of(now)) : row;
+                return first[0] ? new Row(row.member(), row.name(), row.joined(), Optional.of(now), row.epoch()) : row;
             });
             return members;
         });
@@ -102,7 +103,8 @@ final class MemberTable {
                     return row;
                 }
                 told.accept(done.metadata());
-                return new Row(row.member().withNotifyMetadata(done.metadata()), row.joined(), row.created());
+                return new Row(row.member().withNotifyMetadata(done.metadata()), row.joined(), row.created(),
+                        row.epoch());
             });
             return members;
         });

@@ -1,5 +1,6 @@
 package starling.media.move;
 
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import starling.core.id.ConnectionId;
@@ -15,6 +16,11 @@ public interface MovePort {
         }
 
         @Override
+        public Optional<Integer> epoch(ConnectionId connection) {
+            return Optional.empty();
+        }
+
+        @Override
         public CompletionStage<MoveAnswer> answer(MoveRequest request) {
             return CompletableFuture.completedStage(MoveAnswer.refused("it takes no connections of others"));
         }
@@ -22,6 +28,9 @@ public interface MovePort {
 
     /** Completes normally: mostly within half a second, after a minute at the latest. Once it has moved, the node may stop. */
     CompletionStage<MoveOutcome> move(ConnectionId connection, MoveTarget to);
+
+    /** How often a connection of this node has migrated; empty if it is in no channel here. */
+    Optional<Integer> epoch(ConnectionId connection);
 
     /** Takes a step of a connection that comes here. */
     CompletionStage<MoveAnswer> answer(MoveRequest request);

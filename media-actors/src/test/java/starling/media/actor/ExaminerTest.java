@@ -76,7 +76,7 @@ class ExaminerTest {
 
     private Stream<Finding> findings() {
         Examiner examiner = new Examiner(media, new ClientSurvey((client, question) -> false), this::answer, NOW);
-        List<Examined> all = examiner.examine(List.of(new MemberTable.Row(viewer, NOW.minusSeconds(61), created)),
+        List<Examined> all = examiner.examine(List.of(new MemberTable.Row(viewer, NOW.minusSeconds(61), created, 0)),
                 new Branch(ROOM, SessionId.random(random), 2), 0).toCompletableFuture().join();
         return all.stream().flatMap(one -> one.findings().stream());
     }

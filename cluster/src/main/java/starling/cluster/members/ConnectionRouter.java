@@ -1,6 +1,7 @@
 package starling.cluster.members;
 
 import akka.actor.typed.ActorRef;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,32 +21,35 @@ import starling.core.id.ConnectionId;
 import starling.media.members.MemberPort;
 
 /**
- * Finds the node that a connection is on. Most are where they began, which their id says; one that has moved is looked for on all nodes that
- * can have it. Nothing is remembered, so nothing is lost with a node. Thread safe.
+ * Routes an API call to the node of its connection. Most connections are on their origin, the node that their id names. A migrated one is found by
+ * its {@link ConnectionEntity}, or by asking all nodes if the entity does not find it. Thread safe.
  */
-final class Whereabouts {
+final class ConnectionRouter {
+    /** A node may wait 3 s for the connection's actor. */
+    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(5);
+
     private final MemberPort here;
     private final MemberCalls calls;
 
-    Whereabouts(MemberPort here, MemberCalls calls) {
+    ConnectionRouter(MemberPort here, MemberCalls calls) {
         this.here = here;
         this.calls = calls;
     }
 
     /**
-     * The other node that a caller is sent to; empty: the connection is here, or nowhere. Nobody is sent in a circle: that is a node that
-     * has just said that it has the connection, or the one where it began, which sends on only to such a one.
+     * The node to redirect a caller to; empty if the connection is here or nowhere. Redirects cannot loop: the node has just confirmed that it has
+     * the connection, or it is the origin, which redirects only to such a node.
      */
     CompletionStage<Optional<MemberNode>> next(ConnectionId connection) {
         if (isHere(connection)) {
             return CompletableFuture.completedStage(Optional.empty());
         }
         Optional<MemberNode> origin = calls.origin(connection);
-        if (origin.filter(Whereabouts::isFirstChoice).isPresent()) {
+        if (origin.filter(ConnectionRouter::takesRedirects).isPresent()) {
             return CompletableFuture.completedStage(origin);
         }
-        // An older node cannot be asked whether it has it, nor can one that is out of reach.
-        Optional<MemberNode> unasked = origin.filter(node -> !takesMoved(node) || !node.reachable());
+        // An origin that is unreachable, or cannot migrate connections, is not searched.
+        Optional<MemberNode> unasked = origin.filter(node -> !acceptsMigrations(node) || !node.reachable());
         return search(connection).handle((found, silence) -> {
             if (silence != null && unasked.isEmpty()) {
                 throw silence instanceof CompletionException known ? known : new CompletionException(silence);
@@ -62,7 +66,7 @@ final class Whereabouts {
     }
 
     /**
-     * Asks the node that has the connection. Where that is the one where it began, this takes one message and its answer.
+     * Asks the node that has the connection. If that is the origin, this takes one message and its answer.
      *
      * @param own the answer of this node
      */
@@ -83,13 +87,13 @@ final class Whereabouts {
 
     private <A> CompletionStage<A> ask(MemberNode node, Class<A> type, ConnectionId connection,
             Function<ActorRef<A>, ? extends MembersActor.Question<A>> question) {
-        return calls.ask(node, type, connection, question).exceptionally(silent -> {
+        return calls.ask(node, MembersActor.NAME, type, ANSWER_TIMEOUT, question).exceptionally(silent -> {
             throw new ClusterException(ClusterError.NODE_UNREACHABLE,
                     "the node of connection " + connection + " did not answer");
         });
     }
 
-    /** For what stays on a node that the connection has left: the first answer that is no miss, whoever has the connection now. */
+    /** Asks for data that stays on a node after the connection has left it: the first answer of any node that is not a miss. */
     <A> CompletionStage<Optional<A>> anywhere(Class<A> type, ConnectionId connection,
             Function<ActorRef<A>, ? extends MembersActor.Question<A>> question, Predicate<A> missed) {
         boolean silent = calls.origin(connection).filter(node -> !node.reachable()).isPresent();
@@ -101,7 +105,7 @@ final class Whereabouts {
                 : first(type, question, missed).thenApply(found -> found.flatMap(MemberCalls.Answer::value)));
     }
 
-    /** Asks the node where a connection began, and nobody else; empty: that is this one, or none of the cluster. */
+    /** Asks only the origin; empty if that is this node or is not in the cluster. */
     <A> CompletionStage<Optional<A>> askOrigin(Class<A> type, ConnectionId connection,
             Function<ActorRef<A>, ? extends MembersActor.Question<A>> question) {
         return calls.origin(connection).map(node -> ask(node, type, connection, question).thenApply(Optional::of))
@@ -109,9 +113,9 @@ final class Whereabouts {
     }
 
     /**
-     * The first answer that is no miss, of the other nodes that may have a connection that has moved, or may have had it.
+     * The first answer that is not a miss, from the other nodes that accept migrations.
      *
-     * @return empty: all have missed; fails if one is silent then that connections have moved to
+     * @return empty if all missed; fails if a node that connections have migrated to is silent
      */
     private <A> CompletionStage<Optional<MemberCalls.Answer<A>>> first(Class<A> type,
             Function<ActorRef<A>, ? extends MembersActor.Question<A>> question, Predicate<A> missed) {
@@ -120,7 +124,7 @@ final class Whereabouts {
         CompletableFuture<?>[] answers = hosts().stream()
                 .map(node -> calls.ask(node, type, question).handle((answer, failure) -> {
                     if (failure != null) {
-                        return mayHaveMoved(node) && silent.add(node.name().value());
+                        return mayHaveMigrated(node) && silent.add(node.name().value());
                     }
                     return !missed.test(answer)
                             && first.complete(Optional.of(new MemberCalls.Answer<>(node, Optional.of(answer))));
@@ -133,17 +137,26 @@ final class Whereabouts {
         }), Function.identity());
     }
 
-    /** Twice, as one that moves between two others may be missed by both: by one before it comes, and by the other after it has gone. */
+    /** Looks twice: a connection that migrates meanwhile can be missed by one node before it arrives and by the other after it has left. */
     private CompletionStage<Optional<MemberNode>> search(ConnectionId connection) {
-        return locate(connection).thenCompose(found -> found.isPresent() || hosts().size() < 2 || isHere(connection)
-                ? CompletableFuture.completedStage(found)
-                : locate(connection));
+        if (hosts().isEmpty()) {
+            return CompletableFuture.completedStage(Optional.empty());
+        }
+        return calls.directory().locate(connection)
+                .thenApply(location -> location.flatMap(found -> hosts().stream()
+                        .filter(node -> node.reachable() && node.name().value().equals(found.node())).findFirst()))
+                .exceptionallyCompose(unavailable -> askAllNodes(connection))
+                .thenCompose(found -> found.isPresent() || isHere(connection)
+                        ? CompletableFuture.completedStage(found)
+                        : askAllNodes(connection));
     }
 
-    private CompletionStage<Optional<MemberNode>> locate(ConnectionId connection) {
+    private CompletionStage<Optional<MemberNode>> askAllNodes(ConnectionId connection) {
         return first(MembersActor.Reached.class, to -> new MembersActor.Locate(connection, to),
-                answer -> !answer.found())
-                .thenApply(found -> found.map(MemberCalls.Answer::node));
+                answer -> !answer.found()).thenApply(found -> {
+                    found.ifPresent(any -> calls.directory().exists(connection));
+                    return found.map(MemberCalls.Answer::node);
+                });
     }
 
     private boolean isHere(ConnectionId connection) {
@@ -151,21 +164,21 @@ final class Whereabouts {
     }
 
     private List<MemberNode> hosts() {
-        return calls.others().stream().filter(Whereabouts::takesMoved).toList();
+        return calls.others().stream().filter(ConnectionRouter::acceptsMigrations).toList();
     }
 
-    private static boolean takesMoved(MemberNode node) {
+    private static boolean acceptsMigrations(MemberNode node) {
         return node.facts().map(NodeFacts::sharing).filter(sharing -> sharing.moves() && sharing.rule().spreads())
                 .isPresent();
     }
 
-    /** The others are asked, too, as this is known some moments late; but their silence says nothing. */
-    private static boolean mayHaveMoved(MemberNode node) {
+    /** This is reported with a delay, so the other nodes are asked too, but their silence is not an error. */
+    private static boolean mayHaveMigrated(MemberNode node) {
         return node.facts().filter(facts -> facts.sharing().hosts()).isPresent();
     }
 
-    /** Whether it would look further by itself, and has not been emptied in order to be stopped. */
-    private static boolean isFirstChoice(MemberNode origin) {
+    /** Whether the origin can find a migrated connection itself, and has not been drained in order to be stopped. */
+    private static boolean takesRedirects(MemberNode origin) {
         return origin.reachable() && origin.facts().filter(facts -> facts.sharing().moves()
                 && (facts.mode() != NodeMode.BLOCK_NEW_CONNECTION || facts.places().connections() > 0)).isPresent();
     }
