@@ -226,11 +226,6 @@ public final class DataChannels {
         return association.nextDeadlineNanos();
     }
 
-    /** DATA chunks sent once more. */
-    public long retransmitted() {
-        return counters().retransmitted;
-    }
-
     public SctpCounters counters() {
         return association.counters();
     }

@@ -31,16 +31,6 @@ public final class RtcpHeader {
 
     private RtcpHeader() {}
 
-    /** Whether a datagram of the RTP range is RTCP: second byte 192..223 (RFC 5761 4). */
-    public static boolean isRtcp(byte[] b, int off, int len) {
-        return len >= 2 && (b[off + 1] & 0xFF) >= 192 && (b[off + 1] & 0xFF) <= 223;
-    }
-
-    /** Version 2, at least header and SSRC, first length within the datagram: worth decrypting or reading. */
-    public static boolean isValid(byte[] b, int off, int len) {
-        return len >= 8 && (b[off] & 0xC0) == 0x80 && isRtcp(b, off, len);
-    }
-
     /** Writes the header of a packet of {@code size} bytes, a multiple of 4. */
     static void write(byte[] b, int off, int count, int type, int size) {
         b[off] = (byte) (0x80 | count);

@@ -88,11 +88,6 @@ public final class TransportCcWriter {
         return true;
     }
 
-    /** Packets told about so far. */
-    public int count() {
-        return count;
-    }
-
     /** Writes the message; returns its size, 0 if it tells of no packet. */
     public int finish(byte[] b, int off, long senderSsrc, long mediaSsrc, int feedbackCount) {
         if (count == 0) {

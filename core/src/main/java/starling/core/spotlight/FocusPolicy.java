@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import starling.core.id.ConnectionId;
-import starling.core.spotlight.FocusChange.Reason;
 import starling.core.spotlight.FocusChange.Step;
 import starling.core.spotlight.SpeakingTurns.Turn;
 
@@ -71,15 +70,15 @@ public final class FocusPolicy {
             if (leaving.isEmpty()) {
                 return decide(nowNanos);
             }
-            remove(leaving.get(), Reason.NO_ROOM);
+            remove(leaving.get());
         }
-        add(connection, fixed, Reason.REQUESTED, nowNanos);
+        add(connection, fixed, nowNanos);
         return decide(nowNanos);
     }
 
     /** The connection loses the focus, a fixed one, too. It gets it back like others, by speaking. */
     public List<FocusChange> unfocus(ConnectionId connection, long nowNanos) {
-        held(connection).ifPresent(held -> remove(held, Reason.REQUESTED));
+        held(connection).ifPresent(held -> remove(held));
         turns.forget(connection);
         return decide(nowNanos);
     }
@@ -87,7 +86,7 @@ public final class FocusPolicy {
     /** Only these are there: whoever else has the focus loses it, and whoever else has spoken does not get it. */
     public List<FocusChange> retain(Predicate<ConnectionId> present, long nowNanos) {
         places.stream().filter(held -> !present.test(held.place.connection())).toList()
-                .forEach(held -> remove(held, Reason.LEFT));
+                .forEach(held -> remove(held));
         turns.retain(present);
         return decide(nowNanos);
     }
@@ -96,7 +95,7 @@ public final class FocusPolicy {
     public List<FocusChange> setNumber(int most, long nowNanos) {
         number = most;
         while (places.size() > number) {
-            remove(loose().findFirst().orElse(places.get(0)), Reason.NO_ROOM);
+            remove(loose().findFirst().orElse(places.get(0)));
         }
         return decide(nowNanos);
     }
@@ -116,13 +115,13 @@ public final class FocusPolicy {
         turns.end(nowNanos);
         for (Optional<Turn> next = ready(nowNanos); next.isPresent(); next = ready(nowNanos)) {
             if (places.size() >= number) {
-                remove(loose().findFirst().orElseThrow(), Reason.NO_ROOM);
+                remove(loose().findFirst().orElseThrow());
             }
-            add(next.get().speaker, false, Reason.SPEECH, nowNanos);
+            add(next.get().speaker, false, nowNanos);
         }
         waiting().filter(turn -> !turn.announced && nowNanos >= dueNanos(turn) - AHEAD_NANOS).forEach(turn -> {
             turn.announced = true;
-            changes.add(new FocusChange(turn.speaker, Step.SOON, false, Reason.SPEECH));
+            changes.add(new FocusChange(turn.speaker, Step.SOON));
         });
         List<FocusChange> made = changes;
         changes = new ArrayList<>();
@@ -156,14 +155,14 @@ public final class FocusPolicy {
         return places.stream().filter(held -> held.isOf(connection)).findFirst();
     }
 
-    private void add(ConnectionId connection, boolean fixed, Reason reason, long nowNanos) {
+    private void add(ConnectionId connection, boolean fixed, long nowNanos) {
         places.add(new Held(new FocusState.Place(connection, fixed), nowNanos));
-        changes.add(new FocusChange(connection, Step.FOCUSED, fixed, reason));
+        changes.add(new FocusChange(connection, Step.FOCUSED));
     }
 
-    private void remove(Held leaving, Reason reason) {
+    private void remove(Held leaving) {
         places.remove(leaving);
         turns.forget(leaving.place.connection());
-        changes.add(new FocusChange(leaving.place.connection(), Step.UNFOCUSED, leaving.place.fixed(), reason));
+        changes.add(new FocusChange(leaving.place.connection(), Step.UNFOCUSED));
     }
 }

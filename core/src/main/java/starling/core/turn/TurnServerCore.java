@@ -2,6 +2,7 @@ package starling.core.turn;
 
 import java.net.InetSocketAddress;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import starling.core.buffer.BigEndian;
 import starling.core.buffer.PacketBuffer;
 import starling.core.stun.StunAttribute;
@@ -121,7 +122,7 @@ public final class TurnServerCore {
      * @return the allocation through which the client sent something to this node, which is all that the packet holds now;
      *         null if it sent nothing
      */
-    public TurnAllocation handleStun(TurnLane lane, PacketBuffer packet, long nowNanos) {
+    public @Nullable TurnAllocation handleStun(TurnLane lane, PacketBuffer packet, long nowNanos) {
         if (!reader.read(packet.bytes, packet.offset, packet.length)
                 || reader.hasFingerprint() && !reader.hasValidFingerprint()) {
             return null;
@@ -187,7 +188,7 @@ public final class TurnServerCore {
     }
 
     /** RFC 8656 section 11.2. */
-    private TurnAllocation onSend(TurnLane lane, PacketBuffer packet, long nowNanos) {
+    private @Nullable TurnAllocation onSend(TurnLane lane, PacketBuffer packet, long nowNanos) {
         TurnAllocation allocation = lane.allocation();
         if (allocation == null) {
             return null;

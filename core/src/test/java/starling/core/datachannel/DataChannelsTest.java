@@ -166,7 +166,7 @@ class DataChannelsTest {
         }
         assertEquals(6, server.channels.counters(0).sentMessages);
         assertEquals(6, server.channels.counters(1).receivedMessages);
-        assertEquals(0, server.channels.retransmitted());
+        assertEquals(0, server.channels.counters().retransmitted);
         assertEquals(0, budget.held());
     }
 

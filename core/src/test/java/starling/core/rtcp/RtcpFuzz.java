@@ -13,8 +13,6 @@ public final class RtcpFuzz {
     }
 
     public static void fuzzerTestOneInput(byte[] input) {
-        if (RtcpHeader.isValid(input, 0, input.length)) {
-            READER.readCompound(input);
-        }
+        READER.readCompound(input);
     }
 }

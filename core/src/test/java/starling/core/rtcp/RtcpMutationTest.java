@@ -28,7 +28,7 @@ class RtcpMutationTest {
 
     @Test
     void shouldSurviveDamagedCompounds() {
-        Mutations.forEach(COMPOUNDS, COUNT, 21, b -> RtcpHeader.isValid(b, 0, b.length), this::readCompound);
+        Mutations.forEach(COMPOUNDS, COUNT, 21, this::readCompound);
     }
 
     @Test

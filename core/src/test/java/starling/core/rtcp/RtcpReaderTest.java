@@ -136,15 +136,6 @@ class RtcpReaderTest {
         assertTrue(r.truncated());
     }
 
-    @ParameterizedTest
-    @CsvSource({"80c8, true", "81cd, true", "80bf, false", "80c0, true", "80df, true", "80e0, false", "8060, false",
-            "80, false"})
-    void shouldTellRtcpFromRtp(String start, boolean rtcp) {
-        byte[] b = HexFormat.of().parseHex(start);
-
-        assertEquals(rtcp, RtcpHeader.isRtcp(b, 0, b.length));
-    }
-
     private static void assertBlock(byte[] b, int off) {
         assertEquals(0xAA, ReportBlock.ssrc(b, off));
         assertEquals(64, ReportBlock.fractionLost(b, off));

@@ -76,7 +76,6 @@ class TransportCcWriterTest {
         assertTrue(writer.received(32_767 * UNIT_NANOS));
         assertFalse(writer.received(-2 * UNIT_NANOS));
         assertTrue(writer.received(-UNIT_NANOS));
-        assertEquals(3, writer.count());
     }
 
     @Test

@@ -1,7 +1,6 @@
 package starling.core.spotlight;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static starling.core.bwe.VirtualTime.MILLIS;
 import static starling.core.bwe.VirtualTime.SECONDS;
 
@@ -33,10 +32,10 @@ class FocusPolicyTest {
         assertLog();
 
         speak(alice, 900);
-        assertLog("SOON alice SPEECH");
+        assertLog("SOON alice");
 
         speak(alice, 900);
-        assertLog("SOON alice SPEECH", "FOCUSED alice SPEECH");
+        assertLog("SOON alice", "FOCUSED alice");
     }
 
     @Test
@@ -44,10 +43,10 @@ class FocusPolicyTest {
         policy = policy(2, 0);
 
         speak(alice, 300);
-        assertLog("SOON alice SPEECH");
+        assertLog("SOON alice");
 
         speak(alice, 300);
-        assertLog("SOON alice SPEECH", "FOCUSED alice SPEECH");
+        assertLog("SOON alice", "FOCUSED alice");
     }
 
     @ParameterizedTest
@@ -79,7 +78,7 @@ class FocusPolicyTest {
 
         speak(carol, 5_000);
 
-        assertLog("SOON carol SPEECH", "UNFOCUSED bob NO_ROOM", "FOCUSED carol SPEECH");
+        assertLog("SOON carol", "UNFOCUSED bob", "FOCUSED carol");
         assertEquals(List.of(alice, carol), focused());
     }
 
@@ -130,7 +129,7 @@ class FocusPolicyTest {
         assertEquals(List.of(), policy.focus(carol, false, now));
         note(policy.focus(carol, true, now));
 
-        assertLog("UNFOCUSED alice NO_ROOM", "FOCUSED carol REQUESTED");
+        assertLog("UNFOCUSED alice", "FOCUSED carol");
     }
 
     @Test
@@ -140,7 +139,7 @@ class FocusPolicyTest {
         log.clear();
 
         note(policy.focus(carol, false, now));
-        assertLog("UNFOCUSED alice NO_ROOM", "FOCUSED carol REQUESTED");
+        assertLog("UNFOCUSED alice", "FOCUSED carol");
 
         speak(bob, 3_000);
         speak(alice, 5_000);
@@ -152,7 +151,7 @@ class FocusPolicyTest {
         policy.focus(alice, true, now);
 
         note(policy.unfocus(alice, now));
-        assertLog("UNFOCUSED alice REQUESTED");
+        assertLog("UNFOCUSED alice");
 
         speak(alice, 4_000);
         assertEquals(List.of(alice), focused());
@@ -168,7 +167,7 @@ class FocusPolicyTest {
         log.clear();
 
         note(policy.setNumber(2, now));
-        assertLog("UNFOCUSED bob NO_ROOM", "UNFOCUSED carol NO_ROOM");
+        assertLog("UNFOCUSED bob", "UNFOCUSED carol");
         speak(carol, 2_000);
         speak(dave, 1_500);
         speak(carol, 2_000);
@@ -185,7 +184,7 @@ class FocusPolicyTest {
 
         note(policy.retain(id -> !id.equals(alice), now));
 
-        assertLog("UNFOCUSED alice LEFT", "FOCUSED bob SPEECH");
+        assertLog("UNFOCUSED alice", "FOCUSED bob");
     }
 
     @Test
@@ -221,7 +220,7 @@ class FocusPolicyTest {
         assertLog();
         assertEquals(List.of(dave, alice), focused());
         speak(bob, 4_000);
-        assertLog("SOON bob SPEECH", "UNFOCUSED alice NO_ROOM", "FOCUSED bob SPEECH");
+        assertLog("SOON bob", "UNFOCUSED alice", "FOCUSED bob");
     }
 
     private static FocusPolicy policy(int number, long delayNanos) {
@@ -249,7 +248,7 @@ class FocusPolicyTest {
     }
 
     private void note(List<FocusChange> changes) {
-        changes.forEach(change -> log.add(change.step() + " " + name(change.connection()) + " " + change.reason()));
+        changes.forEach(change -> log.add(change.step() + " " + name(change.connection())));
     }
 
     private String name(ConnectionId connection) {
