@@ -34,7 +34,7 @@ import starling.media.port.Threads;
 final class WebhookQueue implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WebhookQueue.class);
     /** Bodies beyond a backlog of this size are read back from the outbox. */
-    private static final long CACHED_BYTES = 4 << 20;
+    private static final long CACHED_BYTES = 1 << 20;
     private static final long CLOSE_SECONDS = 10;
 
     /** Posts the webhooks, and is notified of what becomes of them. */
