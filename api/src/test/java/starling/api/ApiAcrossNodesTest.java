@@ -1,5 +1,6 @@
 package starling.api;
 
+import starling.media.features.state.ChannelState;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -39,7 +40,8 @@ class ApiAcrossNodesTest {
     private static final Set<String> ANYWHERE = Set.of("Starling_20261222.GetDiagnosis",
             "Starling_20261225.MoveChannel", "Starling_20261226.Mute", "Starling_20261226.Unmute",
             "Starling_20261226.SetRights", "Starling_20261226.ResetRights", "Starling_20261226.RemoveClient",
-            "Starling_20261226.LockChannel", "Starling_20261226.GetModeration");
+            "Starling_20261226.LockChannel", "Starling_20261226.GetModeration", "Starling_20261227.SetChannelState",
+            "Starling_20261227.GetChannelState");
 
     @TempDir
     private static Path dir;
@@ -84,6 +86,37 @@ class ApiAcrossNodesTest {
         assertEquals(200, call(FOLLOWING, 2, "Sora_20151104.DisconnectConnection",
                 "{\"channel_id\":\"alone\",\"connection_id\":\"" + id + "\"}").statusCode());
         assertEquals("close 1000 DISCONNECTED-API", client.next());
+    }
+
+    @Test
+    void shouldSetTheChannelStateOnAnyNodeAndSayWhatIsWrong() throws Exception {
+        assertEquals("ChannelNotFound", setState(1, "{}").path("error_type").asText());
+        Conversation client = connect(1, "state");
+        client.offer();
+        String get = "Starling_20261227.GetChannelState";
+        String channel = "{\"channel_id\":\"state\"";
+        assertEquals(channel + ",\"version\":0,\"state\":{}}", call(PLAIN, 2, get, channel + "}").body());
+
+        assertEquals(1, setState(2, "{\"zoom\": 1.50},\"if_version\":0").path("version").intValue());
+        assertEquals("ChannelStateVersionMismatch", setState(1, "{},\"if_version\":0").path("error_type").asText());
+        assertEquals("InvalidJSON", setState(1, "[1]").path("error_type").asText());
+        String largest = "{\"a\":\"" + "\u00e9".repeat((ChannelState.MAX_BYTES - 8) / 2) + "%s\"}";
+        assertEquals("ChannelStateTooLarge", setState(1, largest.replace("%s", "x")).path("error_type").asText());
+        assertEquals(channel + ",\"version\":1,\"state\":{\"zoom\":1.50}}", call(PLAIN, 1, get, channel + "}").body());
+        assertEquals(2, setState(1, largest.replace("%s", "")).path("version").intValue());
+        // The API must refuse what it cannot pass on, rather than answer and change nothing.
+        for (int depth : List.of(20, 31, 32, 63, 64, 200, 1500)) {
+            String deep = "{\"a\":" + "[".repeat(depth) + "]".repeat(depth) + "}";
+            JsonNode answer = setState(1, deep);
+            assertTrue(answer.path("state").toString().equals(deep)
+                    || answer.path("error_type").asText().equals("InvalidJSON"), depth + ": " + answer);
+        }
+        call(FOLLOWING, 1, "Sora_20151104.DisconnectChannel", channel + "}");
+    }
+
+    private static JsonNode setState(int node, String state) throws Exception {
+        return JSON.readTree(call(PLAIN, node, "Starling_20261227.SetChannelState",
+                "{\"channel_id\":\"state\",\"state\":" + state + "}").body());
     }
 
     /** Every operation there is that names a channel, about a connection of the other node. */

@@ -39,6 +39,7 @@ import starling.media.features.moderation.ChangeModeration;
 import starling.media.features.recording.ChangeRecording;
 import starling.media.features.speech.StreamAudio;
 import starling.media.features.spotlight.ChangeSpotlight;
+import starling.media.features.state.ChangeState;
 import starling.media.members.ConnectionHistory;
 import starling.media.members.ConnectionRtcStats;
 import starling.media.members.ConnectionStats;
@@ -138,6 +139,9 @@ public final class FakeChannels implements ChannelOperations {
             boolean sends = change.change().connection().filter(sender -> !sender.equals(FakeControl.KNOWN)).isEmpty();
             SpotlightChange.Outcome outcome = sends ? SpotlightChange.Outcome.DONE : SpotlightChange.Outcome.NO_SENDER;
             return spotlight ? outcome : SpotlightChange.Outcome.NO_SPOTLIGHT;
+        }
+        if (request instanceof ChangeState change) {
+            return new ChangeState.Outcome(Optional.empty(), 1, change.state().orElse("{}"));
         }
         assertInstanceOf(StreamAudio.class, request);
         return false;

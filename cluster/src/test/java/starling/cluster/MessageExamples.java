@@ -71,6 +71,7 @@ import starling.core.spotlight.SpotlightChange;
 import starling.media.channel.Arrived;
 import starling.media.channel.Audience;
 import starling.media.channel.BranchNews;
+import starling.media.channel.FeatureJson;
 import starling.media.channel.FeatureState;
 import starling.media.channel.HubNews;
 import starling.media.channel.Moderated;
@@ -78,6 +79,7 @@ import starling.media.channel.NewsPage;
 import starling.media.channel.NodeLife;
 import starling.media.channel.RecordingPart;
 import starling.media.features.filters.FilterPage;
+import starling.media.features.state.ChangeState;
 import starling.media.members.CaptureOrder;
 import starling.media.members.CapturedPart;
 import starling.media.members.ChoiceCall;
@@ -343,6 +345,12 @@ final class MessageExamples {
                         new BranchNews.State(BRANCH.channel(), 5, new FeatureState("example", 6, "{}"))),
                 new BranchesActor.ToBranch(BRANCH.channel(),
                         new HubNews.State(5, new FeatureState("example", 6, "{}"))),
+                new ChannelActor.Request("channel-state.change",
+                        FeatureJson.write(new ChangeState(Optional.of("{}"), Optional.of(3L),
+                                Optional.of(new ModerationChange.Caller(MEMBER.clientId(), RIGHTS)))),
+                        asker()),
+                new ChannelActor.Answer(Optional.of(FeatureJson
+                        .write(new ChangeState.Outcome(Optional.of(ChangeState.Problem.VERSION_MISMATCH), 4, "{}")))),
                 new ChannelActor.Stop(),
                 new ChannelActor.Placed(NODE, "ws://127.0.0.1:5000/signaling", Optional.of(BRANCH.session()),
                         COUNTS),

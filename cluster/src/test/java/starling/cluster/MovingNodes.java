@@ -246,6 +246,11 @@ final class MovingNodes implements AutoCloseable {
         return nodes[number];
     }
 
+    /** The node of the local channel with this life. */
+    Node addressee(long life) {
+        return addressees.get(life);
+    }
+
     Node keeper() {
         return hubNode;
     }

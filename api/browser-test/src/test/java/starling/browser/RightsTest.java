@@ -95,8 +95,21 @@ class RightsTest {
         assertEquals(before, packets(sender, kind), kind);
     }
 
+    /** Part of another test, because joining three browsers takes far longer than this. */
+    private void shareChannelState() {
+        ObjectNode slide = Driver.parameters();
+        slide.putObject("state").put("slide", 3);
+        expectRefused(guest, "SetChannelState", slide);
+        call(host, "SetChannelState", slide);
+        for (Participant told : List.of(host, guest, viewer)) {
+            untilTold(told, "channel_state.changed",
+                    "n.version === 1 && n.state.slide === 3 && JSON.parse(n.current_state).slide === 3");
+        }
+    }
+
     @Test
     void shouldMuteAndForbidAndLetGoOnAgain() throws Exception {
+        shareChannelState();
         expectRefused(guest, "Mute", Driver.parameters().put("client_id", "host"));
         call(host, "Mute", aboutGuest().put("may_unmute", false));
         for (Participant told : List.of(host, guest, viewer)) {

@@ -135,7 +135,7 @@ record ModerationCalls(ChannelOperations channels) {
         return Optional.of(new ModerationChange.Caller(client.clientId(), client.rights()));
     }
 
-    private static OperationException refusal(ModerationChange.Problem problem) {
+    static OperationException refusal(ModerationChange.Problem problem) {
         return switch (problem) {
             case NO_MODERATOR -> new OperationException(OperationError.NOT_PERMITTED,
                     "this client is no moderator (expected: the right moderate, from its application or a moderator)");

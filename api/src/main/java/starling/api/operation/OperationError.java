@@ -64,6 +64,10 @@ public enum OperationError {
     INVALID_MODERATION("InvalidModeration"),
     /** As much was decided about the clients of a session as it can keep. */
     MODERATION_TOO_LARGE("ModerationTooLarge"),
+    /** The channel's state has another version than the caller expects. */
+    CHANNEL_STATE_VERSION_MISMATCH("ChannelStateVersionMismatch"),
+    /** The channel's state would be too large. */
+    CHANNEL_STATE_TOO_LARGE("ChannelStateTooLarge"),
     /** A client has called for what it may not; the API is never told so. */
     NOT_PERMITTED("NotPermitted"),
     /** The message would be too long. */

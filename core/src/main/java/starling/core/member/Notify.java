@@ -143,7 +143,8 @@ public final class Notify {
         return event;
     }
 
-    static ObjectNode event(String type, Instant now) {
+    /** The fields that every notify event has. */
+    public static ObjectNode event(String type, Instant now) {
         return Json.object().put("type", "notify").put("event_type", type).put("timestamp", timestamp(now));
     }
 }

@@ -39,6 +39,11 @@ public record Moderation(boolean locked, Map<ClientId, Ruling> rulings) {
                 ruling.mutes());
     }
 
+    /** Whether a client is a moderator now. */
+    public boolean moderates(ClientId client, Rights given) {
+        return standing(client, given).rights().moderate() && !of(client).bars();
+    }
+
     /** Whether the lock keeps a connection out. Moderators have to get in to open it, and who is hidden disturbs nobody. */
     public boolean locksOut(ClientId client, Rights given) {
         return locked && !of(client).invites() && !given.hidden() && !standing(client, given).rights().moderate();

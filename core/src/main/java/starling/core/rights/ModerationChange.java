@@ -63,7 +63,7 @@ public record ModerationChange(Kind kind, Optional<ClientId> client, Ruling ruli
 
     private Optional<Problem> refusal(Caller caller, Moderation now) {
         Standing own = now.standing(caller.client(), caller.rights());
-        boolean moderates = own.rights().moderate() && !now.of(caller.client()).bars();
+        boolean moderates = now.moderates(caller.client(), caller.rights());
         boolean himself = client.equals(Optional.of(caller.client()));
         boolean unmutesAnother = !himself && (kind == Kind.UNMUTE
                 || kind == Kind.RESET && client.filter(other -> !now.of(other).mutes().isEmpty()).isPresent());

@@ -25,6 +25,7 @@ public enum RpcMethod {
     REMOVE_CLIENT("starling/RemoveClient", "Starling_20261226.RemoveClient"), //
     LOCK_CHANNEL("starling/LockChannel", "Starling_20261226.LockChannel"), //
     GET_MODERATION("starling/GetModeration", "Starling_20261226.GetModeration"), //
+    SET_CHANNEL_STATE("starling/SetChannelState", "Starling_20261227.SetChannelState"), //
     START_RECORDING("starling/StartRecording", "Sora_20231220.StartRecording"), //
     STOP_RECORDING("starling/StopRecording", "Sora_20231220.StopRecording");
 

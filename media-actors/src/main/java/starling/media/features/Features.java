@@ -8,6 +8,7 @@ import starling.media.features.moderation.LocalModeration;
 import starling.media.features.recording.LocalRecording;
 import starling.media.features.speech.LocalSpeech;
 import starling.media.features.spotlight.LocalSpotlight;
+import starling.media.features.state.ChannelState;
 import starling.media.features.subscriptions.LocalSubscriptions;
 
 /** The registration of all channel features. Their parts are called in this order. */
@@ -20,7 +21,8 @@ public final class Features {
             LocalSpotlight.FEATURE, //
             LocalSpeech.FEATURE, //
             LocalSubscriptions.FEATURE, //
-            SharedBitRate.FEATURE);
+            SharedBitRate.FEATURE, //
+            ChannelState.FEATURE);
 
     private Features() {}
 }

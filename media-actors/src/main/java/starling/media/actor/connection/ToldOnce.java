@@ -19,7 +19,7 @@ final class ToldOnce {
     /** All else that the node before has told may truly happen again here. */
     private static final long AGAIN_NANOS = 1_000_000_000L;
 
-    private static final List<String> STATE = List.of("kind", "muted", "may_unmute", "rights", "locked");
+    private static final List<String> STATE = List.of("kind", "muted", "may_unmute", "rights", "locked", "version");
 
     private record Told(String what, boolean here, long untilNanos) {}
 
@@ -39,7 +39,7 @@ final class ToldOnce {
         return name.startsWith("connection.created ") || name.startsWith("connection.destroyed ");
     }
 
-    /** Times and counts in an event are each node's own; what it says of moderation is not. */
+    /** Times and counts in an event are each node's own; what it says of moderation, and its version, are not. */
     private static String name(String event) {
         return Json.readMembers(event, member -> false)
                 .map(json -> json.path("event_type").asText() + " " + json.path("connection_id").asText()
