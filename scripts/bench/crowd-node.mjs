@@ -14,9 +14,11 @@ export async function start(processes, o, out) {
   rmSync(join(out, 'node'), { recursive: true, force: true });
   writeFileSync(conf, `node_name = crowd@${ADDRESS}\nlisten_address = ${ADDRESS}\nsignaling_port = ${signaling}\napi_port = ${api}\nturn_tcp = false
 max_connections = ${o.limit}\nlog_dir = ${out}/node/log\ndata_dir = ${out}/node/data\narchive_dir = ${out}/node/archive\n${o.set.map((line) => line + '\n').join('')}`);
+  const gcLog = join(out, 'gc.log');
+  process.env.STARLING_JAVA_OPTS = `-Xlog:gc,safepoint:file=${gcLog}::filecount=0 ${process.env.STARLING_JAVA_OPTS ?? ''}`;
   const p = processes.launch([...(o.cores ? ['taskset', '-c', o.cores] : []), join(o.node, 'scripts/starling'), 'foreground', '--config', conf], 'node.log');
   for (let i = 0; i < 1200 && p.exitCode === null; i++) {
-    if (await http('GET', `http://${ADDRESS}:${api}/ready`).then(() => true, () => false)) return { p, pid: worker(p.pid, 'java'), url: `ws://${ADDRESS}:${signaling}/signaling` };
+    if (await http('GET', `http://${ADDRESS}:${api}/ready`).then(() => true, () => false)) return { p, pauses: pauseReader(gcLog), pid: worker(p.pid, 'java'), url: `ws://${ADDRESS}:${signaling}/signaling` };
     await sleep(100);
   }
   throw new Error(`the node does not start:\n${readFileSync(join(out, 'node.log'), 'utf8').trim()}`);
@@ -26,6 +28,19 @@ async function freePorts(n) {
   const servers = [];
   for (let i = 0; i < n; i++) servers.push(await new Promise((r, no) => { const s = createServer(); s.on('error', no); s.listen(0, ADDRESS, () => r(s)); }));
   return Promise.all(servers.map((s) => { const { port } = s.address(); return new Promise((r) => s.close(() => r(port))); }));
+}
+
+/**
+ * Returns a function that tells the node's pauses since its last call. A pause is a whole safepoint, with the time that threads need
+ * to reach it. A stall is an allocation that had to wait for a concurrent collector.
+ */
+function pauseReader(file) {
+  let read = 0;
+  return () => {
+    const log = readFileSync(file, 'utf8'), text = log.slice(read, read = log.lastIndexOf('\n') + 1);
+    const millis = [...text.matchAll(/Safepoint ".*Total: (\d+) ns/g)].map((m) => m[1] / 1e6);
+    return { n: millis.length, longest_ms: millis.reduce((a, b) => Math.max(a, b), 0), stalls: text.match(/Allocation Stall|Failed to allocate/g)?.length ?? 0 };
+  };
 }
 
 /** Of one process, without those it has waited for. */
@@ -40,7 +55,9 @@ export function memory(pid) {
   const jcmd = join(dirname(readlinkSync(`/proc/${pid}/exe`)), 'jcmd'), ask = (what) => execFileSync(jcmd, [String(pid), what], { encoding: 'utf8' });
   if (existsSync(jcmd)) {
     ask('GC.run');
-    found.heap = [...ask('GC.heap_info').split('Metaspace')[0].matchAll(/used (\d+)K/g)].reduce((sum, x) => sum + +x[1], 0) / 1024;
+    // Shenandoah writes "430M used", ZGC "used 430M", the others "used 440320K" for each generation.
+    const info = ask('GC.heap_info').split('Metaspace')[0], used = [...info.matchAll(/^Shenandoah/m.test(info) ? /committed, (\d+)([KMG]) used/g : /used (\d+)([KMG])/g)];
+    found.heap = used.reduce((sum, [, size, unit]) => sum + size * 1024 ** ('KMG'.indexOf(unit) - 1), 0);
   }
   return found;
 }

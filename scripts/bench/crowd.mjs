@@ -39,6 +39,7 @@ export async function main(args) {
 class Crowd {
   constructor(o, node, processes, say) {
     this.o = o; this.pid = node.pid; this.begun = Date.now(); this.phases = {}; this.waiting = []; this.memory = {}; this.missing = 0;
+    this.pauses = node.pauses;
     this.say = (text) => say(`${clock(this.begun)} ${text}`);
     const url = new URL(node.url), max = o.viewers + o.stuck + 1000; // those who come and go are few at a time
     this.engine = processes.spawn([buildEngine('crowd-engine', 'crowd.c', ['-lssl', '-lcrypto', '-lz']),
@@ -67,6 +68,7 @@ class Crowd {
   /** What happened since the phase before, with the CPU time it took. */
   async phase(name) {
     const figures = await this.tell(`phase ${name.replaceAll(' ', '_')}`, 'phase'), cpu = this.cpu();
+    figures.pauses = this.pauses?.();
     figures.cpu = {}; for (const who in cpu) figures.cpu[who] = cpu[who] - (this.before?.[who] ?? 0);
     this.before = cpu; delete figures.ev; delete figures.name;
     figures.expected += this.missing; // what did not come between two phases is lost, too, unless it still comes

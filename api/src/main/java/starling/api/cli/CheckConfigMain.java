@@ -129,7 +129,7 @@ public final class CheckConfigMain {
 
     private static String memory(int maxConnections) {
         JvmMemory.Machine machine = JvmMemory.Machine.current();
-        return JvmMemory.of(machine, maxConnections).text(machine, maxConnections);
+        return JvmMemory.text(JvmMemory.of(machine, maxConnections).heapMib(), machine, maxConnections);
     }
 
     private static NodeSettings settings(String text) {

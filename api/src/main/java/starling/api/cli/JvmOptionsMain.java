@@ -14,6 +14,13 @@ import starling.api.start.JvmMemory;
 public final class JvmOptionsMain {
     private static final int DEFAULT_MAX_CONNECTIONS = 5000;
     private static final int MOST_INITIAL_MIB = 512;
+    /** Memory is never returned below the initial size, and growing costs a concurrent collector no pause. */
+    private static final int CONCURRENT_INITIAL_MIB = 32;
+    private static final int GENERATIONAL_SHENANDOAH_JAVA = 25;
+    private static final int GENERATIONAL_ZGC_JAVA = 21;
+    private static final int GENERATIONAL_ZGC_BY_DEFAULT_JAVA = 23;
+    private static final String SHENANDOAH = "-XX:+UseShenandoahGC";
+    private static final String ZGC = "-XX:+UseZGC";
     private static final int MIB_BITS = 20;
 
     private static final Pattern COLLECTOR = Pattern.compile("-XX:\\+Use\\w+GC");
@@ -27,7 +34,9 @@ public final class JvmOptionsMain {
         List<String> words = List.of(arguments);
         JvmMemory memory = JvmMemory.of(JvmMemory.Machine.current(), maxConnections(words.get(0)));
         List<String> own = words.subList(1, words.size());
-        options(memory, own).forEach(System.out::println);
+        List<String> collector = collector(own, JvmOptionsMain::isKnown, Runtime.version().feature());
+        collector.forEach(System.out::println);
+        heap(memory, own, collector).forEach(System.out::println);
         restful(own, JvmOptionsMain::isKnown).forEach(System.out::println);
     }
 
@@ -37,7 +46,7 @@ public final class JvmOptionsMain {
      * would be overruled.
      */
     static List<String> restful(List<String> own, Predicate<String> known) {
-        Predicate<String> wanted = known.and(flag -> own.stream().noneMatch(word -> word.startsWith("-XX:" + flag)));
+        Predicate<String> wanted = wanted(own, known);
         List<String> options = new ArrayList<>();
         if (wanted.test("TrimNativeHeapInterval")) {
             // What the start and the compiler have freed goes back to the machine: an eighth of what an idle node holds.
@@ -51,7 +60,11 @@ public final class JvmOptionsMain {
         return options;
     }
 
-    /** By this JVM, which is the node's; of diagnostic flags it tells only where they are unlocked. */
+    private static Predicate<String> wanted(List<String> own, Predicate<String> known) {
+        return known.and(flag -> own.stream().noneMatch(word -> word.startsWith("-XX:" + flag)));
+    }
+
+    /** By this JVM, which is the node's; of diagnostic and experimental flags it tells only where they are unlocked. */
     private static boolean isKnown(String flag) {
         try {
             ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class).getVMOption(flag);
@@ -67,27 +80,62 @@ public final class JvmOptionsMain {
     }
 
     /**
-     * The operator's flags come after these. Left out is what would overrule them all the same, or what the JVM refuses beside
-     * them: a second collector, a heap that begins larger than it may become.
+     * The collector, unless the operator names one: the JVM refuses a second. Shenandoah comes before ZGC, which forwards packets
+     * more slowly, needs more memory and cannot use the start cache (ADR 62).
+     *
+     * @param known a Java that was built without a collector knows the flag that selects it, but none of its other flags
+     * @param java the feature release
      */
-    static List<String> options(JvmMemory memory, List<String> own) {
+    static List<String> collector(List<String> own, Predicate<String> known, int java) {
+        boolean free = own.stream().noneMatch(flag -> COLLECTOR.matcher(flag).matches());
         List<String> options = new ArrayList<>();
-        if (own.stream().noneMatch(flag -> COLLECTOR.matcher(flag).matches())) {
+        if (own.contains(SHENANDOAH)
+                || (free && known.test("ShenandoahGCMode") && !own.contains("-XX:-UseShenandoahGC"))) {
+            Predicate<String> wanted = wanted(own, known);
+            options.add(SHENANDOAH);
+            // The generational mode refuses other heuristics than its own.
+            if (java >= GENERATIONAL_SHENANDOAH_JAVA && wanted.test("ShenandoahGCMode")
+                    && wanted.test("ShenandoahGCHeuristics")) {
+                options.add("-XX:ShenandoahGCMode=generational");
+            }
+            if (wanted.test("ShenandoahControlIntervalMin") && wanted.test("ShenandoahControlIntervalMax")) {
+                // By default its threads look at the heap every 1 to 10 ms, which takes 1 % of a core.
+                options.addAll(List.of("-XX:+UnlockExperimentalVMOptions", "-XX:ShenandoahControlIntervalMin=20",
+                        "-XX:ShenandoahControlIntervalMax=100"));
+            }
+        } else if (free && java >= GENERATIONAL_ZGC_JAVA && known.test("ZUncommit") && !own.contains("-XX:-UseZGC")) {
+            options.add(ZGC);
+            if (java < GENERATIONAL_ZGC_BY_DEFAULT_JAVA) {
+                options.add("-XX:+ZGenerational");
+            }
+        } else if (free) {
             options.add("-XX:+UseParallelGC");
         }
+        return options;
+    }
+
+    /**
+     * The operator's flags come after these. Left out is what would overrule them all the same, or what the JVM refuses beside
+     * them: a heap that begins larger than it may become.
+     */
+    static List<String> heap(JvmMemory memory, List<String> own, List<String> collector) {
+        boolean concurrent = collector.contains(SHENANDOAH) || collector.contains(ZGC) || own.contains(ZGC);
+        List<String> options = new ArrayList<>();
         long most = bytes(MOST, own) >> MIB_BITS;
         long young = memory.youngMib();
         if (most > 0) {
-            options.add("-Xms" + Math.min(MOST_INITIAL_MIB, most) + "m");
+            options.add("-Xms" + Math.min(concurrent ? CONCURRENT_INITIAL_MIB : MOST_INITIAL_MIB, most) + "m");
             // What outlives a collection needs its room in a small heap, too, however many cores there are.
             young = Math.max(1, Math.min(young, most / JvmMemory.HEAP_YOUNG_PART));
         } else if (own.stream().noneMatch(flag -> flag.startsWith("-XX:MaxRAM"))) {
-            // To grow later may cost a collection of everything, in the middle of calls.
-            options.add("-Xms" + memory.heapMib() / 2 + "m");
+            // To grow later may cost the other collectors a collection of everything, in the middle of calls.
+            options.add("-Xms" + (concurrent ? CONCURRENT_INITIAL_MIB : memory.heapMib() / 2) + "m");
             long initial = bytes(INITIAL, own) + (1 << MIB_BITS) - 1 >> MIB_BITS;
             options.add("-Xmx" + Math.max(memory.heapMib(), initial) + "m");
         }
-        options.add("-Xmn" + young + "m");
+        if (!concurrent) {
+            options.add("-Xmn" + young + "m");
+        }
         return options;
     }
 

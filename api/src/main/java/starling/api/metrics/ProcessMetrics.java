@@ -5,7 +5,9 @@ import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryUsage;
 import java.lang.management.OperatingSystemMXBean;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import starling.api.start.GarbageCollector;
 
 /** What the process and its JVM use. Names that begin with {@code process_} are those every Prometheus client has. */
 final class ProcessMetrics {
@@ -28,17 +30,25 @@ final class ProcessMetrics {
         collections(text);
     }
 
-    /** Media waits while the collector works. */
+    /** Alerts take the first two for time that media waits, so concurrent work is counted apart. */
     private static void collections(PrometheusText text) {
-        text.metric("starling_jvm_gc_seconds_total", "Time spent collecting garbage.");
-        for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
+        List<GarbageCollectorMXBean> all = ManagementFactory.getGarbageCollectorMXBeans();
+        List<GarbageCollectorMXBean> pausing = all.stream().filter(part -> !GarbageCollector.isConcurrent(part))
+                .toList();
+        text.metric("starling_jvm_gc_seconds_total", "Time spent in the garbage collector's pauses.");
+        for (GarbageCollectorMXBean collector : pausing) {
             text.sample("starling_jvm_gc_seconds_total", "collector", collector.getName(),
                     collector.getCollectionTime() / 1000.0);
         }
-        text.metric("starling_jvm_gc_collections_total", "Garbage collections.");
-        for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
+        text.metric("starling_jvm_gc_collections_total", "Pauses of the garbage collector.");
+        for (GarbageCollectorMXBean collector : pausing) {
             text.sample("starling_jvm_gc_collections_total", "collector", collector.getName(),
                     collector.getCollectionCount());
         }
+        text.single("starling_jvm_gc_concurrent_seconds_total",
+                "Time that the garbage collector worked while media went on.",
+                all.stream().filter(GarbageCollector::isConcurrent).mapToLong(GarbageCollectorMXBean::getCollectionTime)
+                        .sum() / 1000.0);
+        CollectorPauses.OF_PROCESS.write(text);
     }
 }

@@ -7,7 +7,7 @@ import java.lang.management.ManagementFactory;
 /**
  * How much heap a node's JVM has, in MiB, and how much of it is the young generation.
  *
- * @param youngMib what is collected at once: the media stands still for as long as that takes
+ * @param youngMib for a collector that pauses media while it collects the young generation; concurrent ones size it themselves
  */
 public record JvmMemory(long heapMib, long youngMib) {
     private static final int MIB_BITS = 20;
@@ -53,25 +53,19 @@ public record JvmMemory(long heapMib, long youngMib) {
     }
 
     /** What this process has. */
-    public static JvmMemory current() {
-        long heap = optionMib("MaxHeapSize");
-        return new JvmMemory(heap, Math.min(heap, optionMib("MaxNewSize")));
+    public static long currentHeapMib() {
+        return Long.parseLong(ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
+                .getVMOption("MaxHeapSize").getValue()) >> MIB_BITS;
     }
 
-    /** Collectors without generations have all of 64 bits for what they do not use. */
-    private static long optionMib(String name) {
-        return Long.parseUnsignedLong(ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
-                .getVMOption(name).getValue()) >>> MIB_BITS;
-    }
-
-    /** For the operator: what it is, and what it was chosen by. */
-    public String text(Machine machine, int maxConnections) {
+    /** For the operator: the size of a heap, and what it was chosen by. */
+    public static String text(long heapMib, Machine machine, int maxConnections) {
         JvmMemory chosen = of(machine, maxConnections);
         String by = "by cores = " + machine.cores + ", memory = " + machine.memoryMib + " MiB, max_connections = "
                 + maxConnections;
-        return "heap " + heapMib + " MiB, young generation " + youngMib + " MiB, " + (equals(chosen)
+        return "heap " + heapMib + " MiB, " + (heapMib == chosen.heapMib
                 ? "chosen " + by
-                : "given by the operator (it would be " + chosen.heapMib + " and " + chosen.youngMib + " MiB " + by
+                : "given by the operator (it would be " + chosen.heapMib + " MiB " + by
                         + ")");
     }
 }

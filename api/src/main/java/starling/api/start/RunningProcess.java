@@ -126,7 +126,9 @@ public final class RunningProcess {
         Optional<MediaIpv6> ipv6 = Ipv6Address.resolve(settings.network());
         Environment.checkPorts(settings, ipv6, loops);
         print(out, version, arguments, loaded, advertised, ipv6, loops);
-        String memory = JvmMemory.current().text(JvmMemory.Machine.current(), settings.maxConnections());
+        String memory = JvmMemory.text(JvmMemory.currentHeapMib(), JvmMemory.Machine.current(),
+                settings.maxConnections()) + "; "
+                + GarbageCollector.text();
         out.println("  memory: " + memory);
         LOG.info("MEMORY | {}", memory);
         StartCache.current().ifPresent(cache -> {
@@ -205,6 +207,7 @@ public final class RunningProcess {
                 + shown(settings.network().apiAddress(), settings.network().apiPort()) + "/");
         LOG.info("STARTED | signaling_port={} api_port={}", settings.network().signalingPort(),
                 settings.network().apiPort());
+        GarbageCollector.releaseStartGarbage();
         return new RunningProcess(logs, pidFile, node, servers, webhooks, connections, quality, disks, uploads,
                 certificates);
     }

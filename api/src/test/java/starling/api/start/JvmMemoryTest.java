@@ -21,20 +21,17 @@ class JvmMemoryTest {
     void shouldSayWhatItWasChosenBy() {
         Machine machine = new Machine(2, 8192);
 
-        assertEquals("heap 1024 MiB, young generation 32 MiB, chosen by cores = 2, memory = 8192 MiB,"
-                + " max_connections = 5000", new JvmMemory(1024, 32).text(machine, 5000));
+        assertEquals("heap 1024 MiB, chosen by cores = 2, memory = 8192 MiB,"
+                + " max_connections = 5000", JvmMemory.text(1024, machine, 5000));
         assertEquals(
-                "heap 4096 MiB, young generation 32 MiB, given by the operator (it would be 1024 and 32 MiB"
+                "heap 4096 MiB, given by the operator (it would be 1024 MiB"
                         + " by cores = 2, memory = 8192 MiB, max_connections = 5000)",
-                new JvmMemory(4096, 32).text(machine, 5000));
+                JvmMemory.text(4096, machine, 5000));
     }
 
     @Test
     void shouldSeeItsOwnProcess() {
-        JvmMemory memory = JvmMemory.current();
-
-        assertTrue(memory.heapMib() >= Runtime.getRuntime().maxMemory() >> 20, memory.toString());
-        assertTrue(memory.youngMib() > 0 && memory.youngMib() <= memory.heapMib(), memory.toString());
+        assertTrue(JvmMemory.currentHeapMib() >= Runtime.getRuntime().maxMemory() >> 20);
         assertTrue(Machine.current().memoryMib() > 0);
     }
 }
