@@ -124,7 +124,7 @@ static int with_video(void) { /* in the last second */
 }
 static int deaf(void) { /* there for a while, and nothing has come */
   int n = 0; uint64_t now = mono();
-  for (client *c = cl; c < cl + max_clients; c++) n += c->state == THERE && c != sender && now - c->came > 3 * NSEC && ((trk[0].pps && !c->h[0].ssrc) || (trk[1].pps && !c->h[1].ssrc));
+  for (client *c = cl; c < cl + max_clients; c++) n += c->state == THERE && c != sender && now - c->came > 3 * NSEC && ((trk[0].pps && !c->h[0].ssrc) || (trk[1].pps && !surged && !c->h[1].ssrc));
   return n;
 }
 static void report(client *c) { /* RFC 3550 6.4: of the sender, or of what was heard, and a name */

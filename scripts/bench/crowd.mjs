@@ -150,6 +150,7 @@ class Crowd {
   async run() {
     const { o } = this;
     await this.tell(`send ${o.pps} ${o.video}`, 'sending');
+    if (o.surge) this.engine.stdin.write(`surge ${o.video}\n`); // video is counted apart from the start
     await this.phase('-');
     if (o.warm) { await this.joins('warm', o.warm, 'brief'); await sleep(2000); }
     await this.measure('before');
