@@ -15,7 +15,7 @@ import starling.media.engine.MediaLoad;
 final class LoadWatch {
     private static final Logger LOG = LoggerFactory.getLogger(LoadWatch.class);
     /** Until the JVM has compiled the packet path, a packet costs ten times as much. Clients refused meanwhile would have fitted. */
-    static final int WARM_UP_SECONDS = 30;
+    static final int WARM_UP_SECONDS = 60;
 
     private final Supplier<List<MediaLoad.Loop>> loops;
     private final boolean protects;
