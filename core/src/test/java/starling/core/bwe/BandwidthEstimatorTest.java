@@ -141,7 +141,7 @@ class BandwidthEstimatorTest {
         long before = estimator.targetBps();
         for (int i = 0; i < 400; i++) {
             now += 10 * MILLIS;
-            byte[] report = Feedback.of(estimator.onSent(1_000, 0, now), "" + ((now - START) / MILLIS + 5 * i));
+            byte[] report = Feedback.of(estimator.onSent(1_000, 0, now), "" + ((now - START) / MILLIS + 5L * i));
             if (skips) {
                 estimator.skipFeedback(report, 0, report.length, now);
             } else {

@@ -58,7 +58,7 @@ class OverloadTest {
 
     /** All media is 80 packets a frame, so the loop is full at 250 µs a packet. */
     private void play(int seconds, int microsPerPacket) {
-        for (long end = node.nowNanos() + seconds * 1_000 * MILLI; node.nowNanos() < end;) {
+        for (long end = node.nowNanos() + seconds * 1_000L * MILLI; node.nowNanos() < end;) {
             node.pass(Math.max(0, frameNanos - MILLI - node.nowNanos()));
             for (int last = frame + FRAMES_PER_TURN; frame < last
                     && frameNanos <= node.nowNanos() + MILLI; frameNanos += FRAME_MILLIS * MILLI, frame++) {
@@ -103,7 +103,7 @@ class OverloadTest {
         assertTrue(node.loop().load().second().lateNanos() < 50 * MILLI,
                 () -> "it does not keep up: " + node.loop().load());
         assertEquals(PictureReason.NODE_OVERLOADED, reason(last));
-        assertEquals(VIDEO_PACKETS * frame, count(first, Tracks.VIDEO_PT));
+        assertEquals((long) VIDEO_PACKETS * frame, count(first, Tracks.VIDEO_PT));
         FlowHistory<TrackKey> history = last.session().history().get();
         assertTrue(history.line().get(0).has(LineState.NODE_LATE), "the diagnosis blames the node");
         assertEquals(PictureReason.NODE_OVERLOADED,
