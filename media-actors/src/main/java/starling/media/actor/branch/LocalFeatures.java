@@ -83,8 +83,7 @@ final class LocalFeatures implements LocalChannel {
     }
 
     <P, R> void answer(BranchCommand.Ask<P, R> ask) {
-        Class<P> type = ask.request().part();
-        ask.request().answer(type.cast(parts.get(type)), ask.reply());
+        ask.request().answer(part(ask.request().part()), ask.reply());
     }
 
     /** Applies the state in a message from the coordinator; returns whether it carried one. State of an unknown feature is ignored. */

@@ -44,6 +44,15 @@ class ToldOnceTest {
     }
 
     @Test
+    void shouldPassEachVersionOfAStateOnce() {
+        String event = "{\"event_type\":\"channel_state.changed\",\"version\":";
+
+        assertTrue(told.isNew(Label.NOTIFY, event + "6}", THERE, 0));
+        assertTrue(told.isNew(Label.NOTIFY, event + "7}", HERE, 0));
+        assertFalse(told.isNew(Label.NOTIFY, event + "6}", HERE, 0));
+    }
+
+    @Test
     void shouldTellAsOftenAsItHappened() {
         assertTrue(told.isNew(Label.PUSH, "1", THERE, 0));
         assertTrue(told.isNew(Label.PUSH, "1", THERE, 0));
