@@ -6,6 +6,7 @@ static void look_after(client *c) { if (!c->listed) { c->listed = 1; pending[npe
 static void gone(client *c, const char *reason) { /* ends a client; reason NULL: as it was to be */
   if (c->state == THERE) { there--; if (reason) s.ended++; } else if (c->state == LEAVING) leaving--; else { joins[c->kind].setting_up--; if (reason && c->kind != STUCK) s.failed++; }
   if (reason) because(reason);
+  if (reason && (strstr(reason, "NODE-OVERLOADED") || starts(reason, "HTTP/1.1 503") || !strcmp(reason, "redirect"))) hadd(&s.refusal, mono() - c->began);
   if (c == sender) { sender = NULL; out("{\"ev\":\"error\",\"what\":\"the sender is gone: %s\"}", reason ? reason : ""); }
   close(c->fd); SSL_free(c->ssl); free(c->part);
   blank(c);

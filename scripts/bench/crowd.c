@@ -84,7 +84,7 @@ static int to_leave; static double leave_rate; static uint64_t next_leave;
 
 static struct { /* since the last phase began */
   uint64_t joined, visited, failed, ended, sent, expected, received, video, twice, late, wrong, renumbered, gaps, longest, pause, notify, text_bytes, senderr;
-  hist offer, setup, first, delay;
+  hist offer, setup, first, delay, refusal;
 } s;
 static uint64_t phase_began, dropped_before;
 static struct { char text[100]; int n; } why[40];
@@ -188,10 +188,10 @@ static void phase(const char *name) { /* tells what was since the one before */
   uint64_t now = mono(), drops = dropped();
   printf("{\"ev\":\"phase\",\"name\":\"%s\",\"seconds\":%.3f,\"there\":%d,\"joined\":%lu,\"visited\":%lu,\"failed\":%lu,\"ended\":%lu,\"deaf\":%d,\"offer_ms\":%s,\"setup_ms\":%s,\"first_packet_ms\":%s,"
          "\"sent\":%lu,\"expected\":%lu,\"received\":%lu,\"twice\":%lu,\"late\":%lu,\"wrong\":%lu,\"renumbered\":%lu,\"delay_ms\":%s,\"gaps\":%lu,\"longest_gap_ms\":%.1f,"
-         "\"tool\":{\"longest_pause_ms\":%.1f,\"dropped\":%lu,\"not_sent\":%lu},\"notify\":%lu,\"signaling_bytes\":%lu,\"reasons\":{",
+         "\"tool\":{\"longest_pause_ms\":%.1f,\"dropped\":%lu,\"not_sent\":%lu},\"notify\":%lu,\"signaling_bytes\":%lu,\"refusal_ms\":%s,\"reasons\":{",
          name, (now - phase_began) / 1e9, there - (sender && sender->state == THERE), s.joined, s.visited, s.failed, s.ended, deaf(), ms(&s.offer), ms(&s.setup), ms(&s.first),
          s.sent, s.expected, s.received, s.twice, s.late, s.wrong, s.renumbered, ms(&s.delay), s.gaps, s.longest / 1e6,
-         s.pause / 1e6, drops - dropped_before, s.senderr, s.notify, s.text_bytes);
+         s.pause / 1e6, drops - dropped_before, s.senderr, s.notify, s.text_bytes, ms(&s.refusal));
   for (int i = 0; i < 40 && why[i].n; i++) printf("%s\"%s\":%d", i ? "," : "", why[i].text, why[i].n);
   out("}}");
   memset(&s, 0, sizeof s); memset(why, 0, sizeof why); phase_began = now; dropped_before = drops;

@@ -36,7 +36,7 @@ export async function main(args) {
   }
 }
 
-class Crowd {
+export class Crowd {
   constructor(o, node, processes, say) {
     this.o = o; this.pid = node.pid; this.begun = Date.now(); this.phases = {}; this.waiting = []; this.memory = {}; this.missing = 0;
     this.pauses = node.pauses;

@@ -199,7 +199,7 @@ public final class FakeControl implements NodeControl {
                                 List.of(new MediaLoad.Loop(new LoopMeter.Second(75, 0, true, 2_500_000_000L),
                                         120_000_000, new VideoShedding.Shed(3, 4))))),
                 new AuthPort.Counts(20, 5, 3), new RecordingCounts(1 << 20, 12, 34, 2, 1),
-                new StreamingCounts(6, 1, 900, 40, 18, 2));
+                new StreamingCounts(6, 1, 900, 40, 18, 2), new ConnectionLimit.JoinCounts(3, 11, 17));
     }
 
     @Override

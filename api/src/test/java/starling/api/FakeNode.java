@@ -17,6 +17,7 @@ import starling.cluster.ledger.LedgerStatus;
 import starling.cluster.node.NodeMode;
 import starling.cluster.node.NodeStatus;
 import starling.media.engine.MediaAddresses;
+import starling.media.port.JoinQueue;
 import starling.media.port.RpcPort;
 import starling.media.port.SignalingInput;
 import starling.media.port.SignalingSocket;
@@ -49,6 +50,11 @@ public final class FakeNode implements StarlingNode, ClusterOperations {
 
     @Override
     public void answerCalls(RpcPort by) {}
+
+    @Override
+    public JoinQueue joins() {
+        return new JoinQueue(System::nanoTime);
+    }
 
     @Override
     public SignalingInput accept(SignalingSocket socket) {

@@ -2,6 +2,7 @@ package starling.cluster;
 
 import starling.media.engine.NodeMediaStats;
 import starling.media.port.AuthPort;
+import starling.media.port.ConnectionLimit;
 import starling.media.port.NodeCounters;
 import starling.media.port.RecordingCounts;
 import starling.media.streaming.StreamingCounts;
@@ -12,4 +13,4 @@ import starling.media.streaming.StreamingCounts;
  * @param ongoing connections at this moment
  */
 public record NodeStatistics(String version, int ongoing, NodeCounters.Counts counts, NodeMediaStats media,
-        AuthPort.Counts auth, RecordingCounts recording, StreamingCounts streaming) {}
+        AuthPort.Counts auth, RecordingCounts recording, StreamingCounts streaming, ConnectionLimit.JoinCounts joins) {}

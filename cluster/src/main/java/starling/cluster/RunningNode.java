@@ -55,6 +55,7 @@ import starling.media.members.CapturePort;
 import starling.media.port.Approval;
 import starling.media.port.Clocks;
 import starling.media.port.ConnectionLimit;
+import starling.media.port.JoinQueue;
 import starling.media.port.NodeContext;
 import starling.media.port.NodeCounters;
 import starling.media.port.NodeEvents;
@@ -191,7 +192,8 @@ final class RunningNode implements StarlingNode {
             RelayExchange relay = new RelayExchange(media, name.value(), () -> members(supervisor), System::nanoTime);
             LocalControl control = new LocalControl(node,
                     () -> new NodeStatistics(local.version(), limit.count(), counters.counts(), media.totals(),
-                            listeners.auth().counts(), recorder.counts(), listeners.streams().counts()),
+                            listeners.auth().counts(), recorder.counts(), listeners.streams().counts(),
+                            limit.joinCounts()),
                     supervisor::overview, settings.signaling().notifyMetadataExt(), forwardings);
             return new RunningNode(system, supervisor, backbone, node, relay, control, rpc, journal, recorder,
                     forwardings, settings.recording());
@@ -250,6 +252,11 @@ final class RunningNode implements StarlingNode {
     @Override
     public ActorSystem<?> system() {
         return system;
+    }
+
+    @Override
+    public JoinQueue joins() {
+        return node.facts().connections().joins();
     }
 
     @Override

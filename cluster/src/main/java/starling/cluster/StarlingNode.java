@@ -7,6 +7,7 @@ import starling.cluster.node.NodeStatus;
 import starling.core.settings.NodeSettings;
 import starling.media.engine.MediaAddresses;
 import starling.media.engine.MediaNode;
+import starling.media.port.JoinQueue;
 import starling.media.port.RpcPort;
 import starling.media.port.SignalingInput;
 import starling.media.port.SignalingSocket;
@@ -41,6 +42,9 @@ public interface StarlingNode {
 
     /** Takes over one new WebSocket; what it brings goes into the answer. */
     SignalingInput accept(SignalingSocket socket);
+
+    /** The clients that wait for their set-up; a port asks it whom to refuse. */
+    JoinQueue joins();
 
     ClusterOperations cluster();
 

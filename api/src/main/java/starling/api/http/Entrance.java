@@ -12,6 +12,7 @@ import org.slf4j.LoggerFactory;
 import starling.api.metrics.EntranceCounts;
 import starling.api.websocket.Visitor;
 import starling.core.limit.SharedBudget;
+import starling.media.port.JoinQueue;
 
 /**
  * What a node keeps in memory for clients' unfinished or waiting words, on all its ports together; and for each socket whose client
@@ -32,21 +33,23 @@ final class Entrance {
 
     private final ClientAddresses addresses;
     private final SharedBudget budget;
+    private final JoinQueue joins;
     private final LongAdder late = new LongAdder();
     private final AtomicLong nextLogNanos = new AtomicLong(System.nanoTime());
 
-    Entrance(ClientAddresses addresses, SharedBudget budget) {
+    Entrance(ClientAddresses addresses, SharedBudget budget, JoinQueue joins) {
+        this.joins = joins;
         this.addresses = addresses;
         this.budget = budget;
     }
 
     /** Of what the process may take, half for one address before its clients are authorized. */
-    static Entrance create(ClientAddresses addresses) {
+    static Entrance create(ClientAddresses addresses, JoinQueue joins) {
         long descriptors = ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
                 ? system.getMaxFileDescriptorCount()
                 : Integer.MAX_VALUE;
         long bytes = bytes(Runtime.getRuntime().maxMemory(), descriptors);
-        return new Entrance(addresses, new SharedBudget(bytes, bytes / 2));
+        return new Entrance(addresses, new SharedBudget(bytes, bytes / 2), joins);
     }
 
     /** A quarter of the heap, and sockets for no more than half of the files that may be open: without one nobody can come in. */
@@ -73,6 +76,10 @@ final class Entrance {
     /** A request head did not come in time, or was too long. */
     void late() {
         late.increment();
+    }
+
+    JoinQueue joins() {
+        return joins;
     }
 
     EntranceCounts counts() {

@@ -17,10 +17,9 @@ import akka.stream.TLSProtocol.SslTlsInbound;
 import akka.stream.TLSProtocol.SslTlsOutbound;
 import akka.stream.javadsl.BidiFlow;
 import akka.stream.javadsl.Flow;
-import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.TLSPlacebo;
-import akka.stream.javadsl.Tcp;
 import akka.util.ByteString;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
@@ -31,6 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
+import starling.core.settings.AddressRange;
 
 /**
  * One listening port that speaks HTTP. Akka HTTP's own binding knows neither a deadline for request heads nor who holds its
@@ -46,7 +46,7 @@ final class HttpPort {
     private final @Nullable Supplier<SSLContext> tls;
     private final Materializer materializer;
     private final Set<ConnectionGuard> connections = ConcurrentHashMap.newKeySet();
-    private volatile Tcp.ServerBinding binding;
+    private volatile Acceptor.Binding binding;
     private volatile boolean closing;
 
     private HttpPort(ActorSystem<?> system, ServerSettings settings, ConnectionGuard.Limits limits, Entrance entrance,
@@ -75,36 +75,35 @@ final class HttpPort {
             ConnectionGuard.Limits limits, Entrance entrance, @Nullable Supplier<SSLContext> tls,
             Function<HttpRequest, CompletionStage<HttpResponse>> route) {
         HttpPort port = new HttpPort(system, settings, limits, entrance, tls, route);
-        // TLS waits with its goodbye for who reads nothing, when the guard has long ended: only Akka's own timeout ends that.
-        Optional<Duration> idle = tls == null ? Optional.empty() : Optional.of(limits.idle());
-        return Tcp.get(system)
-                .bind(address.getAddress().getHostAddress(), address.getPort(), settings.getBacklog(),
-                        settings.getSocketOptions(), false, idle)
-                .to(Sink.foreach(port::accept)).run(port.materializer).thenApply(binding -> {
-                    port.binding = binding;
-                    return port;
-                });
+        return Acceptor.bind(system, address, settings, port::accept).thenApply(binding -> {
+            port.binding = binding;
+            return port;
+        });
     }
 
     InetSocketAddress address() {
-        return binding.localAddress();
+        return binding.address();
     }
 
-    private void accept(Tcp.IncomingConnection connection) {
+    private void accept(InetSocketAddress remote, Flow<ByteString, ByteString, NotUsed> tcp) {
         Exchange exchange = new Exchange();
-        ConnectionGuard guard = new ConnectionGuard(connection.remoteAddress().getAddress(), exchange, limits,
+        ConnectionGuard guard = new ConnectionGuard(remote.getAddress(), exchange, limits,
                 entrance);
         connections.add(guard);
         guard.ended().thenRun(() -> connections.remove(guard));
         BidiFlow<ByteString, ByteString, ByteString, ByteString, NotUsed> bytes = BidiFlow.fromGraph(guard);
         if (tls != null) {
-            bytes = bytes.atop(BidiFlow.fromGraph(new TlsStage(tls.get())));
+            bytes = bytes.atop(BidiFlow.fromGraph(new TlsStage(tls.get())))
+                    // TLS waits with its goodbye for who reads nothing, when the guard has long ended: only Akka's own timeout ends that.
+                    .atop(BidiFlow.<ByteString, ByteString>bidirectionalIdleTimeout(limits.idle()));
         }
-        RemoteAddress peer = RemoteAddress.create(connection.remoteAddress());
-        connection.handleWith(Flow.of(HttpRequest.class)
+        RemoteAddress peer = RemoteAddress.create(remote);
+        Flow<ByteString, ByteString, NotUsed> server = Flow.of(HttpRequest.class)
                 .mapAsync(1, request -> answer(request.addAttribute(AttributeKeys.remoteAddress, peer)
                         .addAttribute(Exchange.ATTRIBUTE, exchange), exchange))
-                .join(http.atop(bytes)), materializer);
+                .join(http);
+        InetAddress client = AddressRange.customerOf(remote.getAddress());
+        tcp.join(EarlyRefusal.before(server, entrance.joins(), client).join(bytes)).run(materializer);
     }
 
     private CompletionStage<HttpResponse> answer(HttpRequest request, Exchange exchange) throws Exception {
@@ -117,7 +116,7 @@ final class HttpPort {
 
     /** Takes no more connections; those there are stay. */
     CompletionStage<Void> unbind() {
-        return binding.unbind().thenApply(done -> null);
+        return binding.unbind();
     }
 
     /** Ends all connections: at once where nobody waits for an answer, the others after this time at the latest. */

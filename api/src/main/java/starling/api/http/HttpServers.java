@@ -63,7 +63,7 @@ public final class HttpServers {
         Materializer materializer = SystemMaterializer.get(system).materializer();
         Duration ping = settings.signaling().keepAlive().pingInterval();
         ClientAddresses addresses = ClientAddresses.believing(settings.network().trustedProxies());
-        Entrance entrance = Entrance.create(addresses);
+        Entrance entrance = Entrance.create(addresses, node.joins());
         Forwarded forwarded = new Forwarded(addresses);
         SignalingRoute signalingRoute = new SignalingRoute(node::accept, entrance,
                 new ClientPages(settings.devtools(), settings.callPage(), node.cluster()::listNodes));

@@ -20,6 +20,11 @@ public enum NodeMetric {
     ONGOING("total_ongoing_connections", "connections", "Connections at this moment.", NodeStatistics::ongoing), //
     FAILED("total_failed_connections", "connections_failed_total",
             "Connections that entered a channel and ended before their media came up.", s -> s.counts().failed()), //
+    JOINS_IN_PROGRESS("", "joins_in_progress", "Set-ups that have begun and have no media yet.",
+            s -> s.joins().inProgress()), //
+    JOINS_WAITING("", "joins_waiting", "Clients that wait for their set-up to begin.", s -> s.joins().waiting()), //
+    JOINS_REFUSED("", "joins_refused_total", "Clients refused because too many waited for their set-up.",
+            s -> s.joins().refused()), //
     DURATION("total_duration_sec", "connection_duration_seconds_total",
             "Time from the beginning to the end of all connections that have ended.",
             s -> seconds(s.counts().durationNanos())), //

@@ -10,6 +10,7 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.settings.ServerSettings;
 import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
@@ -32,7 +33,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import starling.api.Await;
 import starling.core.conf.SettingsReader;
+import starling.core.limit.JoinPacer;
 import starling.core.limit.SharedBudget;
+import starling.media.port.JoinQueue;
 import starling.media.port.SignalingInput;
 import starling.media.port.SignalingSocket;
 
@@ -50,6 +53,7 @@ class HttpPortTest {
 
     private final List<Socket> open = new ArrayList<>();
     private final CompletableFuture<HttpResponse> slowAnswer = new CompletableFuture<>();
+    private final JoinQueue joins = new JoinQueue(() -> 0);
     private Entrance entrance;
     private HttpPort port;
 
@@ -83,7 +87,7 @@ class HttpPortTest {
     private void listen(Duration headTimeout, Duration idle) throws Exception {
         long bytes = (long) SOCKETS * Entrance.SOCKET_BYTES;
         entrance = new Entrance(new ClientAddresses(SettingsReader.read("trusted_proxies = " + PROXY, "1").settings()
-                .network().trustedProxies()), new SharedBudget(bytes));
+                .network().trustedProxies()), new SharedBudget(bytes), joins);
         SignalingRoute route = new SignalingRoute(HttpPortTest::welcome, entrance,
                 new ClientPages(false, false, List::of));
         port = HttpPort.bind(kit.system(), new InetSocketAddress("127.0.0.1", 0),
@@ -237,6 +241,25 @@ class HttpPortTest {
 
         assertEquals("welcome", join(from(GUEST), ""));
         assertTrue(ends(open.get(0)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {UPGRADE + "\r\n", "POST /whip/room HTTP/1.1\r\nHost: a\r\nContent-Length: 3\r\n\r\nv=0"})
+    void shouldRefuseOnlyJoinsOfTheAddressThatFillsTheQueue(String request) throws Exception {
+        listen(Duration.ofSeconds(60));
+        for (int i = 0; i < JoinPacer.MAX_WAITING; i++) {
+            assertFalse(joins.add(InetAddress.getByName(STRANGER)).isDone());
+        }
+        Socket joining = from(STRANGER);
+        Socket reading = from(STRANGER);
+
+        say(joining, request);
+        say(reading, GET);
+
+        assertEquals("HTTP/1.1 503", hear(joining, "\r\n\r\nNODE-OVERLOADED").substring(0, 12));
+        assertEquals("HTTP/1.1 404", hear(reading, "Not found.\n").substring(0, 12));
+        assertEquals("welcome", join(reading, ""), "a connection that is past its first request reaches the queue");
+        assertEquals("welcome", join(from(GUEST), ""));
     }
 
     @Test

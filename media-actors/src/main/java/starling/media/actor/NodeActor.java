@@ -92,7 +92,8 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
         this.timers = timers;
         this.node = node;
         this.registry = registry;
-        this.turnstile = new Turnstile(context.getExecutionContext());
+        this.turnstile = new Turnstile(node.limit().joins(), node.media()::handshakeDelayNanos,
+                context.getExecutionContext());
         registry.nodeStarted(context.getSelf(), node.media());
         registry.provide(RecorderPort.class, node.recorder());
         if (node.settings().signaling().moves()) {

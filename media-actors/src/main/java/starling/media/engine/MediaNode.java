@@ -223,6 +223,11 @@ public interface MediaNode extends AutoCloseable {
         return List.of();
     }
 
+    /** How long DTLS handshakes wait for the CPU at present. */
+    default long handshakeDelayNanos() {
+        return 0;
+    }
+
     /** Where clients reach it. */
     default MediaAddresses addresses() {
         return MediaAddresses.NONE;

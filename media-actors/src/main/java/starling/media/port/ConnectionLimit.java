@@ -14,6 +14,14 @@ import java.util.Optional;
  * offers that he does not answer, whose media is not up may lose his again. Thread safe.
  */
 public final class ConnectionLimit {
+    /**
+     * @param inProgress set-ups between the placement and connected media
+     * @param waiting clients whose set-up has not begun
+     * @param refused clients that the queue had no room for, since the node's start
+     */
+    public record JoinCounts(int inProgress, int waiting, long refused) {}
+
+    private final JoinQueue joins = new JoinQueue(System::nanoTime);
     private final int max;
     private final FairPlaces places;
     private final Optional<YearMonth> lastMonth;
@@ -71,7 +79,16 @@ public final class ConnectionLimit {
      * the client to this node, which queues or refuses it.
      */
     public boolean joinsBacklogged() {
-        return false;
+        return joins.isBacklogged();
+    }
+
+    /** Where clients wait before they ask for a place. */
+    public JoinQueue joins() {
+        return joins;
+    }
+
+    public JoinCounts joinCounts() {
+        return new JoinCounts(places.pending(), joins.waiting(), joins.refused());
     }
 
     /** The node's own limit. */

@@ -98,6 +98,16 @@ public final class FairPlaces {
         return Optional.of(place);
     }
 
+    /** Whether another address has so many asking that one of them would lose its place to this client. */
+    synchronized boolean displacesFor(InetAddress client) {
+        return asking.surplusFor(client).isPresent();
+    }
+
+    /** Places of clients that are not admitted yet, or do not use them yet. */
+    synchronized int pending() {
+        return asking.size() + unused.size();
+    }
+
     private boolean makesRoom(InetAddress client) {
         if (admitted > allowed) {
             return false;

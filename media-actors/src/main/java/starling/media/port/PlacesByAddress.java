@@ -44,6 +44,9 @@ final class PlacesByAddress {
 
     /** The newest of the address with most, if these are at least two more than this client's. */
     Optional<FairPlaces.Place> surplusFor(InetAddress client) {
+        if (surplus() == 0) {
+            return Optional.empty(); // spares the search when each address has one place
+        }
         Deque<FairPlaces.Place> most = places.values().stream().max(Comparator.comparingInt(Deque::size)).orElse(NONE);
         return most.size() < places.getOrDefault(client, NONE).size() + 2
                 ? Optional.empty()

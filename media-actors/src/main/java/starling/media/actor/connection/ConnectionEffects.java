@@ -319,7 +319,7 @@ final class ConnectionEffects {
             return;
         }
         placedNanos = now();
-        await(turnstile.enter(() -> node.cluster().find(find.channel(), find.redirected())));
+        await(turnstile.enter(socket.client(), () -> node.cluster().find(find.channel(), find.redirected())));
     }
 
     private void await(CompletionStage<Placement> placed) {
@@ -378,6 +378,7 @@ final class ConnectionEffects {
         joined.orElseThrow().channel().tell(new BranchCommand.Connected(up.member().connectionId(), up.transport()));
         connected = true;
         connectedNanos = now();
+        node.limit().joins().onFinished();
         node.events().connectionCreated(member.orElseThrow(), joined.orElseThrow().session(), up.transport(),
                 connectedNanos - placedNanos);
     }

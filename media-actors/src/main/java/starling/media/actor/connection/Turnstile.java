@@ -1,81 +1,113 @@
 package starling.media.actor.connection;
 
-import java.util.ArrayDeque;
-import java.util.Queue;
+import java.net.InetAddress;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import starling.core.member.CloseReason;
 import starling.core.signaling.Placement;
+import starling.media.port.JoinQueue;
 
 /**
- * Lets a node's newcomers begin one after the other: the next one each time the actors' threads have been once around. Where nothing
- * else waits for them, that is at once. When thousands come at the same moment, those who have begun are soon through instead of all
- * being slow together, and who gives up before its turn has cost nothing. Thread safe.
+ * Begins the set-ups that wait in the {@link JoinQueue}, and measures the CPU delay that paces them. At most one begins each time the
+ * actors' threads have been once around; on an idle node that is at once. A client that gives up before its turn has cost nothing more.
+ * Thread safe.
  */
 public final class Turnstile {
-    /** One more is refused. Who waits too long is so by its own time limit. */
-    static final int MAX_WAITING = 10_000;
+    private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    /** A set-up waits for the actors' threads several times, but only once for its DTLS handshake. */
+    private static final int ACTOR_DELAY_WEIGHT = 4;
+    private static final long PROBE_VALID_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private record Newcomer(Supplier<CompletionStage<Placement>> question, CompletableFuture<Placement> answer) {}
-
+    private final JoinQueue queue;
+    private final LongSupplier handshakeDelayNanos;
     private final Executor threads;
-    private final Queue<Newcomer> waiting = new ArrayDeque<>();
+    private final Executor later;
+    private final LongSupplier nanoClock;
     /** Whether {@link #turn} will be called. */
-    private boolean turning;
+    private final AtomicBoolean turning = new AtomicBoolean();
+
+    /** Whether a task that measures the delay of the actors' threads is under way. */
+    private volatile boolean probing;
+    private volatile long probeDueNanos;
+    private volatile long probeLateNanos;
 
     /** @param threads of the actors; takes tasks in their order */
-    public Turnstile(Executor threads) {
+    public Turnstile(JoinQueue queue, LongSupplier handshakeDelayNanos, Executor threads) {
+        this(queue, handshakeDelayNanos, threads,
+                CompletableFuture.delayedExecutor(RETRY_NANOS, TimeUnit.NANOSECONDS, threads), System::nanoTime);
+    }
+
+    /** @param later runs a task on {@code threads} after {@link #RETRY_NANOS} */
+    Turnstile(JoinQueue queue, LongSupplier handshakeDelayNanos, Executor threads, Executor later,
+            LongSupplier nanoClock) {
+        this.queue = queue;
+        this.handshakeDelayNanos = handshakeDelayNanos;
         this.threads = threads;
+        this.later = later;
+        this.nanoClock = nanoClock;
     }
 
     /**
-     * @param question where the newcomer belongs; asked when it is its turn
+     * @param question where the client belongs; asked when it is its turn
      * @return to be cancelled if the client leaves
      */
-    CompletionStage<Placement> enter(Supplier<CompletionStage<Placement>> question) {
-        Newcomer newcomer = new Newcomer(question, new CompletableFuture<>());
-        synchronized (waiting) {
-            if (waiting.size() == MAX_WAITING) {
-                return CompletableFuture.completedStage(new Placement.Refused(CloseReason.CHANNEL_UNAVAILABLE));
-            }
-            waiting.add(newcomer);
-            if (turning) {
-                return newcomer.answer;
-            }
-            turning = true;
+    CompletionStage<Placement> enter(InetAddress client, Supplier<CompletionStage<Placement>> question) {
+        CompletableFuture<Placement> answer = new CompletableFuture<>();
+        CompletableFuture<Boolean> queued = queue.add(client);
+        cancelWith(answer, queued);
+        queued.thenCompose(begins -> begins
+                ? cancelWith(answer, question.get().toCompletableFuture())
+                : CompletableFuture.completedStage(new Placement.Refused(CloseReason.NODE_OVERLOADED)))
+                .whenComplete((placement, failure) -> {
+                    if (failure == null) {
+                        answer.complete(placement);
+                    } else {
+                        answer.completeExceptionally(failure);
+                    }
+                });
+        if (turning.compareAndSet(false, true)) {
+            turn();
         }
-        turn();
-        return newcomer.answer;
+        return answer;
+    }
+
+    /** A cancellation does not reach the stages that a future depends on by itself. */
+    private static <T> CompletableFuture<T> cancelWith(CompletableFuture<?> answer, CompletableFuture<T> step) {
+        answer.whenComplete((placement, left) -> step.cancel(false));
+        return step;
     }
 
     private void turn() {
-        Newcomer next;
-        synchronized (waiting) {
-            do {
-                next = waiting.poll();
-            } while (next != null && next.answer.isDone());
-            turning = next != null;
+        if (queue.waiting() > 0
+                && queue.startNext(Math.max(ACTOR_DELAY_WEIGHT * actorDelayNanos(), handshakeDelayNanos.getAsLong()))) {
+            threads.execute(this::turn);
+            return;
         }
-        if (next != null) {
-            try {
-                begin(next);
-            } finally { // whatever became of this one, the others wait
-                threads.execute(this::turn);
-            }
+        turning.set(false); // before the queue is read, so that a client that enters now is not missed
+        if (queue.waiting() > 0 && turning.compareAndSet(false, true)) {
+            later.execute(this::turn);
         }
     }
 
-    private static void begin(Newcomer newcomer) {
-        CompletableFuture<Placement> placed = newcomer.question.get().toCompletableFuture();
-        newcomer.answer.whenComplete((answer, left) -> placed.cancel(false)); // no effect where it is the answer
-        placed.whenComplete((placement, failure) -> {
-            if (failure == null) {
-                newcomer.answer.complete(placement);
-            } else {
-                newcomer.answer.completeExceptionally(failure);
+    /** The probe comes from a timer, as the pool runs tasks of its own threads before those from outside, such as network input. */
+    private long actorDelayNanos() {
+        long now = nanoClock.getAsLong();
+        if (!probing) {
+            if (now - probeDueNanos - probeLateNanos > PROBE_VALID_NANOS) {
+                probeLateNanos = 0;
             }
-        });
+            probing = true;
+            probeDueNanos = now + RETRY_NANOS;
+            later.execute(() -> {
+                probeLateNanos = nanoClock.getAsLong() - probeDueNanos;
+                probing = false;
+            });
+        }
+        return Math.max(probeLateNanos, now - probeDueNanos);
     }
 }

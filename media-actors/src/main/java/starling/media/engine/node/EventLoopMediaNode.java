@@ -408,6 +408,11 @@ public final class EventLoopMediaNode implements MediaNode {
     }
 
     @Override
+    public long handshakeDelayNanos() {
+        return dtlsPool.delayNanos();
+    }
+
+    @Override
     public NodeMediaStats totals() {
         return LoopTotals.of(loops, tcp, relay == null ? List.of() : relay.stats(), load());
     }

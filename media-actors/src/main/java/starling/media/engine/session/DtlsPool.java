@@ -16,18 +16,41 @@ import starling.core.dtls.DtlsWarmUp;
 /**
  * Threads for DTLS handshakes. BouncyCastle's handshake blocks a thread through its round trips, so there are many
  * threads; but only a few may compute at a time, so that a burst of joins leaves the media loops their cores: a
- * handshake gives its permit back while it waits for the network. Who gets a thread is up to the {@link HandshakeQueue}.
+ * handshake gives its permit back while it waits for the network. Who gets a thread is up to the {@link HandshakeQueue}. The oldest
+ * handshake computes first.
  */
 public final class DtlsPool implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DtlsPool.class);
+    /** Of the handshake that a thread of the pool runs. */
+    private static final ThreadLocal<Seniority> SENIORITY = new ThreadLocal<>();
     private static final int THREADS = 128;
     private static final int WAITING = 4096;
     private static final long STACK_BYTES = 512 << 10;
     /** A client that answers at all has answered by then, whatever its network. */
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
+    /** A handshake's place in the order of computation. */
+    private static final class Seniority {
+        /** More datagrams than a handshake needs, repeated flights included. */
+        private static final int TURNS = 32;
+
+        private final long submittedNanos;
+        private int turns;
+
+        Seniority(long submittedNanos) {
+            this.submittedNanos = submittedNanos;
+        }
+
+        /** A handshake that is flooded with datagrams goes behind all others each time. */
+        long nextTurnNanos() {
+            return ++turns <= TURNS ? submittedNanos : System.nanoTime();
+        }
+    }
+
     private final ThreadPoolExecutor executor;
-    private final Semaphore computing;
+    private final ComputePermits computing;
+    /** From the submission to the first computation, of the handshake that began last. */
+    private volatile long startDelayNanos;
     /** Guarded by itself. */
     private final HandshakeQueue queue;
 
@@ -49,7 +72,7 @@ public final class DtlsPool implements AutoCloseable {
                     return thread;
                 });
         executor.allowCoreThreadTimeOut(true);
-        computing = new Semaphore(permits, true);
+        computing = new ComputePermits(permits, System::nanoTime);
         queue = new HandshakeQueue(threads, WAITING, patienceNanos);
     }
 
@@ -94,6 +117,14 @@ public final class DtlsPool implements AutoCloseable {
         }
     }
 
+    /**
+     * How long handshakes wait for the CPU at present. A wait for a thread counts only while the CPU is the cause: clients that are slow
+     * or silent hold threads, too.
+     */
+    public long delayNanos() {
+        return Math.min(startDelayNanos, computing.contendedForNanos());
+    }
+
     private void proceed() {
         Handshake idle;
         synchronized (queue) {
@@ -109,7 +140,9 @@ public final class DtlsPool implements AutoCloseable {
     }
 
     private void run(Handshake handshake) {
-        computing.acquireUninterruptibly();
+        SENIORITY.set(new Seniority(handshake.submittedNanos()));
+        endWait();
+        startDelayNanos = System.nanoTime() - handshake.submittedNanos();
         try {
             handshake.run();
         } finally {
@@ -129,14 +162,16 @@ public final class DtlsPool implements AutoCloseable {
 
     /** Called by a handshake when it goes on computing. */
     void endWait() {
-        computing.acquireUninterruptibly();
+        computing.request(SENIORITY.get().nextTurnNanos()).acquireUninterruptibly();
     }
 
     /** Called by a handshake between datagrams: one to which more and more are sent takes turns with the others. */
     void giveTurn() {
-        if (computing.hasQueuedThreads()) {
+        long sinceNanos = SENIORITY.get().nextTurnNanos();
+        if (computing.hasOlderThan(sinceNanos)) {
+            Semaphore granted = computing.request(sinceNanos);
             computing.release();
-            computing.acquireUninterruptibly();
+            granted.acquireUninterruptibly();
         }
     }
 

@@ -7,6 +7,9 @@ interface Handshake {
     /** Threads are shared out by it. */
     InetAddress client();
 
+    /** When it was ready to begin, by {@link System#nanoTime}. */
+    long submittedNanos();
+
     /** Runs it, on a thread of the pool. */
     void run();
 

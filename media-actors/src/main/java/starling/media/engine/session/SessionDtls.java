@@ -208,6 +208,7 @@ final class SessionDtls {
         private final Fingerprint peer;
         private final InetAddress client;
         private final boolean connects = awaited;
+        private final long submittedNanos = System.nanoTime();
         private volatile boolean gaveWay;
 
         Running(Fingerprint peer, InetAddress client) {
@@ -218,6 +219,11 @@ final class SessionDtls {
         @Override
         public InetAddress client() {
             return client;
+        }
+
+        @Override
+        public long submittedNanos() {
+            return submittedNanos;
         }
 
         @Override

@@ -2,27 +2,34 @@ package starling.media.actor.connection;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.net.InetAddress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import starling.core.limit.JoinPacer;
 import starling.core.member.CloseReason;
 import starling.core.signaling.Placement;
+import starling.media.port.JoinQueue;
 
 class TurnstileTest {
     private static final Placement SOMEWHERE = new Placement.Refused(CloseReason.CONNECTION_LIMIT);
 
     private final Queue<Runnable> threads = new ArrayDeque<>();
-    private final Turnstile turnstile = new Turnstile(threads::add);
+    private final Queue<Runnable> later = new ArrayDeque<>();
+    private long nowNanos;
+    private long handshakeDelayNanos;
+    private final JoinQueue queue = new JoinQueue(() -> nowNanos);
+    private final Turnstile turnstile = new Turnstile(queue, () -> handshakeDelayNanos, threads::add, later::add,
+            () -> nowNanos);
     private final List<String> begun = new ArrayList<>();
 
     private CompletableFuture<Placement> comes(String who, CompletableFuture<Placement> answer) {
-        return turnstile.enter(() -> {
+        return turnstile.enter(InetAddress.getLoopbackAddress(), () -> {
             begun.add(who);
             return answer;
         }).toCompletableFuture();
@@ -49,6 +56,53 @@ class TurnstileTest {
         assertTrue(threads.isEmpty(), "nothing turns while nobody comes");
         comes("d");
         assertEquals(List.of("a", "b", "c", "d"), begun);
+    }
+
+    private void runTimersAfter(long millis) {
+        nowNanos += millis * 1_000_000;
+        for (int due = later.size(); due > 0; due--) {
+            later.remove().run();
+        }
+    }
+
+    @Test
+    void shouldWaitWhileHandshakesWaitForTheCpu() {
+        handshakeDelayNanos = 500_000_000;
+        comes("a");
+        comes("b");
+        runTimersAfter(10);
+        assertEquals(List.of(), begun);
+
+        handshakeDelayNanos = 0;
+        runTimersAfter(10);
+
+        assertEquals(List.of("a"), begun);
+    }
+
+    @Test
+    void shouldWaitWhileTheActorsThreadsAreLate() {
+        comes("a");
+        comes("b");
+
+        runTimersAfter(200);
+        threads.remove().run();
+        assertEquals(List.of("a"), begun);
+        assertFalse(queue.isFullFor(InetAddress.getLoopbackAddress()));
+
+        runTimersAfter(10);
+        assertEquals(List.of("a", "b"), begun);
+    }
+
+    @Test
+    void shouldForgetALatenessOfLongAgo() {
+        comes("a");
+        threads.remove().run();
+        runTimersAfter(200);
+        runTimersAfter(2000);
+
+        comes("b");
+
+        assertEquals(List.of("a", "b"), begun);
     }
 
     @Test
@@ -78,9 +132,9 @@ class TurnstileTest {
 
     @Test
     void shouldGoOnAfterAQuestionThatThrows() {
-        assertThrows(IllegalStateException.class, () -> turnstile.enter(() -> {
+        assertTrue(turnstile.enter(InetAddress.getLoopbackAddress(), () -> {
             throw new IllegalStateException();
-        }));
+        }).toCompletableFuture().isCompletedExceptionally());
         comes("b");
 
         threads.remove().run();
@@ -91,10 +145,10 @@ class TurnstileTest {
     @Test
     void shouldRefuseWhenTooManyWait() {
         comes("a");
-        for (int i = 0; i < Turnstile.MAX_WAITING; i++) {
+        for (int i = 0; i < JoinPacer.MAX_WAITING; i++) {
             assertFalse(comes("b").isDone());
         }
 
-        assertEquals(new Placement.Refused(CloseReason.CHANNEL_UNAVAILABLE), comes("c").join());
+        assertEquals(new Placement.Refused(CloseReason.NODE_OVERLOADED), comes("c").join());
     }
 }

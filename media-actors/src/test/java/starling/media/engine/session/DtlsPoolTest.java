@@ -19,6 +19,11 @@ class DtlsPoolTest {
         }
 
         @Override
+        public long submittedNanos() {
+            return 0;
+        }
+
+        @Override
         public void run() {
             work.run();
         }

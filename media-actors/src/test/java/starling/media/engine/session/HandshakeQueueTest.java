@@ -19,6 +19,11 @@ class HandshakeQueueTest {
     /** Of a client that does not answer since time 0. */
     private record Silent(InetAddress client, int number) implements Handshake {
         @Override
+        public long submittedNanos() {
+            return 0;
+        }
+
+        @Override
         public void run() {}
 
         @Override

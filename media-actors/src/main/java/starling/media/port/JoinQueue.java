@@ -1,0 +1,140 @@
+package starling.media.port;
+
+import java.net.InetAddress;
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import starling.core.limit.JoinPacer;
+
+/**
+ * The clients that wait for their set-up to begin, in the order of arrival. {@link JoinPacer} sets the pace and the limit. At the limit a
+ * client is refused, unless another address has more waiting: then the newest client of that address is. Thread safe.
+ */
+public final class JoinQueue {
+    private static final Logger LOG = LoggerFactory.getLogger(JoinQueue.class);
+    private static final long LOG_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private final LongSupplier nanoClock;
+    private final JoinPacer pacer = new JoinPacer();
+    private final FairPlaces places = new FairPlaces(JoinPacer.MAX_WAITING);
+    private final Set<Entry> waiting = new LinkedHashSet<>();
+    private long refused;
+    private long nextLogNanos;
+
+    /** Compared by identity. */
+    private static final class Entry {
+        final CompletableFuture<Boolean> turn = new CompletableFuture<>();
+        final long sinceNanos;
+        Optional<FairPlaces.Place> place = Optional.empty();
+
+        Entry(long sinceNanos) {
+            this.sinceNanos = sinceNanos;
+        }
+    }
+
+    public JoinQueue(LongSupplier nanoClock) {
+        this.nanoClock = nanoClock;
+        this.nextLogNanos = nanoClock.getAsLong();
+    }
+
+    /** Completes with true when the set-up may begin, with false if the client is refused. Cancel it if the client leaves. */
+    public synchronized CompletableFuture<Boolean> add(InetAddress client) {
+        Entry entry = new Entry(nanoClock.getAsLong());
+        // The margin is for clients that passed isFullFor a moment ago: refusing them here costs several times as much.
+        places.allow(Math.min(JoinPacer.MAX_WAITING, limit() * 3 / 2));
+        entry.place = places.take(client, () -> refuse(entry));
+        if (entry.place.isEmpty()) {
+            refuse(entry);
+        } else {
+            waiting.add(entry);
+            entry.turn.whenComplete((begins, left) -> remove(entry));
+        }
+        return entry.turn;
+    }
+
+    /**
+     * Lets the first client begin, if the pace allows it.
+     *
+     * @param cpuDelayNanos how long a set-up waits for the CPU at present
+     * @return false if no client has begun
+     */
+    public boolean startNext(long cpuDelayNanos) {
+        Entry first;
+        synchronized (this) {
+            if (waiting.isEmpty()) {
+                return false;
+            }
+            first = waiting.iterator().next();
+            long now = nanoClock.getAsLong();
+            pacer.onWait(waitNanos(), now);
+            pacer.update(cpuDelayNanos, now);
+            if (!pacer.tryStart()) {
+                return false;
+            }
+            remove(first);
+        }
+        first.turn.complete(true);
+        return true;
+    }
+
+    /** A client's media has come up. */
+    public synchronized void onFinished() {
+        pacer.onFinished();
+    }
+
+    /** Whether a client of this address should be refused before its request is parsed. */
+    public synchronized boolean isFullFor(InetAddress client) {
+        return waiting.size() >= limit() && !places.displacesFor(client);
+    }
+
+    /** Counts a client that was refused, and logs that at most once a minute. */
+    public synchronized void countRefusal() {
+        refused++;
+        long now = nanoClock.getAsLong();
+        if (now - nextLogNanos >= 0) {
+            nextLogNanos = now + LOG_INTERVAL_NANOS;
+            LOG.warn(
+                    "JOINS-REFUSED | refused={} waiting={} more clients join than this node can set up; add CPU or nodes"
+                            + " if this lasts (see starling_joins_refused_total)",
+                    refused, waiting.size());
+        }
+    }
+
+    public synchronized int waiting() {
+        return waiting.size();
+    }
+
+    synchronized long refused() {
+        return refused;
+    }
+
+    synchronized boolean isBacklogged() {
+        return pacer.isBacklogged(nanoClock.getAsLong());
+    }
+
+    /** Reports the wait, too: on a swamped node {@link #startNext} may not be called for seconds. */
+    private int limit() {
+        long now = nanoClock.getAsLong();
+        pacer.onWait(waitNanos(), now);
+        return pacer.queueLimit(now);
+    }
+
+    private long waitNanos() {
+        return waiting.isEmpty() ? 0 : nanoClock.getAsLong() - waiting.iterator().next().sinceNanos;
+    }
+
+    private void refuse(Entry entry) {
+        countRefusal();
+        entry.turn.complete(false);
+    }
+
+    private synchronized void remove(Entry entry) {
+        waiting.remove(entry);
+        entry.place.ifPresent(FairPlaces.Place::release);
+    }
+}
