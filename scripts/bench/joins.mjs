@@ -1,6 +1,6 @@
 // Measures a node's best rate of joins, then offers it a multiple of that. The clients are those of `crowd`.
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -50,7 +50,6 @@ export async function main(args) {
 export async function measure(o, node, processes) {
   const crowd = new Crowd({ viewers: MAX_CLIENTS, stuck: 0, bytes: 100, decrypt: 50, minutes: 0, verbose: 0 }, node, processes, console.log);
   execFileSync('taskset', ['-p', '-c', '1', String(crowd.engine.pid)]);
-  try { writeFileSync(`/proc/${crowd.engine.pid}/autogroup`, '-20'); } catch { /* not as root: other work on core 1 may slow the clients down */ }
   const report = async (name) => {
     const f = await crowd.phase(name), rate = f.visited / f.seconds, share = (who) => `${(100 * f.cpu[who] / f.seconds).toFixed(0)} %`;
     const times = (h) => `p50 ${h.p50.toFixed(0)} ms, p99 ${h.p99.toFixed(0)} ms, longest ${h.max.toFixed(0)} ms`;
