@@ -47,7 +47,7 @@ export async function main(args) {
   }
 }
 
-export async function measure(o, node, processes) {
+async function measure(o, node, processes) {
   const crowd = new Crowd({ viewers: MAX_CLIENTS, stuck: 0, bytes: 100, decrypt: 50, minutes: 0, verbose: 0 }, node, processes, console.log);
   execFileSync('taskset', ['-p', '-c', '1', String(crowd.engine.pid)]);
   const report = async (name) => {
