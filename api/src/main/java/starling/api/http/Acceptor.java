@@ -27,8 +27,8 @@ import scala.runtime.BoxedUnit;
  * classic actor, because Akka IO names a connection only as the sender of a message.
  */
 final class Acceptor extends AbstractActor {
-    /** Has threads that signaling does not occupy. Behind the node's other work, accepting would slow down with it and hide the overload. */
-    private static final String DISPATCHER = "akka.actor.default-blocking-io-dispatcher";
+    /** A thread of its own. Behind the node's other work, accepting would slow down with it and hide the overload. */
+    private static final String DISPATCHER = "akka.io.pinned-dispatcher";
     /**
      * The next batch is accepted when the signaling threads have got to this one. A batch is enough work to show as their delay, which slows
      * set-ups down, and too little to swamp them.
