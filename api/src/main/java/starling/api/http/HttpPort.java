@@ -46,6 +46,7 @@ final class HttpPort {
     private final @Nullable Supplier<SSLContext> tls;
     private final Materializer materializer;
     private final Set<ConnectionGuard> connections = ConcurrentHashMap.newKeySet();
+    @SuppressWarnings("NullAway.Init") // set by bind before anybody gets the port
     private volatile Acceptor.Binding binding;
     private volatile boolean closing;
 
