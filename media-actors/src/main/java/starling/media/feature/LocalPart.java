@@ -16,7 +16,7 @@ public interface LocalPart extends ParticipantEvents, MigrationEvents {
     /** Sees every message from the coordinator. Replicated state has been applied already. */
     default void received(HubNews news) {}
 
-    /** Sees the loss of a node, and the local messages that the channel does not handle itself. */
+    /** Sees the loss of a node, and each {@link BranchCommand.ToFeatures}. */
     default void received(BranchCommand command) {}
 
     /** A batch of changes is about to be sent to the connections: first their tracks, then their notify events. */

@@ -2,7 +2,6 @@ package starling.media.actor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -32,9 +31,8 @@ class HandlersTest {
                 : Stream.of(actor);
         List<String> handled = lives.flatMap(life -> ACTORS.get(life).getMethods().stream())
                 .filter(method -> Set.of("createReceive", "handlers").contains(method.getName()))
-                .flatMap(method -> method.getMethodReferencesFromSelf().stream())
-                .flatMap(reference -> reference.getTarget().getRawParameterTypes().stream()).map(JavaClass::getName)
-                .toList();
+                .flatMap(method -> method.getReferencedClassObjects().stream())
+                .map(literal -> literal.getValue().getName()).toList();
 
         assertEquals(List.of(), ACTORS.stream().filter(type -> type.isAssignableTo(command) && !type.isInterface())
                 .filter(message -> handled.stream().noneMatch(message::isAssignableTo)).toList());

@@ -138,7 +138,8 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
                 .onMessage(BranchContext.AttachDue.class, run(message -> voice.summary()))
                 .onMessage(SessionGate.Answered.class, run(message -> session.gate().answered(message.terms())))
                 .onMessage(SessionGate.Retry.class, run(message -> session.gate().retry()))
-                .onAnyMessage(run(message -> features.each(part -> part.received(message))))
+                .onMessage(BranchCommand.ToFeatures.class,
+                        run(message -> features.each(part -> part.received(message))))
                 .onSignal(PostStop.class, this::onPostStop)
                 .build();
     }

@@ -40,11 +40,14 @@ public interface BranchCommand {
     /** A request to the part of a feature. */
     record Ask<P, R>(LocalRequest<P, R> request, CompletableFuture<R> reply) implements BranchCommand {}
 
+    /** A message that the channel only passes on to all its features. */
+    interface ToFeatures extends BranchCommand {}
+
     /** A member here takes this from now on, or has brought it along. */
-    record Chosen(ConnectionId receiver, Choice choice) implements BranchCommand {}
+    record Chosen(ConnectionId receiver, Choice choice) implements ToFeatures {}
 
     /** What are the members here to get? */
-    record Explain(CompletableFuture<ExpectedTracks> reply) implements BranchCommand {}
+    record Explain(CompletableFuture<ExpectedTracks> reply) implements ToFeatures {}
 
     /** The session is over. */
     record Stop() implements BranchCommand {}
