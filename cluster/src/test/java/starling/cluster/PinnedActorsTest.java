@@ -14,6 +14,7 @@ import akka.cluster.sharding.typed.javadsl.EntityTypeKey;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import starling.cluster.channel.ChannelActor;
+import starling.cluster.members.ConnectionEntity.Location;
 import starling.cluster.members.MembersActor;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
@@ -62,14 +64,23 @@ class PinnedActorsTest {
         return stage.toCompletableFuture().get(20, TimeUnit.SECONDS);
     }
 
+    private static ClusterSystem system(StarlingNode node) {
+        return ((NodeSupervisor) node.cluster()).current().orElseThrow();
+    }
+
     /** What a node has of the sharded actors of this kind. */
     private static Set<String> on(StarlingNode node, EntityTypeKey<?> kind,
             Function<ShardRegion.ShardState, Stream<String>> part) throws Exception {
-        ActorSystem<?> system = ((NodeSupervisor) node.cluster()).current().orElseThrow().system();
+        ActorSystem<?> system = system(node).system();
         ActorRef<ClusterShardingQuery> query = ClusterSharding.get(system).shardState();
         return get(AskPattern.<ClusterShardingQuery, ShardRegion.CurrentShardRegionState>ask(query,
                 replyTo -> new GetShardRegionState(kind, replyTo), Duration.ofSeconds(5), system.scheduler()))
                 .getShards().stream().flatMap(part).collect(Collectors.toSet());
+    }
+
+    private static Optional<Location> locate(StarlingNode caller, ConnectionId id) throws Exception {
+        return get(system(caller).memberCalls().directory().locate(id)
+                .exceptionally(unavailable -> Optional.empty()));
     }
 
     private static List<StarlingNode> keepersOf(String channel) throws Exception {
@@ -106,6 +117,9 @@ class PinnedActorsTest {
                         get(caller.channels().members()
                                 .reach(to -> new MembersActor.Push(one, "{\"type\":\"push\"}", to))));
                 client.await("push");
+                // The entity starts on demand. It can be asked once all nodes have reported that they know it.
+                assertEquals(Optional.of(new Location(system(owner).view().self().name(), 0)),
+                        Await.await("the entity's answer", () -> locate(caller, id), Optional::isPresent));
             }
 
             for (StarlingNode node : NODES) {

@@ -9,7 +9,6 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
 import javax.management.NotificationEmitter;
 import javax.management.openmbean.CompositeData;
-import starling.api.start.GarbageCollector;
 
 /** Counts the garbage collector's pauses by their length, which the JVM tells in whole milliseconds. Thread safe. */
 final class CollectorPauses {

@@ -7,7 +7,6 @@ import java.lang.management.MemoryUsage;
 import java.lang.management.OperatingSystemMXBean;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import starling.api.start.GarbageCollector;
 
 /** What the process and its JVM use. Names that begin with {@code process_} are those every Prometheus client has. */
 final class ProcessMetrics {

@@ -25,6 +25,7 @@ import starling.api.http.HttpServers;
 import starling.api.http.PortInUseException;
 import starling.api.log.LogFile;
 import starling.api.log.LogFiles;
+import starling.api.metrics.GarbageCollector;
 import starling.api.stats.ConnectionLog;
 import starling.api.stats.PastQuality;
 import starling.api.stats.QualityLog;

@@ -20,7 +20,6 @@ import starling.cluster.members.ConnectionEntity.Verdict;
 import starling.cluster.membership.ClusterView;
 import starling.cluster.membership.MemberNode;
 import starling.core.id.ConnectionId;
-import starling.media.members.MemberPort;
 
 /** Starts this node's region of {@link ConnectionEntity}, and sends requests to entities on any node. Thread safe. */
 public final class ConnectionDirectory {
@@ -29,20 +28,23 @@ public final class ConnectionDirectory {
 
     private final ActorSystem<?> system;
     private final ClusterView view;
-    private final MemberCalls calls;
-    private final MemberPort here;
+    private final Epochs epochs;
     private final Duration timeout;
     private final ActorRef<ShardingEnvelope<Object>> region;
     /** Node keys, at most 65,536, that real connections had. A shard is never freed, so an invented id must not allocate one. */
     private final Set<Integer> usedKeys = ConcurrentHashMap.newKeySet();
 
+    /** Asks one node for the epoch of a connection; empty if the node does not have it. */
+    interface Epochs {
+        CompletionStage<Optional<Integer>> ask(MemberNode node, ConnectionId connection);
+    }
+
     /** @param timeout for an entity's answer */
-    ConnectionDirectory(ActorSystem<?> system, ClusterView view, MemberCalls calls, MemberPort here,
+    ConnectionDirectory(ActorSystem<?> system, ClusterView view, Epochs epochs,
             ActorRef<MembersActor.Command> members, Duration timeout) {
         this.system = system;
         this.view = view;
-        this.calls = calls;
-        this.here = here;
+        this.epochs = epochs;
         this.timeout = timeout;
         this.region = ClusterSharding.get(system).init(Entity
                 .of(ConnectionEntity.KEY,
@@ -112,10 +114,6 @@ public final class ConnectionDirectory {
     }
 
     private CompletionStage<Optional<Location>> askNode(MemberNode node, ConnectionId connection) {
-        CompletionStage<Optional<Integer>> epoch = node.ref().equals(view.self())
-                ? CompletableFuture.completedStage(here.moves().epoch(connection))
-                : calls.ask(node, MembersActor.Epoch.class, to -> new MembersActor.AskEpoch(connection, to))
-                        .thenApply(MembersActor.Epoch::epoch);
-        return epoch.thenApply(answer -> answer.map(number -> new Location(node.name().value(), number)));
+        return epochs.ask(node, connection).thenApply(answer -> answer.map(number -> new Location(node.name().value(), number)));
     }
 }

@@ -30,7 +30,7 @@ public final class MemberCalls {
         this.system = system;
         this.view = view;
         this.limit = system.settings().config().getDuration("starling.member-call-limit");
-        this.directory = new ConnectionDirectory(system, view, this, here,
+        this.directory = new ConnectionDirectory(system, view, (node, connection) -> epoch(here, node, connection),
                 system.systemActorOf(MembersActor.create(here), MembersActor.NAME, Props.empty()), limit.dividedBy(2));
     }
 
@@ -94,6 +94,13 @@ public final class MemberCalls {
         } catch (IllegalStateException ended) { // a move may outlast this life of the clustered half
             return CompletableFuture.failedFuture(ended);
         }
+    }
+
+    private CompletionStage<Optional<Integer>> epoch(MemberPort here, MemberNode node, ConnectionId connection) {
+        return node.ref().equals(view.self())
+                ? CompletableFuture.completedStage(here.moves().epoch(connection))
+                : ask(node, MembersActor.Epoch.class, to -> new MembersActor.AskEpoch(connection, to))
+                        .thenApply(MembersActor.Epoch::epoch);
     }
 
     /** The node where a connection began; empty: that is this one, or none of the cluster. */

@@ -1,11 +1,13 @@
 package starling.media.features.state;
 
 import java.util.Optional;
+import starling.core.json.Json;
 import starling.core.json.JsonText;
 import starling.core.rights.ModerationChange;
 import starling.media.feature.Coordinator;
 import starling.media.feature.CoordinatorRequest;
 import starling.media.feature.Replica;
+import starling.media.feature.StateKey;
 import starling.media.features.moderation.LocalModeration;
 
 /**
@@ -18,6 +20,9 @@ import starling.media.features.moderation.LocalModeration;
 public record ChangeState(Optional<String> state, Optional<Long> ifVersion,
         Optional<ModerationChange.Caller> by) implements CoordinatorRequest<ChangeState.Outcome> {
 
+    static final StateKey<JsonText> STATE = new StateKey<>("channel-state", JsonText.of(Json.object()),
+            JsonText::toString, JsonText::parse);
+
     public enum Problem {
         NO_MODERATOR, VERSION_MISMATCH
     }
@@ -27,7 +32,7 @@ public record ChangeState(Optional<String> state, Optional<Long> ifVersion,
 
     @Override
     public Outcome answer(Coordinator coordinator) {
-        Replica<JsonText> replica = coordinator.state(ChannelState.STATE);
+        Replica<JsonText> replica = coordinator.state(STATE);
         Optional<Problem> problem = Optional.empty();
         if (by.isPresent()
                 && !coordinator.state(LocalModeration.STATE).value().moderates(by.get().client(), by.get().rights())) {

@@ -18,7 +18,6 @@ import starling.media.feature.LocalChannel;
 import starling.media.feature.LocalPart;
 import starling.media.feature.Participant;
 import starling.media.feature.Replica;
-import starling.media.feature.StateKey;
 import starling.media.move.ChannelTies;
 
 /** Sends the state that the application defines for a channel to the clients on this node ({@code docs/channel-state.md}). */
@@ -26,9 +25,7 @@ public final class ChannelState implements LocalPart {
 
     /** The limit of the state as UTF-8 without white space. Every client gets all of it with each change. */
     public static final int MAX_BYTES = 4096;
-    static final StateKey<JsonText> STATE = new StateKey<>("channel-state", JsonText.of(Json.object()),
-            JsonText::toString, JsonText::parse);
-    public static final ChannelFeature FEATURE = ChannelFeature.of(ChannelState::new, STATE)
+    public static final ChannelFeature FEATURE = ChannelFeature.of(ChannelState::new, ChangeState.STATE)
             .withRequest("channel-state.change", ChangeState.class, ChangeState.Outcome.class);
 
     /** Changes that follow an event within this time are merged into one event. */
@@ -45,7 +42,7 @@ public final class ChannelState implements LocalPart {
 
     private ChannelState(LocalChannel channel) {
         this.channel = channel;
-        this.state = channel.state(STATE).onChange((before, now) -> notifyClients());
+        this.state = channel.state(ChangeState.STATE).onChange((before, now) -> notifyClients());
     }
 
     private void notifyClients() {
@@ -72,7 +69,7 @@ public final class ChannelState implements LocalPart {
 
     @Override
     public void imported(Participant.Local participant, ChannelTies ties) {
-        Optional<FeatureState> known = ties.state(STATE.name());
+        Optional<FeatureState> known = ties.state(ChangeState.STATE.name());
         joining.put(participant, known.map(FeatureState::revision).orElse(0L));
         known.ifPresent(state::merge);
     }
