@@ -105,6 +105,8 @@ class ApiAcrossNodesTest {
         assertEquals(channel + ",\"version\":1,\"state\":{\"zoom\":1.50}}", call(PLAIN, 1, get, channel + "}").body());
         assertEquals(2, setState(1, largest.replace("%s", "")).path("version").intValue());
         // The API must refuse what it cannot pass on, rather than answer and change nothing.
+        assertEquals("ChannelStateTooLarge",
+                setState(1, "{\"a\":1." + "1".repeat(97) + "e-6}").path("error_type").asText());
         for (int depth : List.of(20, 31, 32, 63, 64, 200, 1500)) {
             String deep = "{\"a\":" + "[".repeat(depth) + "]".repeat(depth) + "}";
             JsonNode answer = setState(1, deep);

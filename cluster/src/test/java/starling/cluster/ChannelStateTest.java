@@ -140,7 +140,7 @@ class ChannelStateTest {
     }
 
     @Test
-    void shouldRecoverItByTheNextCheckIfAReportWasLost() {
+    void shouldContinueFromItsVersionIfAReportToANewCoordinatorWasLost() {
         enter(0);
         enter(1);
         show(1);
@@ -148,9 +148,10 @@ class ChannelStateTest {
         nodes.replaceHub();
         nodes.pass(MOMENT);
         nodes.losing = news -> false;
-        nodes.pass(Duration.ofSeconds(61));
+        nodes.pass(Duration.ofSeconds(2));
 
-        assertEquals(List.of(1), slides(enter(2)));
+        assertEquals(2, show(2).version());
+        assertEquals(List.of(2), slides(enter(2)));
     }
 
     private MovingClient enter(int node) {

@@ -44,6 +44,10 @@ record ChannelStateCalls(ChannelOperations channels) {
                             + ChannelState.MAX_BYTES
                             + " as JSON without white space; keep large data in the application and put its id here)");
         }
+        if (JsonText.parse(state.toString()).isEmpty()) {
+            throw new OperationException(OperationError.CHANNEL_STATE_TOO_LARGE,
+                    STATE + ": a number is too long when it is written out (expected: <= 100 digits; send it as a string)");
+        }
         return ask(body, new ChangeState(Optional.of(state.toString()),
                 Optional.ofNullable(body.get(IF_VERSION)).map(JsonNode::longValue), by));
     }

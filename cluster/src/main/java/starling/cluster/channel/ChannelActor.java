@@ -210,7 +210,7 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
         NodeRef node = message.node();
         BranchNews news = message.news();
         long now = now();
-        if (news instanceof BranchNews.Summary summary && !features.hasAdmissionState(node, summary)) {
+        if (news instanceof BranchNews.Summary summary && !features.hasStatesOf(node, summary)) {
             mail.tell(node, new HubNews.AttachAgain(summary.life())); // what is decided next would count as older than what was
         } else if (news instanceof BranchNews.Summary summary) {
             Optional<NodeRef> predecessor = book.predecessor(node);

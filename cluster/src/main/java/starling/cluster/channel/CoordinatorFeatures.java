@@ -106,12 +106,18 @@ final class CoordinatorFeatures implements Coordinator {
         return admission == null ? 0 : admission.revision();
     }
 
-    /** Whether the admission state that preceded this summary has arrived, or a newer one is known. */
-    boolean hasAdmissionState(NodeRef node, BranchNews.Summary summary) {
-        return admissionRevision() >= summary.moderated() || Optional.ofNullable(early.get(node.name()))
-                .filter(reported -> reported.life() == summary.life())
-                .map(reported -> reported.states().get(StateMessages.ADMISSION))
-                .filter(state -> state.revision() >= summary.moderated()).isPresent();
+    /** Whether each state that preceded this summary has arrived, or a newer one is known. */
+    boolean hasStatesOf(NodeRef node, BranchNews.Summary summary) {
+        return hasState(node, summary.life(), StateMessages.ADMISSION, summary.moderated())
+                && summary.states().entrySet().stream()
+                        .allMatch(state -> hasState(node, summary.life(), state.getKey(), state.getValue()));
+    }
+
+    private boolean hasState(NodeRef node, long life, String name, long revision) {
+        Replica<?> replica = replicas.get(name);
+        return replica == null || replica.revision() >= revision || Optional.ofNullable(early.get(node.name()))
+                .filter(reported -> reported.life() == life).map(reported -> reported.states().get(name))
+                .filter(state -> state.revision() >= revision).isPresent();
     }
 
     void attached(ChannelBook.Held branch) {

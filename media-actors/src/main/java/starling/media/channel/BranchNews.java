@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.List;
+import java.util.Map;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
@@ -61,10 +62,12 @@ public sealed interface BranchNews {
      * @param counts announced members
      * @param members this part's listed members, oldest first
      * @param moderated the revision of the {@link Moderation} that has gone before it
+     * @param states the revisions of all feature states that were sent before it, by name; the first release sends only {@code moderated}
      */
     record Summary(ChannelId channel, long life, long revision, SessionId session, int connections,
             ChannelCounts counts, @JsonUnwrapped NewsPage part, List<MemberFacts> members,
-            Audience audience, @JsonInclude(JsonInclude.Include.NON_DEFAULT) long moderated) implements BranchNews {
+            Audience audience, @JsonInclude(JsonInclude.Include.NON_DEFAULT) long moderated,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> states) implements BranchNews {
         public Summary {
             requireNonNull(channel, "channel");
             requireNonNull(session, "session");
@@ -72,18 +75,19 @@ public sealed interface BranchNews {
             requireNonNull(part, "part");
             members = List.copyOf(members);
             audience = audience == null ? Audience.NONE : audience;
+            states = states == null ? Map.of() : Map.copyOf(states);
         }
 
         /** Where nothing was ever decided. */
         public Summary(ChannelId channel, long life, long revision, SessionId session, int connections,
                 ChannelCounts counts, NewsPage part, List<MemberFacts> members, Audience audience) {
-            this(channel, life, revision, session, connections, counts, part, members, audience, 0);
+            this(channel, life, revision, session, connections, counts, part, members, audience, 0, Map.of());
         }
 
-        /** The same behind a moderation of this revision. */
-        public Summary behind(long moderation) {
+        /** The same behind a moderation and feature states of these revisions. */
+        public Summary behind(long moderation, Map<String, Long> revisions) {
             return new Summary(channel, life, revision, session, connections, counts, part, members, audience,
-                    moderation);
+                    moderation, revisions);
         }
 
         /** Of a branch without an audience. */

@@ -53,7 +53,7 @@ final class BranchVoice {
         nextAttachNanos = branch.now() + BranchContext.ATTACH_DISTANCE.toNanos();
         features.publish();
         book.summary(session.session(), members.size(), members.countsHere(), branch.now())
-                .forEach(page -> node.cluster().tell(page.behind(features.admissionRevision())));
+                .forEach(page -> node.cluster().tell(page.behind(features.admissionRevision(), features.revisions())));
         session.gate().report();
         features.each(LocalPart::attached);
     }

@@ -1,11 +1,14 @@
 package starling.media.actor.branch;
 
+import static java.util.Objects.requireNonNull;
+
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import starling.core.id.ChannelId;
 import starling.core.id.SessionId;
@@ -27,7 +30,6 @@ import starling.media.feature.StateKey;
 import starling.media.move.ChannelTies;
 import starling.media.port.ConnectionFacts;
 import starling.media.port.NodeContext;
-import static java.util.Objects.requireNonNull;
 
 /** Runs the features of one local channel: holds their parts and replicas, and gives them access to the channel. Part of {@link BranchActor}. */
 final class LocalFeatures implements LocalChannel {
@@ -97,6 +99,12 @@ final class LocalFeatures implements LocalChannel {
     /** Sends all replicas to the coordinator, which may be a new one. */
     void publish() {
         replicas.values().forEach(Replica::publish);
+    }
+
+    /** The revisions of the replicas that {@link #publish} sends, by name. */
+    Map<String, Long> revisions() {
+        return replicas.entrySet().stream().filter(replica -> replica.getValue().revision() > 0)
+                .collect(Collectors.toMap(Map.Entry::getKey, replica -> replica.getValue().revision()));
     }
 
     /** The revision of the state that decides who may enter. */
