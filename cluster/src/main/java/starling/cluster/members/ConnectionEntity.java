@@ -10,8 +10,10 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import akka.cluster.sharding.typed.javadsl.ClusterSharding;
 import akka.cluster.sharding.typed.javadsl.EntityTypeKey;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import starling.cluster.node.TaggedMessage;
@@ -85,6 +87,8 @@ public final class ConnectionEntity extends AbstractBehavior<Object> {
     /** Empty until recovered. */
     private Optional<Location> location = Optional.empty();
     private OptionalLong granted = OptionalLong.empty();
+    /** Attempts that wait for the recovery. One that ends meanwhile must get no grant, which would block its retry. */
+    private final Set<Long> undecided = new HashSet<>();
 
     private ConnectionEntity(ActorContext<Object> context, TimerScheduler<Object> timers, Search search,
             Consumer<MembersActor.Command> members, ActorRef<ClusterSharding.ShardCommand> shard) {
@@ -130,9 +134,15 @@ public final class ConnectionEntity extends AbstractBehavior<Object> {
         if (location.isPresent()) {
             decide(begin);
         } else {
-            getContext().pipeToSelf(search.find(Optional.empty()), (found, silence) -> silence == null
-                    ? new Searched(found, () -> decide(begin))
-                    : new Searched(Optional.empty(), () -> begin.replyTo().tell(new Decision(Verdict.UNKNOWN))));
+            undecided.add(begin.move());
+            getContext().pipeToSelf(search.find(Optional.empty()),
+                    (found, silence) -> new Searched(silence == null ? found : Optional.empty(), () -> {
+                        if (undecided.remove(begin.move()) && silence == null) {
+                            decide(begin);
+                        } else {
+                            begin.replyTo().tell(new Decision(Verdict.UNKNOWN));
+                        }
+                    }));
         }
         return this;
     }
@@ -153,6 +163,7 @@ public final class ConnectionEntity extends AbstractBehavior<Object> {
     }
 
     private Behavior<Object> onEndMove(EndMove end) {
+        undecided.remove(end.move());
         // An entity that has not recovered cannot tell whether the connection has migrated again since.
         end.arrived().filter(any -> location.isPresent()).ifPresent(this::advance);
         return granted.equals(OptionalLong.of(end.move())) ? release() : this;

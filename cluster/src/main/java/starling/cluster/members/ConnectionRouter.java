@@ -137,7 +137,7 @@ final class ConnectionRouter {
         }), Function.identity());
     }
 
-    /** Looks twice: a connection that migrates meanwhile can be missed by one node before it arrives and by the other after it has left. */
+    /** Asks the entity, which finds nothing while any node is silent, then all nodes twice: a connection that migrates meanwhile can be missed by one node before it arrives and by the other after it has left. */
     private CompletionStage<Optional<MemberNode>> search(ConnectionId connection) {
         if (hosts().isEmpty()) {
             return CompletableFuture.completedStage(Optional.empty());
@@ -145,10 +145,17 @@ final class ConnectionRouter {
         return calls.directory().locate(connection)
                 .thenApply(location -> location.flatMap(found -> hosts().stream()
                         .filter(node -> node.reachable() && node.name().value().equals(found.node())).findFirst()))
-                .exceptionallyCompose(unavailable -> askAllNodes(connection))
-                .thenCompose(found -> found.isPresent() || isHere(connection)
+                .exceptionally(unavailable -> Optional.empty())
+                .thenCompose(found -> orAskAllNodes(found, connection))
+                .thenCompose(found -> hosts().size() < 2
                         ? CompletableFuture.completedStage(found)
-                        : askAllNodes(connection));
+                        : orAskAllNodes(found, connection));
+    }
+
+    private CompletionStage<Optional<MemberNode>> orAskAllNodes(Optional<MemberNode> found, ConnectionId connection) {
+        return found.isPresent() || isHere(connection)
+                ? CompletableFuture.completedStage(found)
+                : askAllNodes(connection);
     }
 
     private CompletionStage<Optional<MemberNode>> askAllNodes(ConnectionId connection) {

@@ -97,6 +97,16 @@ class ConnectionEntityTest {
     }
 
     @Test
+    void shouldNotGrantAMoveThatEndedDuringTheRecovery() {
+        found = new CompletableFuture<>();
+        entity.tell(new ConnectionEntity.BeginMove(1, A0, kit.system().ignoreRef()));
+        entity.tell(new ConnectionEntity.EndMove(1, Optional.empty()));
+        found.complete(Optional.of(A0));
+
+        assertEquals(GRANTED, begin(2, A0));
+    }
+
+    @Test
     void shouldEndAGrantThatIsNotRenewed() {
         begin(1, A0);
         for (int i = 0; i < 4; i++) {
