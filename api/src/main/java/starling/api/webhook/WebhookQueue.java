@@ -33,7 +33,7 @@ import starling.media.port.Threads;
  */
 final class WebhookQueue implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WebhookQueue.class);
-    /** Bodies beyond a backlog of this size are read back from the outbox. */
+    /** Bodies beyond a backlog of this size are read back from the outbox, except in short lanes: one that is stuck must not slow the others. */
     private static final long CACHED_BYTES = 1 << 20;
     private static final long CLOSE_SECONDS = 10;
 
@@ -135,7 +135,7 @@ final class WebhookQueue implements AutoCloseable {
             return false;
         }
         lanes.add(id, lane, bytes.length);
-        if (lanes.bytes() <= CACHED_BYTES) {
+        if (lanes.bytes() <= CACHED_BYTES || lanes.bytes(lane) <= CACHED_BYTES / WebhookLanes.STORED_LANES) {
             bodies.put(id, body);
         }
         return true;
@@ -173,8 +173,9 @@ final class WebhookQueue implements AutoCloseable {
 
     private void step() {
         awake.set(false);
+        long began = System.nanoTime();
         try {
-            if (outbox != null && outbox.idleNanos(System.nanoTime()) == 0) {
+            if (outbox != null && outbox.idleNanos(began) == 0) {
                 outbox.write();
             }
             for (int worker = 0; worker < lanes.workers(); worker++) {
@@ -186,7 +187,7 @@ final class WebhookQueue implements AutoCloseable {
             LOG.error("OUTBOX | a step failed", e);
             return;
         }
-        setTimer(System.nanoTime());
+        setTimer(began); // a pause that has ended during this step still needs its timer
     }
 
     private synchronized void setTimer(long nowNanos) {
