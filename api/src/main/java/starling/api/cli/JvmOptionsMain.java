@@ -21,9 +21,13 @@ public final class JvmOptionsMain {
     private static final int GENERATIONAL_ZGC_BY_DEFAULT_JAVA = 23;
     private static final String SHENANDOAH = "-XX:+UseShenandoahGC";
     private static final String ZGC = "-XX:+UseZGC";
+    private static final String PARALLEL = "-XX:+UseParallelGC";
     private static final int MIB_BITS = 20;
 
     private static final Pattern COLLECTOR = Pattern.compile("-XX:\\+Use\\w+GC");
+    /** Flags that may select the Parallel collector unseen, or that the JVM refuses beside a small initial heap. */
+    private static final Pattern NEEDS_PARALLEL = Pattern
+            .compile("(@|-XX:(VMOptionsFile=|Flags=|MinHeapSize=|\\+AggressiveHeap)).*");
     private static final Pattern MOST = Pattern.compile("(?:-Xmx|-XX:MaxHeapSize=)(\\d{1,15})([kKmMgGtT]?)");
     private static final Pattern INITIAL = Pattern.compile("(?:-Xms|-XX:InitialHeapSize=)(\\d{1,15})([kKmMgGtT]?)");
 
@@ -88,6 +92,9 @@ public final class JvmOptionsMain {
      */
     static List<String> collector(List<String> own, Predicate<String> known, int java) {
         boolean free = own.stream().noneMatch(flag -> COLLECTOR.matcher(flag).matches());
+        if (free && own.stream().anyMatch(NEEDS_PARALLEL.asMatchPredicate())) {
+            return List.of(PARALLEL);
+        }
         List<String> options = new ArrayList<>();
         if (own.contains(SHENANDOAH)
                 || (free && known.test("ShenandoahGCMode") && !own.contains("-XX:-UseShenandoahGC"))) {
@@ -109,7 +116,7 @@ public final class JvmOptionsMain {
                 options.add("-XX:+ZGenerational");
             }
         } else if (free) {
-            options.add("-XX:+UseParallelGC");
+            options.add(PARALLEL);
         }
         return options;
     }

@@ -26,6 +26,7 @@ class JvmOptionsMainTest {
             "25, none, '', -XX:+UseParallelGC", "25, .*, -XX:+UseG1GC, ''", "25, .*, -XX:+UseParallelGC, ''",
             "25, .*, -XX:-UseShenandoahGC, -XX:+UseZGC", "25, .*, -XX:-UseShenandoahGC -XX:-UseZGC, -XX:+UseParallelGC",
             "25, .*, " + SHENANDOAH + ", " + GENERATIONAL + CALM,
+            "25, .*, @flags, -XX:+UseParallelGC", "25, .*, -XX:MinHeapSize=256m, -XX:+UseParallelGC",
             "25, .*, -XX:ShenandoahGCMode=satb, " + SHENANDOAH + CALM,
             "25, .*, -XX:ShenandoahGCHeuristics=compact, " + SHENANDOAH + CALM,
             "25, .*, -XX:ShenandoahControlIntervalMax=5, " + GENERATIONAL})
