@@ -38,7 +38,7 @@ export async function main(args) {
   try { o = parse(args); } catch (e) { console.error(`joins: ${e.message} (--help tells the options)`); return 2; }
   for (const s of ['SIGINT', 'SIGTERM']) process.on(s, () => process.exit(130));
   const out = mkdtempSync(join(tmpdir(), 'starling-joins-')), processes = new Processes(out, false);
-  const node = await processes.starling(resolve(o.node), ADDRESS, 'joins');
+  const node = await processes.starling(resolve(o.node), ADDRESS, 'joins', '0,1', true);
   try {
     return await measure(o, node, processes);
   } finally {
@@ -62,7 +62,8 @@ async function measure(o, node, processes) {
 
   await crowd.tell('send 1 0', 'sending');
   await crowd.phase('-');
-  await closedLoop('warm-up', o.warm);
+  await closedLoop('warm-up', o.warm); // on both cores: on one, the compiler would still be at work during the measurement
+  execFileSync('taskset', ['-a', '-p', '-c', '0', String(node.pid)]);
   const before = await closedLoop('best rate', BEST_JOINS), offered = Math.round(before * o.times);
   const ended = crowd.join(offered * o.seconds, 'brief', MAX_CLIENTS, offered);
   await sleep(o.seconds * 1000);

@@ -50,18 +50,19 @@ export class Processes {
   }
 
   /** A node of the build in `root`, on core 0, with an empty directory of its own; warm enough to take clients. */
-  async starling(root, address, name) {
-    const { p, url } = this.node(root, address, name);
+  async starling(root, address, name, cores, protection) {
+    const { p, url } = this.node(root, address, name, cores, protection);
     await this.up(p, address, SIGNALING, `${name} (${root})`);
     await sleep(3000);
     return { p, pid: worker(p.pid, 'java'), url };
   }
 
   /** The same without waiting for anything. */
-  node(root, address, name, cores = '0') {
+  node(root, address, name, cores = '0', protection = false) {
     const dir = join(this.out, name), conf = join(dir, 'sora.conf');
     rmSync(dir, { recursive: true, force: true }); mkdirSync(dir);
-    writeFileSync(conf, `node_name = ${name}@${address}\nlisten_address = ${address}\nmedia_loops = 1\nlog_dir = ${dir}/log\ndata_dir = ${dir}/data\n`);
+    // Comparisons saturate the core on purpose, and must not lose video or clients to that. Older builds ignore the key.
+    writeFileSync(conf, `overload_protection = ${protection}\nnode_name = ${name}@${address}\nlisten_address = ${address}\nmedia_loops = 1\nlog_dir = ${dir}/log\ndata_dir = ${dir}/data\n`);
     const p = this.launch(['taskset', '-c', cores, join(root, 'scripts/starling'), 'foreground', '--config', conf], `${name}.log`);
     return { p, url: `ws://${address}:${SIGNALING}/signaling` };
   }
