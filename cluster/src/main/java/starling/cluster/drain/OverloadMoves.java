@@ -84,7 +84,7 @@ final class OverloadMoves implements MoveRound.Results {
             Map<ConnectionId, Long> measured = rates.join();
             rates = null;
             notBeforeNanos = nowNanos + SETTLE.toNanos();
-            List<Party> parties = choose(measured, own.percent(), target.get().cpu().percent(), nowNanos);
+            List<Party> parties = choose(measured, own.percent(), roomPercent(others.get(), target.get()), nowNanos);
             round = new MoveRound(occupants.moves(), others.get(), Optional.of(target.get().node()), parties, this,
                     nowNanos);
         } else if (rates == null && nowNanos - notBeforeNanos >= 0) {
@@ -101,10 +101,16 @@ final class OverloadMoves implements MoveRound.Results {
                 .min(Comparator.comparingInt(node -> node.cpu().percent()));
     }
 
+    /** All busy nodes choose the same target at about the same time, so each takes only its share of the room there. */
+    private static int roomPercent(Destinations others, NodeLoad target) {
+        long busy = 1 + others.others().stream().filter(node -> node.cpu().level() != LoadLevel.NORMAL).count();
+        return (int) ((AIM_PERCENT - target.cpu().percent()) / busy);
+    }
+
     /** The heaviest channels that fit: the fewest calls are disturbed. */
-    private List<Party> choose(Map<ConnectionId, Long> measured, int ownPercent, int targetPercent, long nowNanos) {
+    private List<Party> choose(Map<ConnectionId, Long> measured, int ownPercent, int roomPercent, long nowNanos) {
         triedNanos.values().removeIf(tried -> nowNanos - tried >= RETRY.toNanos());
-        int percent = Math.min(ownPercent - AIM_PERCENT, AIM_PERCENT - targetPercent);
+        int percent = Math.min(ownPercent - AIM_PERCENT, roomPercent);
         long rateLeft = measured.values().stream().mapToLong(Long::longValue).sum() * percent / Math.max(1, ownPercent);
         int connectionsLeft = CONNECTIONS_PER_ROUND;
         Map<Party, Long> weights = new HashMap<>();

@@ -61,6 +61,15 @@ class OverloadMovesTest implements Occupants {
     }
 
     @Test
+    void shouldLeaveOtherBusyNodesTheirShareOfTheTarget() {
+        moves.node("b", new CpuLoad(LoadLevel.BUSY, 80)).node("c", new CpuLoad(LoadLevel.NORMAL, 30));
+
+        run(Duration.ofMinutes(1));
+
+        assertEquals(Set.of("small>c", "tiny>c"), Set.copyOf(movedChannels));
+    }
+
+    @Test
     void shouldMoveNothingToANodeThatWouldGetBusyOrReportsNoLoad() {
         moves.node("b", new CpuLoad(LoadLevel.NORMAL, 52)).node("old", 0, 1_000).node("d",
                 new CpuLoad(LoadLevel.OVERLOADED, 0));

@@ -15,7 +15,9 @@ import starling.media.engine.MediaLoad;
 final class LoadWatch {
     private static final Logger LOG = LoggerFactory.getLogger(LoadWatch.class);
     /** Until the JVM has compiled the packet path, a packet costs ten times as much. Clients refused meanwhile would have fitted. */
-    static final int WARM_UP_SECONDS = 60;
+    private static final int WARM_UP_SECONDS = 60;
+    /** Ten seconds of reduced video end the warm-up, too: further clients would soon cost the others their audio. */
+    private static final int SHEDDING_WEIGHT = 6;
 
     private final Supplier<List<MediaLoad.Loop>> loops;
     private final boolean protects;
@@ -34,11 +36,14 @@ final class LoadWatch {
         List<MediaLoad.Loop> all = loops.get();
         int measured = all.stream().mapToInt(loop -> loop.second().busyPercent()).sum() / all.size();
         int counted = all.stream().mapToInt(LoadWatch::countedPercent).sum() / all.size();
-        boolean shedding = 2 * all.stream().filter(loop -> loop.shed().any()).count() >= all.size();
+        boolean shedding = 2 * all.stream().filter(loop -> loop.shed().any()).count() > all.size();
         if (warmUpSecondsLeft > 0 && counted > 0) {
-            warmUpSecondsLeft--;
+            warmUpSecondsLeft -= shedding ? SHEDDING_WEIGHT : 1;
         }
-        LoadLevel level = protects && warmUpSecondsLeft == 0 ? levels.onSecond(counted, shedding) : LoadLevel.NORMAL;
+        LoadLevel level = protects ? levels.onSecond(counted, shedding) : LoadLevel.NORMAL;
+        if (level == LoadLevel.OVERLOADED && warmUpSecondsLeft > 0) {
+            level = LoadLevel.BUSY;
+        }
         if (level != load.level()) {
             log(level, measured);
         }

@@ -96,8 +96,8 @@ class OverloadTest {
 
         play(6, 400);
         watch.look();
-        assertEquals(LoadLevel.NORMAL, watch.load().level(), "a node that has just started refuses nobody");
-        IntStream.range(0, LoadWatch.WARM_UP_SECONDS).forEach(second -> watch.look());
+        assertEquals(LoadLevel.BUSY, watch.load().level(), "a node that has just started refuses nobody");
+        IntStream.range(0, 9).forEach(second -> watch.look());
         assertEquals(LoadLevel.OVERLOADED, watch.load().level());
         assertTrue(watch.isBusy(0));
         assertTrue(node.loop().load().second().lateNanos() < 50 * MILLI,
