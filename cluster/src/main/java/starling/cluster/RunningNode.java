@@ -144,6 +144,9 @@ final class RunningNode implements StarlingNode {
         LocalRegistry registry = new LocalRegistry();
         ConnectionLimit limit = new ConnectionLimit(settings.maxConnections(), settings.sessions().expiredAt(),
                 InstantSource.system());
+        if (!settings.media().overloadProtection()) {
+            limit.joins().disablePacing();
+        }
         LocalNode local = new LocalNode(name,
                 new NodeUrls(settings.cluster().signalingUrl(), settings.cluster().apiUrl()),
                 settings.signaling().version(), limit, RelayExchange.facts(media), settings.cluster().temporaryNode(),

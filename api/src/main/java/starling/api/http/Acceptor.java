@@ -1,113 +1,149 @@
 package starling.api.http;
 
-import akka.NotUsed;
-import akka.actor.AbstractActor;
-import akka.actor.ActorRef;
-import akka.actor.ExtendedActorSystem;
-import akka.actor.Props;
-import akka.actor.Terminated;
-import akka.actor.typed.ActorSystem;
-import akka.http.javadsl.settings.ServerSettings;
-import akka.io.Tcp;
-import akka.io.TcpMessage;
-import akka.stream.impl.io.IncomingConnectionStage;
-import akka.stream.javadsl.Flow;
 import akka.util.ByteString;
-import java.net.BindException;
+import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BiConsumer;
-import scala.runtime.BoxedUnit;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import starling.cluster.link.ContactThreads;
 
 /**
- * Accepts the TCP connections of one port in batches. The binding of Akka Streams accepts one for each round trip through three threads,
- * about 200 a second on a busy core; more would wait unseen in the kernel's backlog, where the node can neither serve nor refuse them. A
- * classic actor, because Akka IO names a connection only as the sender of a message.
+ * Accepts the TCP connections of one port on a thread of its own, and refuses joining clients there while the join queue is full. Akka's
+ * binding accepts only about 200 a second on a busy core. A refusal behind it costs a seventh of a join, so a crowd that retries would leave
+ * no CPU for joins.
  */
-final class Acceptor extends AbstractActor {
-    /** A thread of its own. Behind the node's other work, accepting would slow down with it and hide the overload. */
-    private static final String DISPATCHER = "akka.io.pinned-dispatcher";
-    /**
-     * The next batch is accepted when the signaling threads have got to this one. A batch is enough work to show as their delay, which slows
-     * set-ups down, and too little to swamp them.
-     */
-    private static final int BATCH = 128;
-    private static final AtomicInteger NUMBER = new AtomicInteger();
+final class Acceptor {
+    private static final Logger LOG = LoggerFactory.getLogger(Acceptor.class);
+    /** Connections whose first bytes are awaited. Beyond this number or time, the oldest goes to HTTP unread. */
+    private static final int MAX_SILENT = 1024;
+    private static final long SILENT_MILLIS = 500;
+    private static final int HEAD_BYTES = 8192;
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** @param closed completes when the port is closed */
-    record Binding(InetSocketAddress address, ActorRef listener, CompletionStage<Void> closed) {
-        /** Connections that have been accepted stay. */
-        CompletionStage<Void> unbind() {
-            listener.tell(TcpMessage.unbind(), ActorRef.noSender());
-            return closed;
-        }
-    }
+    private record Silent(SelectionKey key, long sinceNanos) {}
 
-    private final BiConsumer<InetSocketAddress, Flow<ByteString, ByteString, NotUsed>> handler;
-    private final CompletableFuture<Binding> bound;
+    private final ServerSocketChannel server;
+    private final InetSocketAddress address;
+    private final Selector selector;
+    private final EarlyRefusal refusal;
+    private final SocketStreams streams;
+    private final Queue<Silent> silent = new ArrayDeque<>();
+    private final ByteBuffer head = ByteBuffer.allocate(HEAD_BYTES);
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
-    private ActorRef listener = getContext().getSystem().deadLetters();
-    private int accepted;
+    private volatile boolean closing;
 
-    private Acceptor(BiConsumer<InetSocketAddress, Flow<ByteString, ByteString, NotUsed>> handler,
-            CompletableFuture<Binding> bound) {
-        this.handler = handler;
-        this.bound = bound;
+    private Acceptor(ServerSocketChannel server, EarlyRefusal refusal, SocketStreams streams) throws IOException {
+        this.server = server;
+        this.address = (InetSocketAddress) server.getLocalAddress();
+        this.refusal = refusal;
+        this.streams = streams;
+        this.selector = Selector.open();
+        server.configureBlocking(false).register(selector, SelectionKey.OP_ACCEPT);
     }
 
-    /** @param handler gets the peer and the bytes of each connection, and must run that flow at once */
-    static CompletionStage<Binding> bind(ActorSystem<?> system, InetSocketAddress address, ServerSettings settings,
-            BiConsumer<InetSocketAddress, Flow<ByteString, ByteString, NotUsed>> handler) {
-        CompletableFuture<Binding> bound = new CompletableFuture<>();
-        ActorRef acceptor = ((ExtendedActorSystem) system.classicSystem()).systemActorOf(
-                Props.create(Acceptor.class, () -> new Acceptor(handler, bound)).withDispatcher(DISPATCHER),
-                "acceptor-" + NUMBER.incrementAndGet());
-        Tcp.get(system.classicSystem()).manager()
-                .tell(TcpMessage.bind(acceptor, address, settings.getBacklog(), settings.getSocketOptions(), true),
-                        acceptor);
-        return bound;
-    }
-
-    @Override
-    public Receive createReceive() {
-        return receiveBuilder()
-                .match(Tcp.Bound.class, this::onBound)
-                .match(Tcp.CommandFailed.class, this::onBindFailed)
-                .match(Tcp.Connected.class, this::onConnected)
-                .match(Terminated.class, ended -> getContext().stop(getSelf()))
-                .build();
-    }
-
-    @Override
-    public void postStop() {
-        closed.complete(null);
-    }
-
-    private void onBound(Tcp.Bound message) {
-        listener = getContext().watch(getSender());
-        listener.tell(TcpMessage.resumeAccepting(BATCH), getSelf());
-        bound.complete(new Binding(message.localAddress(), listener, closed));
-    }
-
-    private void onBindFailed(Tcp.CommandFailed message) {
-        bound.completeExceptionally(
-                message.cause().isDefined() ? message.cause().get() : new BindException(message.toString()));
-        getContext().stop(getSelf());
-    }
-
-    private void onConnected(Tcp.Connected message) {
-        // The same stages as in Akka's own binding, without half-close.
-        handler.accept(message.remoteAddress(), Flow
-                .fromGraph(
-                        new IncomingConnectionStage(getSender(), message.remoteAddress(), false, () -> BoxedUnit.UNIT))
-                .detach());
-        accepted = (accepted + 1) % BATCH;
-        if (accepted == 0) {
-            ActorRef port = listener;
-            getContext().getSystem().dispatcher()
-                    .execute(() -> port.tell(TcpMessage.resumeAccepting(BATCH), ActorRef.noSender()));
+    static Acceptor bind(InetSocketAddress address, int backlog, EarlyRefusal refusal, SocketStreams streams)
+            throws IOException {
+        ServerSocketChannel server = ServerSocketChannel.open();
+        try {
+            Acceptor acceptor = new Acceptor(server.bind(address, backlog), refusal, streams);
+            ContactThreads.named("acceptor-" + acceptor.address.getPort()).newThread(acceptor::run).start();
+            return acceptor;
+        } catch (IOException | RuntimeException e) {
+            server.close();
+            throw e;
         }
+    }
+
+    InetSocketAddress address() {
+        return address;
+    }
+
+    /** Closes the port; connections that HTTP has stay. Any thread may call. */
+    CompletionStage<Void> unbind() {
+        closing = true;
+        selector.wakeup();
+        return closed;
+    }
+
+    private void run() {
+        try (server; selector) {
+            while (!closing) {
+                turn();
+            }
+            for (SelectionKey key : selector.keys().stream().filter(SelectionKey::isValid).toList()) {
+                key.channel().close();
+            }
+        } catch (IOException e) {
+            LOG.debug("port {} was not closed cleanly", address.getPort(), e);
+        } finally {
+            closed.complete(null);
+        }
+    }
+
+    private void turn() {
+        try {
+            selector.select(silent.isEmpty() ? 0 : SILENT_MILLIS);
+            selector.selectedKeys().removeIf(key -> key.channel() == server);
+            for (SelectionKey key : selector.selectedKeys()) {
+                examine(key);
+            }
+            selector.selectedKeys().clear();
+            while (!silent.isEmpty() && (silent.size() >= MAX_SILENT
+                    || TimeUnit.NANOSECONDS
+                            .toMillis(System.nanoTime() - silent.element().sinceNanos()) >= SILENT_MILLIS)) {
+                examine(silent.remove().key());
+            }
+            accept();
+        } catch (IOException | RuntimeException e) {
+            LOG.warn("ACCEPT-FAILED | port {}: {}; the node tries again. If too many files are open, raise ulimit -n",
+                    address.getPort(), e.toString());
+            LockSupport.parkNanos(RETRY_NANOS);
+        }
+    }
+
+    private void accept() throws IOException {
+        SocketChannel socket = streams.awaitRoom() ? server.accept() : null;
+        if (socket == null) {
+            return;
+        }
+        socket.configureBlocking(false);
+        if (refusal.isActive()) {
+            silent.add(new Silent(socket.register(selector, SelectionKey.OP_READ), System.nanoTime()));
+        } else {
+            streams.adopt(socket, ByteString.emptyByteString());
+        }
+    }
+
+    /** Reads once, and refuses the connection or passes it on with what was read. */
+    private void examine(SelectionKey key) throws IOException {
+        if (!key.isValid()) {
+            return;
+        }
+        key.cancel();
+        SocketChannel socket = (SocketChannel) key.channel();
+        try {
+            if (socket.read(head.clear()) >= 0) {
+                ByteString first = ByteString.fromByteBuffer(head.flip());
+                if (!refusal.refuses(socket.socket().getInetAddress(), first)) {
+                    streams.adopt(socket, first);
+                    return;
+                }
+                socket.write(EarlyRefusal.RESPONSE.asByteBuffer());
+            }
+        } catch (IOException reset) {
+            LOG.trace("a client has left before its request was read", reset);
+        }
+        socket.close();
     }
 }

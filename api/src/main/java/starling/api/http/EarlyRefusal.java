@@ -1,48 +1,45 @@
 package starling.api.http;
 
-import akka.NotUsed;
-import akka.stream.javadsl.Flow;
-import akka.stream.javadsl.Source;
+import akka.http.javadsl.model.HttpResponse;
+import akka.http.javadsl.model.headers.RawHeader;
 import akka.util.ByteString;
 import java.net.InetAddress;
-import java.util.List;
-import java.util.stream.Stream;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import starling.core.member.CloseReason;
 import starling.media.port.JoinQueue;
 
 /**
- * Refuses a joining client by the first bytes of its request while the {@link JoinQueue} is full. Starting Akka HTTP and a WebSocket for each
- * refusal would use up the CPU that the other set-ups need. The answer is 503 and not a WebSocket that closes: an SDK with several
- * signaling URLs takes the first that opens, and a proxy can try its next server.
+ * Refuses a WebSocket while the {@link JoinQueue} is full. The answer is 503 and not a WebSocket that closes, because that is cheaper, and an
+ * SDK with several signaling URLs takes the first that opens. Thread safe.
  */
-final class EarlyRefusal {
-    private static final List<ByteString> JOINS = Stream
-            .of("GET /signaling ", "GET /signaling?", "POST /whip/", "POST /whep/").map(ByteString::fromString)
-            .toList();
+record EarlyRefusal(JoinQueue joins, ClientAddresses addresses) {
+    private static final Pattern JOIN = Pattern.compile("GET /signaling[ ?]");
+    private static final Pattern FORWARDED_FOR = Pattern.compile("(?i)\r\nx-forwarded-for:([^\r]*)");
     private static final String REASON = CloseReason.NODE_OVERLOADED.text();
-    private static final ByteString RESPONSE = ByteString.fromString(String.join("\r\n",
-            "HTTP/1.1 503 Service Unavailable", "Retry-After: 5", "Access-Control-Allow-Origin: *", "Connection: close",
+    private static final String RETRY_SECONDS = "5";
+    static final ByteString RESPONSE = ByteString.fromString(String.join("\r\n",
+            "HTTP/1.1 503 Service Unavailable", "Retry-After: " + RETRY_SECONDS, "Connection: close",
             "Content-Type: text/plain; charset=UTF-8", "Content-Length: " + REASON.length(), "", REASON));
-    /** Reads on until the client closes: closing with an unread body would reset the connection and could destroy the response. */
-    private static final Flow<ByteString, ByteString, NotUsed> REFUSE = Flow.of(ByteString.class).filter(rest -> false)
-            .prepend(Source.single(RESPONSE));
 
-    private EarlyRefusal() {}
+    /** Whether the first bytes of a new connection are worth a look. */
+    boolean isActive() {
+        return joins.isFull();
+    }
 
-    /** Returns {@code http} itself while the queue has room. Pages, and requests about existing connections, always reach it. */
-    static Flow<ByteString, ByteString, NotUsed> before(Flow<ByteString, ByteString, NotUsed> http, JoinQueue joins,
-            InetAddress peer) {
-        if (!joins.isFullFor(peer)) {
-            return http;
-        }
-        return Flow.of(ByteString.class).flatMapPrefix(1, prefix -> {
-            for (ByteString first : prefix) {
-                if (JOINS.stream().anyMatch(join -> first.take(join.size()).equals(join)) && joins.isFullFor(peer)) {
-                    joins.countRefusal();
-                    return REFUSE;
-                }
-            }
-            return Flow.of(ByteString.class).prepend(Source.from(prefix)).via(http);
-        });
+    /** Whether these first bytes are a whole request that gets {@link #RESPONSE}. */
+    boolean refuses(InetAddress peer, ByteString first) {
+        String head = first.decodeString(StandardCharsets.ISO_8859_1);
+        return JOIN.matcher(head).lookingAt() && head.endsWith("\r\n\r\n") && joins.refuses(
+                addresses.client(peer, FORWARDED_FOR.matcher(head).results().map(header -> header.group(1)).toList()));
+    }
+
+    /** The refusal of a request that only HTTP could read, as with TLS. */
+    Optional<HttpResponse> answer(InetAddress client) {
+        return joins.refuses(client)
+                ? Optional.of(HttpResponse.create().withStatus(503)
+                        .addHeader(RawHeader.create("Retry-After", RETRY_SECONDS)).withEntity(REASON))
+                : Optional.empty();
     }
 }

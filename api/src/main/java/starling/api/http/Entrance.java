@@ -33,12 +33,12 @@ final class Entrance {
 
     private final ClientAddresses addresses;
     private final SharedBudget budget;
-    private final JoinQueue joins;
+    private final EarlyRefusal refusal;
     private final LongAdder late = new LongAdder();
     private final AtomicLong nextLogNanos = new AtomicLong(System.nanoTime());
 
     Entrance(ClientAddresses addresses, SharedBudget budget, JoinQueue joins) {
-        this.joins = joins;
+        this.refusal = new EarlyRefusal(joins, addresses);
         this.addresses = addresses;
         this.budget = budget;
     }
@@ -78,8 +78,8 @@ final class Entrance {
         late.increment();
     }
 
-    JoinQueue joins() {
-        return joins;
+    EarlyRefusal refusal() {
+        return refusal;
     }
 
     EntranceCounts counts() {

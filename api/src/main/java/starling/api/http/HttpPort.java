@@ -19,18 +19,18 @@ import akka.stream.javadsl.BidiFlow;
 import akka.stream.javadsl.Flow;
 import akka.stream.javadsl.TLSPlacebo;
 import akka.util.ByteString;
-import java.net.InetAddress;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
-import starling.core.settings.AddressRange;
 
 /**
  * One listening port that speaks HTTP. Akka HTTP's own binding knows neither a deadline for request heads nor who holds its
@@ -47,7 +47,7 @@ final class HttpPort {
     private final Materializer materializer;
     private final Set<ConnectionGuard> connections = ConcurrentHashMap.newKeySet();
     @SuppressWarnings("NullAway.Init") // set by bind before anybody gets the port
-    private volatile Acceptor.Binding binding;
+    private volatile Acceptor binding;
     private volatile boolean closing;
 
     private HttpPort(ActorSystem<?> system, ServerSettings settings, ConnectionGuard.Limits limits, Entrance entrance,
@@ -76,8 +76,13 @@ final class HttpPort {
             ConnectionGuard.Limits limits, Entrance entrance, @Nullable Supplier<SSLContext> tls,
             Function<HttpRequest, CompletionStage<HttpResponse>> route) {
         HttpPort port = new HttpPort(system, settings, limits, entrance, tls, route);
-        return Acceptor.bind(system, address, settings, port::accept).thenApply(binding -> {
-            port.binding = binding;
+        return SocketStreams.start(system, settings.getSocketOptions(), port::accept).thenApply(streams -> {
+            try {
+                port.binding = Acceptor.bind(address, settings.getBacklog(), entrance.refusal(), streams);
+            } catch (IOException e) {
+                throw new CompletionException(e);
+            }
+            system.getWhenTerminated().thenRun(port::unbind);
             return port;
         });
     }
@@ -103,8 +108,7 @@ final class HttpPort {
                 .mapAsync(1, request -> answer(request.addAttribute(AttributeKeys.remoteAddress, peer)
                         .addAttribute(Exchange.ATTRIBUTE, exchange), exchange))
                 .join(http);
-        InetAddress client = AddressRange.customerOf(remote.getAddress());
-        tcp.join(EarlyRefusal.before(server, entrance.joins(), client).join(bytes)).run(materializer);
+        tcp.join(server.join(bytes)).run(materializer);
     }
 
     private CompletionStage<HttpResponse> answer(HttpRequest request, Exchange exchange) throws Exception {

@@ -33,7 +33,9 @@ final class SignalingRoute {
             return HttpResponse.create();
         }
         if (path.equals("/signaling")) {
-            return WebSocketUpgrade.answer(request, visitor(request), WebSocketLimits.SIGNALING, acceptor)
+            Visitor visitor = visitor(request);
+            return entrance.refusal().answer(visitor.address())
+                    .or(() -> WebSocketUpgrade.answer(request, visitor, WebSocketLimits.SIGNALING, acceptor))
                     .orElseGet(() -> plain(426, "This is a WebSocket endpoint.\n")
                             .addHeader(RawHeader.create("Upgrade", "websocket")));
         }

@@ -59,7 +59,7 @@ public enum NodeMetric {
     AUDIO_STREAMING_FAILURES("", "audio_streaming_failures_total", "Requests to the speech gateway that have failed.",
             s -> s.streaming().failures()), //
     SIGNALING_ERRORS("", "signaling_errors_total",
-            "Connections ended because of what the client said, or did not say in time.",
+            "Connections ended because of what the client said, or because its messages or media did not come in time.",
             s -> s.counts().signalingErrors()), //
     INVALID_TURN_TCP("total_received_invalid_turn_tcp_packet", "", "", s -> media(s, "turn_tcp_invalid")), //
     INVITATION_ACCEPTED("total_invitation_accepted", "invitations_accepted_total", "Invitations found good.",

@@ -8,6 +8,7 @@ import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.settings.ServerSettings;
+import akka.util.ByteString;
 import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -243,23 +244,49 @@ class HttpPortTest {
         assertTrue(ends(open.get(0)));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {UPGRADE + "\r\n", "POST /whip/room HTTP/1.1\r\nHost: a\r\nContent-Length: 3\r\n\r\nv=0"})
-    void shouldRefuseOnlyJoinsOfTheAddressThatFillsTheQueue(String request) throws Exception {
-        listen(Duration.ofSeconds(60));
+    private void listenWithFullQueue(Duration headTimeout) throws Exception {
+        listen(headTimeout);
         for (int i = 0; i < JoinPacer.MAX_WAITING; i++) {
             assertFalse(joins.add(InetAddress.getByName(STRANGER)).isDone());
         }
-        Socket joining = from(STRANGER);
+    }
+
+    private static void assertRefused(Socket socket, String headers) throws IOException {
+        say(socket, UPGRADE + headers + "\r\n");
+        assertEquals("HTTP/1.1 503", hear(socket, "\r\n\r\nNODE-OVERLOADED").substring(0, 12));
+    }
+
+    @Test
+    void shouldRefuseOnlyJoinsOfTheAddressThatFillsTheQueue() throws Exception {
+        listenWithFullQueue(Duration.ofSeconds(60));
+        String forwarded = "X-Forwarded-For: " + STRANGER + "\r\n";
+
+        assertRefused(from(STRANGER), "");
+        assertRefused(from(PROXY), forwarded);
+        assertEquals("welcome", join(from(GUEST), forwarded));
+
         Socket reading = from(STRANGER);
-
-        say(joining, request);
         say(reading, GET);
-
-        assertEquals("HTTP/1.1 503", hear(joining, "\r\n\r\nNODE-OVERLOADED").substring(0, 12));
         assertEquals("HTTP/1.1 404", hear(reading, "Not found.\n").substring(0, 12));
-        assertEquals("welcome", join(reading, ""), "a connection that is past its first request reaches the queue");
-        assertEquals("welcome", join(from(GUEST), ""));
+        assertRefused(reading, "");
+    }
+
+    @Test
+    void shouldRecognizeAJoinByItsFirstBytes() throws Exception {
+        listenWithFullQueue(Duration.ofSeconds(60));
+        InetAddress proxy = InetAddress.getByName(PROXY);
+        String head = UPGRADE + "X-Forwarded-For: " + STRANGER + "\r\n";
+
+        assertTrue(entrance.refusal().refuses(proxy, ByteString.fromString(head + "\r\n")));
+        assertFalse(entrance.refusal().refuses(proxy, ByteString.fromString(head)),
+                "a later header may name another client");
+    }
+
+    @Test
+    void shouldCloseASilentConnectionWhileTheQueueIsFull() throws Exception {
+        listenWithFullQueue(Duration.ofMillis(100));
+
+        assertTrue(ends(from(STRANGER)));
     }
 
     @Test

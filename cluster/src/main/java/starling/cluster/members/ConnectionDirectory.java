@@ -114,6 +114,7 @@ public final class ConnectionDirectory {
     }
 
     private CompletionStage<Optional<Location>> askNode(MemberNode node, ConnectionId connection) {
-        return epochs.ask(node, connection).thenApply(answer -> answer.map(number -> new Location(node.name().value(), number)));
+        return epochs.ask(node, connection)
+                .thenApply(answer -> answer.map(number -> new Location(node.name().value(), number)));
     }
 }

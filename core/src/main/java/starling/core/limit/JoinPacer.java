@@ -41,6 +41,7 @@ public final class JoinPacer {
     private long seenNanos;
     private long updatedNanos;
     private long delayNanos;
+    private long longestWaitNanos;
     /** Since the backlog began; all three decay exponentially, so that their quotients are average rates. */
     private double started;
     private double finished;
@@ -52,6 +53,7 @@ public final class JoinPacer {
         if (waitNanos > NOTICEABLE_WAIT_NANOS) {
             // A wait that reaches back to the last sign continues that backlog, however long nobody has looked.
             seeBacklog(hasBacklog(nowNanos - waitNanos), nowNanos);
+            longestWaitNanos = Math.max(longestWaitNanos, waitNanos);
         }
     }
 
@@ -81,6 +83,7 @@ public final class JoinPacer {
         if (!continues) {
             beganNanos = nowNanos;
             updatedNanos = nowNanos;
+            longestWaitNanos = 0;
             started = 0;
             finished = 0;
             seconds = 0;
@@ -104,7 +107,7 @@ public final class JoinPacer {
 
     /** Whether clients have had to wait for a second or more, until lately. A single pause of the node does not count. */
     public boolean isBacklogged(long nowNanos) {
-        return hasBacklog(nowNanos) && seenNanos - beganNanos >= LASTING_NANOS;
+        return hasBacklog(nowNanos) && seenNanos - beganNanos >= LASTING_NANOS && longestWaitNanos >= LASTING_NANOS;
     }
 
     private boolean hasBacklog(long nowNanos) {

@@ -23,6 +23,7 @@ public final class JoinQueue {
     private final JoinPacer pacer = new JoinPacer();
     private final FairPlaces places = new FairPlaces(JoinPacer.MAX_WAITING);
     private final Set<Entry> waiting = new LinkedHashSet<>();
+    private boolean paced = true;
     private long refused;
     private long nextLogNanos;
 
@@ -42,11 +43,16 @@ public final class JoinQueue {
         this.nextLogNanos = nanoClock.getAsLong();
     }
 
+    /** For {@code overload_protection = false}: set-ups begin regardless of the CPU, and the limit stays that of a burst. */
+    public synchronized void disablePacing() {
+        paced = false;
+    }
+
     /** Completes with true when the set-up may begin, with false if the client is refused. Cancel it if the client leaves. */
     public synchronized CompletableFuture<Boolean> add(InetAddress client) {
         Entry entry = new Entry(nanoClock.getAsLong());
-        // The margin is for clients that passed isFullFor a moment ago: refusing them here costs several times as much.
-        places.allow(Math.min(JoinPacer.MAX_WAITING, limit() * 3 / 2));
+        // The margin is for clients that got their WebSocket while there was room: refusing one here costs half as much as its join.
+        places.allow(Math.min(JoinPacer.MAX_WAITING, limit() * 3));
         entry.place = places.take(client, () -> refuse(entry));
         if (entry.place.isEmpty()) {
             refuse(entry);
@@ -73,7 +79,7 @@ public final class JoinQueue {
             long now = nanoClock.getAsLong();
             pacer.onWait(waitNanos(), now);
             pacer.update(cpuDelayNanos, now);
-            if (!pacer.tryStart()) {
+            if (paced && !pacer.tryStart()) {
                 return false;
             }
             remove(first);
@@ -87,13 +93,21 @@ public final class JoinQueue {
         pacer.onFinished();
     }
 
-    /** Whether a client of this address should be refused before its request is parsed. */
-    public synchronized boolean isFullFor(InetAddress client) {
-        return waiting.size() >= limit() && !places.displacesFor(client);
+    public synchronized boolean isFull() {
+        return waiting.size() >= limit();
     }
 
-    /** Counts a client that was refused, and logs that at most once a minute. */
-    public synchronized void countRefusal() {
+    /** Whether a client of this address is refused before it gets a WebSocket; if so, it is counted. */
+    public synchronized boolean refuses(InetAddress client) {
+        if (!isFull() || places.displacesFor(client)) {
+            return false;
+        }
+        countRefusal();
+        return true;
+    }
+
+    /** Logs at most once a minute. */
+    private void countRefusal() {
         refused++;
         long now = nanoClock.getAsLong();
         if (now - nextLogNanos >= 0) {
@@ -114,14 +128,14 @@ public final class JoinQueue {
     }
 
     synchronized boolean isBacklogged() {
-        return pacer.isBacklogged(nanoClock.getAsLong());
+        return paced && pacer.isBacklogged(nanoClock.getAsLong());
     }
 
     /** Reports the wait, too: on a swamped node {@link #startNext} may not be called for seconds. */
     private int limit() {
         long now = nanoClock.getAsLong();
         pacer.onWait(waitNanos(), now);
-        return pacer.queueLimit(now);
+        return paced ? pacer.queueLimit(now) : JoinPacer.MAX_WAITING;
     }
 
     private long waitNanos() {

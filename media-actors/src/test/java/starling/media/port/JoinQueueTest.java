@@ -52,7 +52,7 @@ class JoinQueueTest {
         for (int i = 0; i < count; i++) {
             InetAddress client = address(++clients);
             long came = now;
-            CompletableFuture<Boolean> turn = queue.isFullFor(client)
+            CompletableFuture<Boolean> turn = queue.refuses(client)
                     ? CompletableFuture.completedFuture(false)
                     : queue.add(client);
             turn.minimalCompletionStage().thenAccept(begins -> onTurn(begins, came));
@@ -196,8 +196,8 @@ class JoinQueueTest {
         for (CompletableFuture<Boolean> next = queue.add(address(0)); !next.isDone(); next = queue.add(address(0))) {
             newest = next;
         }
-        assertTrue(queue.isFullFor(address(0)));
-        assertFalse(queue.isFullFor(address(-1)));
+        assertTrue(queue.refuses(address(0)));
+        assertFalse(queue.refuses(address(-1)));
         long before = queue.refused();
 
         assertFalse(queue.add(address(-1)).isDone());
@@ -225,6 +225,28 @@ class JoinQueueTest {
         }
 
         assertTrue(refused > 0 && queue.isBacklogged());
+    }
+
+    @Test
+    void shouldReportNoBacklogForShortDelays() {
+        for (; now < 2000; now += 500) {
+            come(1);
+            assertFalse(queue.startNext(500 * MILLI));
+            assertTrue(queue.startNext(0));
+        }
+
+        assertFalse(queue.isBacklogged());
+    }
+
+    @Test
+    void shouldNeitherDelayNorRefuseWithoutPacing() {
+        queue.disablePacing();
+
+        offer(750, 20);
+        come(5000);
+
+        assertEquals(0, refused);
+        assertEquals(0, longestWait);
     }
 
     @Test

@@ -87,7 +87,7 @@ class TurnstileTest {
         runTimersAfter(200);
         threads.remove().run();
         assertEquals(List.of("a"), begun);
-        assertFalse(queue.isFullFor(InetAddress.getLoopbackAddress()));
+        assertFalse(queue.refuses(InetAddress.getLoopbackAddress()));
 
         runTimersAfter(10);
         assertEquals(List.of("a", "b"), begun);

@@ -1,0 +1,132 @@
+package starling.api.http;
+
+import akka.NotUsed;
+import akka.actor.AbstractActor;
+import akka.actor.ActorRef;
+import akka.actor.ExtendedActorSystem;
+import akka.actor.Identify;
+import akka.actor.Props;
+import akka.actor.typed.ActorSystem;
+import akka.io.Inet;
+import akka.io.SelectionHandler;
+import akka.io.Tcp;
+import akka.io.TcpExt;
+import akka.io.TcpIncomingConnection;
+import akka.io.TcpListener;
+import akka.japi.Util;
+import akka.pattern.Patterns;
+import akka.stream.impl.io.IncomingConnectionStage;
+import akka.stream.javadsl.Flow;
+import akka.stream.javadsl.Source;
+import akka.util.ByteString;
+import java.net.InetSocketAddress;
+import java.nio.channels.SocketChannel;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
+import scala.runtime.BoxedUnit;
+
+/** Turns accepted sockets into flows of Akka Streams. It sends the internal messages that Akka's own listener sends (ADR 30). Thread safe. */
+final class SocketStreams {
+    /** Sockets that may wait for the signaling threads: enough to show as their delay, which slows set-ups down, and too few to swamp them. */
+    private static final int MAX_PENDING = 128;
+    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
+    private static final AtomicInteger NUMBER = new AtomicInteger();
+
+    private final TcpExt tcp;
+    private final ActorRef selectors;
+    private final Iterable<Inet.SocketOption> options;
+    private final Executor signalingThreads;
+    private final BiConsumer<InetSocketAddress, Flow<ByteString, ByteString, NotUsed>> handler;
+    private final Map<Tcp.Connected, ByteString> alreadyRead = new ConcurrentHashMap<>();
+    private final AtomicInteger pending = new AtomicInteger();
+    private final ActorRef receiver;
+
+    private SocketStreams(ActorSystem<?> system, ActorRef selectors, Iterable<Inet.SocketOption> options,
+            BiConsumer<InetSocketAddress, Flow<ByteString, ByteString, NotUsed>> handler) {
+        this.tcp = Tcp.get(system.classicSystem());
+        this.selectors = selectors;
+        this.options = options;
+        this.signalingThreads = system.executionContext();
+        this.handler = handler;
+        this.receiver = ((ExtendedActorSystem) system.classicSystem()).systemActorOf(
+                Props.create(Receiver.class, Receiver::new).withDispatcher("akka.io.pinned-dispatcher"),
+                "sockets-" + NUMBER.incrementAndGet());
+    }
+
+    /** @param handler gets the peer and the bytes of each connection, and must run that flow at once */
+    static CompletionStage<SocketStreams> start(ActorSystem<?> system, Iterable<Inet.SocketOption> options,
+            BiConsumer<InetSocketAddress, Flow<ByteString, ByteString, NotUsed>> handler) {
+        ActorRef manager = Tcp.get(system.classicSystem()).manager();
+        // The manager has created its selectors when it answers.
+        return Patterns.ask(manager, new Identify(0), START_TIMEOUT)
+                .thenCompose(started -> system.classicSystem().actorSelection(manager.path().child("selectors"))
+                        .resolveOne(START_TIMEOUT))
+                .thenApply(selectors -> new SocketStreams(system, selectors, options, handler));
+    }
+
+    /** Returns whether another socket should be accepted; if not, only after a short pause. */
+    boolean awaitRoom() {
+        if (pending.get() < MAX_PENDING) {
+            return true;
+        }
+        LockSupport.parkNanos(PAUSE_NANOS);
+        return false;
+    }
+
+    /** @param first what has been read from the socket; its flow begins with that */
+    void adopt(SocketChannel socket, ByteString first) {
+        pending.incrementAndGet();
+        if (first.nonEmpty()) {
+            alreadyRead.put(endpoints(socket), first);
+        }
+        selectors.tell(new SelectionHandler.WorkerForCommand(new TcpListener.RegisterIncoming(socket), receiver,
+                registry -> Props.create(TcpIncomingConnection.class,
+                        () -> new TcpIncomingConnection(tcp, socket, registry, receiver, Util.immutableSeq(options),
+                                true))),
+                receiver);
+        receiver.tell(Mark.ADOPTED, ActorRef.noSender());
+    }
+
+    private static Tcp.Connected endpoints(SocketChannel socket) {
+        return new Tcp.Connected((InetSocketAddress) socket.socket().getRemoteSocketAddress(),
+                (InetSocketAddress) socket.socket().getLocalSocketAddress());
+    }
+
+    /** Passes the same queues as a socket. Counting the sockets themselves would stop the port if Akka ever lost some. */
+    private enum Mark {
+        ADOPTED
+    }
+
+    /** A classic actor, because Akka IO names a connection only as the sender of a message. It has no state to lose in a restart. */
+    private final class Receiver extends AbstractActor {
+        @Override
+        public Receive createReceive() {
+            return receiveBuilder()
+                    .match(Tcp.Connected.class, this::onConnected)
+                    .matchEquals(Mark.ADOPTED, mark -> signalingThreads.execute(pending::decrementAndGet))
+                    .match(TcpListener.FailedRegisterIncoming.class, full -> {
+                        alreadyRead.remove(endpoints(full.channel()));
+                        full.channel().close();
+                    })
+                    .build();
+        }
+
+        private void onConnected(Tcp.Connected connected) {
+            ByteString first = alreadyRead.remove(connected);
+            // The same stages as in Akka's own binding, without half-close.
+            Flow<ByteString, ByteString, NotUsed> bytes = Flow
+                    .fromGraph(new IncomingConnectionStage(getSender(), connected.remoteAddress(), false,
+                            () -> BoxedUnit.UNIT))
+                    .detach();
+            handler.accept(connected.remoteAddress(), first == null ? bytes : bytes.prepend(Source.single(first)));
+        }
+    }
+}
