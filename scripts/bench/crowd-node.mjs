@@ -31,15 +31,18 @@ async function freePorts(n) {
 }
 
 /**
- * Returns a function that tells the node's pauses since its last call. A pause is a whole safepoint, with the time that threads need
- * to reach it. A stall is an allocation that had to wait for a concurrent collector.
+ * Returns a function that tells the node's pauses since its last call. A pause lasts from the request for a safepoint until its threads are
+ * released. The JVM's total is longer on busy cores: the woken threads run before the one that stops the clock.
+ * A stall is an allocation that had to wait for a concurrent collector.
  */
 function pauseReader(file) {
   let read = 0;
   return () => {
     const log = readFileSync(file, 'utf8'), text = log.slice(read, read = log.lastIndexOf('\n') + 1);
-    const millis = [...text.matchAll(/Safepoint ".*Total: (\d+) ns/g)].map((m) => m[1] / 1e6);
-    return { n: millis.length, longest_ms: millis.reduce((a, b) => Math.max(a, b), 0), stalls: text.match(/Allocation Stall|Failed to allocate/g)?.length ?? 0 };
+    const stops = [...text.matchAll(/Safepoint ".*?(?:Leaving safepoint: (\d+) ns, )?Total: (\d+) ns/g)];
+    const longest = (nanos) => stops.reduce((most, [, leaving = 0, total]) => Math.max(most, nanos(total, leaving) / 1e6), 0);
+    return { n: stops.length, longest_ms: longest((total, leaving) => total - leaving), longest_total_ms: longest((total) => total),
+      stalls: text.match(/Allocation Stall|Failed to allocate/g)?.length ?? 0 };
   };
 }
 

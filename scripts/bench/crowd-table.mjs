@@ -18,7 +18,7 @@ export function table({ phases, memory, surge }) {
   add('delay p50 / p99 / longest, ms', (f) => (f.delay_ms.n ? `${number(f.delay_ms.p50, 1)} / ${number(f.delay_ms.p99, 1)} / ${number(f.delay_ms.max)}` : ''));
   add('gaps over 100 ms', (f) => f.gaps);
   add('longest gap, ms', (f) => number(f.longest_gap_ms));
-  add("the node's pauses; longest, ms; allocation stalls", (f) => (f.pauses ? `${f.pauses.n}; ${number(f.pauses.longest_ms, 2)}; ${f.pauses.stalls}` : ''));
+  add("the node's pauses; longest (with waking), ms; allocation stalls", (f) => (f.pauses ? `${f.pauses.n}; ${number(f.pauses.longest_ms, 2)} (${number(f.pauses.longest_total_ms, 2)}); ${f.pauses.stalls}` : ''));
   add('notify events for each join', (f) => (f.joined + f.visited ? number(f.notify / (f.joined + f.visited)) : ''));
   for (const who of ['node', 'engine', 'driver']) {
     add(`CPU of the ${who}, s`, (f) => number(f.cpu[who], 2));
