@@ -278,6 +278,10 @@ final class FrameDecoder {
     }
 
     private static String utf8(byte[] b, int length) {
+        String lenient = new String(b, 0, length, StandardCharsets.UTF_8);
+        if (lenient.indexOf('\uFFFD') < 0) { // nothing was replaced, so no strict decoder and no second copy is needed
+            return lenient;
+        }
         try {
             return StandardCharsets.UTF_8.newDecoder().onMalformedInput(CodingErrorAction.REPORT)
                     .onUnmappableCharacter(CodingErrorAction.REPORT).decode(ByteBuffer.wrap(b, 0, length)).toString();

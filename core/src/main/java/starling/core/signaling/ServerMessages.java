@@ -22,6 +22,9 @@ import starling.core.terms.Terms;
 
 /** What the server says, except {@link Notify}. */
 final class ServerMessages {
+    private static final String PING = Json.write(message("ping").put("stats", false));
+    private static final String PING_FOR_STATS = Json.write(message("ping").put("stats", true));
+
     private ServerMessages() {}
 
     static String offer(Terms terms, Member member, SessionId session, LocalTransport transport,
@@ -131,7 +134,7 @@ final class ServerMessages {
     }
 
     static String ping(boolean stats) {
-        return Json.write(message("ping").put("stats", stats));
+        return stats ? PING_FOR_STATS : PING;
     }
 
     /** From now on messages go over data channels. */

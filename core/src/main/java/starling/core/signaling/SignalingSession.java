@@ -33,6 +33,8 @@ import starling.core.terms.Terms;
 public final class SignalingSession extends ClientProtocol implements Movable {
     /** The largest text frame a client may send, bytes of UTF-8: statistics of a hundred remote tracks fit. */
     public static final int MAX_FRAME_BYTES = 1 << 20;
+    /** Nearly all that an idle client sends. A parser for it would be the largest part of that connection's garbage. */
+    private static final String PONG = "{\"type\":\"pong\"}";
 
     private final KeepAlive keepAlive;
     private SignalingWay way = new SignalingWay(Capabilities.NONE, false, Optional.empty());
@@ -133,6 +135,9 @@ public final class SignalingSession extends ClientProtocol implements Movable {
     }
 
     private List<Effect> onMessage(String frame, long nowNanos) {
+        if (frame.equals(PONG) && !arrival.isAwaited()) {
+            return List.of();
+        }
         Optional<ObjectNode> object = frame.length() > MAX_FRAME_BYTES
                 ? Optional.empty()
                 : Json.readMembers(frame, ConnectReader.PASSED_ON::contains);

@@ -54,6 +54,9 @@ final class SignalingWay {
 
     /** What was kept back, in order. */
     List<Effect> release() {
+        if (held.isEmpty()) {
+            return List.of();
+        }
         List<Effect> released = held.stream().<Effect>map(each -> send(each.label(), each.json())).toList();
         held.clear();
         return released;

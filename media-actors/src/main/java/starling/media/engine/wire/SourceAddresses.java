@@ -11,7 +11,7 @@ import java.nio.ByteBuffer;
  * remainder of their hash. Used by the loop's thread alone.
  */
 final class SourceAddresses {
-    private static final int KEPT = 1024;
+    private static final int KEPT = 16_384;
     private static final int PORT = 2;
     private static final int IN_ADDRESS = 4;
 
