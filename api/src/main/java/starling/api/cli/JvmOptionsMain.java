@@ -104,6 +104,10 @@ public final class JvmOptionsMain {
             if (java >= GENERATIONAL_SHENANDOAH_JAVA && wanted.test("ShenandoahGCMode")
                     && wanted.test("ShenandoahGCHeuristics")) {
                 options.add("-XX:ShenandoahGCMode=generational");
+                if (known.test("ShenandoahPacing") && !own.contains("-XX:+ShenandoahPacing")) {
+                    // The pacer delays any thread that allocates, a media loop too, and its timer wakes an idle node 100 times a second.
+                    options.addAll(List.of("-XX:+UnlockExperimentalVMOptions", "-XX:-ShenandoahPacing"));
+                }
             }
             if (wanted.test("ShenandoahControlIntervalMin") && wanted.test("ShenandoahControlIntervalMax")) {
                 // By default its threads look at the heap every 1 to 10 ms, which takes 1 % of a core.

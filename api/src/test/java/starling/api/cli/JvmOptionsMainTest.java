@@ -13,6 +13,7 @@ class JvmOptionsMainTest {
     private static final String CALM = " -XX:+UnlockExperimentalVMOptions -XX:ShenandoahControlIntervalMin=20"
             + " -XX:ShenandoahControlIntervalMax=100";
     private static final String GENERATIONAL = SHENANDOAH + " -XX:ShenandoahGCMode=generational";
+    private static final String UNPACED = GENERATIONAL + " -XX:+UnlockExperimentalVMOptions -XX:-ShenandoahPacing";
 
     private static List<String> words(String flags) {
         return flags.isEmpty() ? List.of() : List.of(flags.split(" "));
@@ -20,16 +21,16 @@ class JvmOptionsMainTest {
 
     /** The second column matches the flags that the Java knows. */
     @ParameterizedTest
-    @CsvSource({"25, .*, '', " + GENERATIONAL + CALM, "17, .*, '', " + SHENANDOAH + CALM,
+    @CsvSource({"25, .*, '', " + UNPACED + CALM, "17, .*, '', " + SHENANDOAH + CALM,
             "26, ShenandoahGC.*, '', " + GENERATIONAL, "25, Z.*, '', -XX:+UseZGC",
             "21, Z.*, '', -XX:+UseZGC -XX:+ZGenerational", "17, Z.*, '', -XX:+UseParallelGC",
             "25, none, '', -XX:+UseParallelGC", "25, .*, -XX:+UseG1GC, ''", "25, .*, -XX:+UseParallelGC, ''",
             "25, .*, -XX:-UseShenandoahGC, -XX:+UseZGC", "25, .*, -XX:-UseShenandoahGC -XX:-UseZGC, -XX:+UseParallelGC",
-            "25, .*, " + SHENANDOAH + ", " + GENERATIONAL + CALM,
+            "25, .*, " + SHENANDOAH + ", " + UNPACED + CALM,
             "25, .*, @flags, -XX:+UseParallelGC", "25, .*, -XX:MinHeapSize=256m, -XX:+UseParallelGC",
             "25, .*, -XX:ShenandoahGCMode=satb, " + SHENANDOAH + CALM,
             "25, .*, -XX:ShenandoahGCHeuristics=compact, " + SHENANDOAH + CALM,
-            "25, .*, -XX:ShenandoahControlIntervalMax=5, " + GENERATIONAL})
+            "25, .*, -XX:ShenandoahControlIntervalMax=5, " + UNPACED})
     void shouldChooseAConcurrentCollectorUnlessTheOperatorNamesOne(int java, String known, String own,
             String expected) {
         assertEquals(words(expected), JvmOptionsMain.collector(words(own), flag -> flag.matches(known), java));
