@@ -90,13 +90,19 @@ final class CoordinatorFeatures implements Coordinator {
     private void recover(ChannelBook.Held branch) {
         Reported reported = early.get(branch.node().name());
         if (reported != null && reported.life() == branch.life()) {
-            early.remove(branch.node().name());
             replicas.forEach((name, replica) -> {
                 FeatureState state = reported.states().get(name);
                 if (state != null && replica.merge(state)) {
                     replica.publish();
                 }
+                // A state that this version cannot read stays noted as received, or its local channel could not attach again.
+                if (state != null && state.revision() <= replica.revision()) {
+                    reported.states().remove(name);
+                }
             });
+            if (reported.states().isEmpty()) {
+                early.remove(branch.node().name());
+            }
         }
     }
 
