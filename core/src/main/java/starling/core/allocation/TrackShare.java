@@ -76,6 +76,11 @@ public final class TrackShare {
         paused = paused && wanted >= 0;
     }
 
+    /** After {@link #want}, if the receiver has not asked for the larger size itself: it gets that only when the estimate allows. */
+    public void awaitEstimate() {
+        tried = false;
+    }
+
     /** Whether a single encoding keeps all its layers, because the estimate is no more than a guess. */
     public void keepLayers(boolean keeps) {
         keepsLayers = keeps;

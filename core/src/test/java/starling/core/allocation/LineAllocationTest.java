@@ -66,6 +66,17 @@ class LineAllocationTest {
     }
 
     @Test
+    void shouldRestoreAShedSizeOnlyAsFarAsItFits() {
+        TrackShare share = track(0);
+        assertEquals(List.of(0), given(700, false, 10));
+
+        share.want(2, ALL);
+        share.awaitEstimate();
+
+        assertEquals(List.of(1), given(700, false, 20));
+    }
+
+    @Test
     void shouldGiveEverybodyOneStepBeforeAnybodyGetsTwo() {
         track(2);
         track(2);

@@ -41,7 +41,9 @@ final class LoopGovernor {
         if (!meter.onTurn(beganNanos, nowNanos, drained, datagrams)) {
             return;
         }
-        tools.load().onWindow(nowNanos);
+        if (sheds) { // otherwise only falling bandwidth estimates relieve the loop
+            tools.load().onWindow(nowNanos);
+        }
         int percent = control.onWindow(meter.overloadedWindows(), meter.second().busyPercent(), shed.any(), nowNanos);
         if (sheds && percent != ShedControl.NO_CHANGE) {
             shed(percent);

@@ -132,6 +132,11 @@ final class OutgoingTrack implements TrackSubscription.Owner, VideoShedding.Trac
     public void limit(VideoLimit next) {
         if (next != limit) {
             limit = next;
+            asked = limit.size(requested);
+            updateShare();
+            if (share != null) {
+                share.awaitEstimate();
+            }
             onAsked(session.loop().nowNanos());
             onLineChanged(session.loop().nowNanos());
             session.reschedule();
