@@ -11,7 +11,7 @@ import starling.core.member.CloseReason;
 import starling.media.port.JoinQueue;
 
 /**
- * Refuses a WebSocket while the {@link JoinQueue} is full. The answer is 503 and not a WebSocket that closes, because that is cheaper, and an
+ * Refuses a joining client while the {@link JoinQueue} is full. The answer is 503 and not a WebSocket that closes, because that is cheaper, and an
  * SDK with several signaling URLs takes the first that opens. Thread safe.
  */
 record EarlyRefusal(JoinQueue joins, ClientAddresses addresses) {
@@ -35,7 +35,7 @@ record EarlyRefusal(JoinQueue joins, ClientAddresses addresses) {
                 addresses.client(peer, FORWARDED_FOR.matcher(head).results().map(header -> header.group(1)).toList()));
     }
 
-    /** The refusal of a request that only HTTP could read, as with TLS. */
+    /** The refusal of a request that only HTTP could read, as with TLS, WHIP and WHEP. */
     Optional<HttpResponse> answer(InetAddress client) {
         return joins.refuses(client)
                 ? Optional.of(HttpResponse.create().withStatus(503)

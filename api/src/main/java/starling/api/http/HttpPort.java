@@ -109,6 +109,9 @@ final class HttpPort {
                         .addAttribute(Exchange.ATTRIBUTE, exchange), exchange))
                 .join(http);
         tcp.join(server.join(bytes)).run(materializer);
+        if (closing) {
+            guard.end(Duration.ZERO);
+        }
     }
 
     private CompletionStage<HttpResponse> answer(HttpRequest request, Exchange exchange) throws Exception {

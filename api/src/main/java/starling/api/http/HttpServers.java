@@ -88,7 +88,8 @@ public final class HttpServers {
         ServerSettings http = ServerSettings.create(
                 ConfigFactory.parseString(config(version)).withFallback(system.settings().config()));
         ServerSettings signalingHttp = http.withTransparentHeadRequests(false); // WHEP tells HEAD from GET
-        WhipRoute whip = new WhipRoute(node::accept, node.channels().members()::ask, materializer);
+        WhipRoute whip = new WhipRoute(node::accept, node.channels().members()::ask, entrance.refusal()::answer,
+                materializer);
         akka.japi.function.Function<HttpRequest, CompletionStage<HttpResponse>> signaling = request -> {
             if (WhipRoute.serves(request, settings.signaling().connect())) {
                 return whip.answer(request, signalingRoute.visitor(request),

@@ -100,7 +100,7 @@ final class SocketStreams {
                 (InetSocketAddress) socket.socket().getLocalSocketAddress());
     }
 
-    /** Passes the same queues as a socket. Counting the sockets themselves would stop the port if Akka ever lost some. */
+    /** Stands for a socket in the queues of the receiver and the signaling threads. Counting the sockets themselves would stop the port if Akka ever lost some. */
     private enum Mark {
         ADOPTED
     }

@@ -7,6 +7,7 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.stream.Materializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,12 +32,16 @@ public final class WhipRoute {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Function<SignalingSocket, SignalingInput> acceptor;
+    /** The answer to a client of that address while the join queue is full. */
+    private final Function<InetAddress, Optional<HttpResponse>> refusal;
     private final Materializer materializer;
     private final ResourceRoute connections;
 
     /** @param connections asks a client's connection, on whichever node it is */
     public WhipRoute(Function<SignalingSocket, SignalingInput> acceptor,
-            Function<ResourceRequest, CompletionStage<ResourceAnswer>> connections, Materializer materializer) {
+            Function<ResourceRequest, CompletionStage<ResourceAnswer>> connections,
+            Function<InetAddress, Optional<HttpResponse>> refusal, Materializer materializer) {
+        this.refusal = refusal;
         this.acceptor = acceptor;
         this.connections = new ResourceRoute(connections, materializer);
         this.materializer = materializer;
@@ -80,6 +85,11 @@ public final class WhipRoute {
         if (!sdp || !ChannelId.isValid(channel)) {
             request.discardEntityBytes(materializer);
             return done(WhipResponses.of(sdp ? 400 : 415));
+        }
+        Optional<HttpResponse> refused = refusal.apply(visitor.address());
+        if (refused.isPresent()) {
+            request.discardEntityBytes(materializer);
+            return done(refused.get());
         }
         Optional<String> token = token(request).or(() -> PageToken.of(request));
         WhipResource resource = new WhipResource(visitor, purpose, channel, token);

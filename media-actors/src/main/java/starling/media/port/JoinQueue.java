@@ -52,7 +52,9 @@ public final class JoinQueue {
     public synchronized CompletableFuture<Boolean> add(InetAddress client) {
         Entry entry = new Entry(nanoClock.getAsLong());
         // The margin is for clients that got their WebSocket while there was room: refusing one here costs half as much as its join.
-        places.allow(Math.min(JoinPacer.MAX_WAITING, limit() * 3));
+        places.allow(isFull() && places.displacesFor(client)
+                ? waiting.size()
+                : Math.min(JoinPacer.MAX_WAITING, limit() * 3));
         entry.place = places.take(client, () -> refuse(entry));
         if (entry.place.isEmpty()) {
             refuse(entry);

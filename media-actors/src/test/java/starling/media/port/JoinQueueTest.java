@@ -207,6 +207,18 @@ class JoinQueueTest {
     }
 
     @Test
+    void shouldLetOnlyOneClientPassForAnAddressWithTwoPlaces() {
+        offer(750, 20);
+        come(1000);
+        assertFalse(queue.add(address(0)).isDone() || queue.add(address(0)).isDone());
+        int waiting = queue.waiting();
+
+        come(100);
+
+        assertEquals(waiting, queue.waiting());
+    }
+
+    @Test
     void shouldReportNoBacklogForOnePause() {
         come(1);
         assertFalse(queue.startNext(5000 * MILLI));
