@@ -17,7 +17,7 @@ best rate is measured with 50 joins at a time, before and after the overload. St
 
   --times N     offer N times the best rate (default 3)
   --seconds N   for this long (default 20)
-  --warm N      joins before anything is measured (default 15000)
+  --warm N      joins before anything is measured (default 30000)
   --node DIR    start the node of this built checkout (default: this one)
 Exit codes: 0 at least 80 % of the best rate succeeded and all others were refused within 2 s, 3 not so, 1 could not be measured,
 2 wrong options.`;
@@ -26,7 +26,7 @@ const ADDRESS = '127.0.0.42', PARALLEL = 50, BEST_JOINS = 2500, MAX_CLIENTS = 15
 
 function parse(args) {
   const text = (value) => ({ type: 'string', default: value });
-  const { values } = parseArgs({ args, options: { times: text('3'), seconds: text('20'), warm: text('15000'), node: text(fileURLToPath(new URL('../..', import.meta.url))) } });
+  const { values } = parseArgs({ args, options: { times: text('3'), seconds: text('20'), warm: text('30000'), node: text(fileURLToPath(new URL('../..', import.meta.url))) } });
   for (const name of ['times', 'seconds', 'warm']) if (!(values[name] > 0)) throw new Error(`--${name} ${values[name]}: expected a number above 0`);
   builtJars(resolve(values.node));
   return values;

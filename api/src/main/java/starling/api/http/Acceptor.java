@@ -28,6 +28,11 @@ final class Acceptor {
     /** Connections whose first bytes are awaited. Beyond this number or time, the oldest goes to HTTP unread. */
     private static final int MAX_SILENT = 1024;
     private static final long SILENT_MILLIS = 500;
+    /** Sockets that may wait for the signaling threads: enough to show as their delay, which slows set-ups down, and too few to swamp them. */
+    private static final int MAX_PENDING = 128;
+    /** The same while joins are refused. Refusals need no signaling thread, so they go on until other requests have used this up. */
+    private static final int MAX_PENDING_WHILE_REFUSING = 512;
+    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final int HEAD_BYTES = 8192;
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -35,6 +40,7 @@ final class Acceptor {
 
     private final ServerSocketChannel server;
     private final InetSocketAddress address;
+    private final int backlog;
     private final Selector selector;
     private final EarlyRefusal refusal;
     private final SocketStreams streams;
@@ -43,9 +49,11 @@ final class Acceptor {
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private volatile boolean closing;
 
-    private Acceptor(ServerSocketChannel server, EarlyRefusal refusal, SocketStreams streams) throws IOException {
+    private Acceptor(ServerSocketChannel server, int backlog, EarlyRefusal refusal, SocketStreams streams)
+            throws IOException {
         this.server = server;
         this.address = (InetSocketAddress) server.getLocalAddress();
+        this.backlog = backlog;
         this.refusal = refusal;
         this.streams = streams;
         this.selector = Selector.open();
@@ -56,7 +64,7 @@ final class Acceptor {
             throws IOException {
         ServerSocketChannel server = ServerSocketChannel.open();
         try {
-            Acceptor acceptor = new Acceptor(server.bind(address, backlog), refusal, streams);
+            Acceptor acceptor = new Acceptor(server.bind(address, backlog), backlog, refusal, streams);
             ContactThreads.named("acceptor-" + acceptor.address.getPort()).newThread(acceptor::run).start();
             return acceptor;
         } catch (IOException | RuntimeException e) {
@@ -113,16 +121,27 @@ final class Acceptor {
     }
 
     private void accept() throws IOException {
-        SocketChannel socket = streams.awaitRoom() ? server.accept() : null;
+        boolean refusing = refusal.isActive(arriving());
+        if (streams.pending() >= (refusing ? MAX_PENDING_WHILE_REFUSING : MAX_PENDING)) {
+            LockSupport.parkNanos(PAUSE_NANOS);
+            return;
+        }
+        SocketChannel socket = server.accept();
         if (socket == null) {
             return;
         }
         socket.configureBlocking(false);
-        if (refusal.isActive()) {
+        if (refusing) {
             silent.add(new Silent(socket.register(selector, SelectionKey.OP_READ), System.nanoTime()));
         } else {
             streams.adopt(socket, ByteString.emptyByteString());
         }
+    }
+
+    /** The clients on their way to the join queue. While no more can be accepted, the kernel's backlog is taken to be full of them. */
+    private int arriving() {
+        int pending = streams.pending();
+        return pending < MAX_PENDING ? pending : pending + backlog;
     }
 
     /** Reads once, and refuses the connection or passes it on with what was read. */
@@ -135,7 +154,7 @@ final class Acceptor {
         try {
             if (socket.read(head.clear()) >= 0) {
                 ByteString first = ByteString.fromByteBuffer(head.flip());
-                if (!refusal.refuses(socket.socket().getInetAddress(), first)) {
+                if (!refusal.refuses(socket.socket().getInetAddress(), first, arriving())) {
                     streams.adopt(socket, first);
                     return;
                 }

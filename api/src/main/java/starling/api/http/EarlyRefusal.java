@@ -24,20 +24,21 @@ record EarlyRefusal(JoinQueue joins, ClientAddresses addresses) {
             "Content-Type: text/plain; charset=UTF-8", "Content-Length: " + REASON.length(), "", REASON));
 
     /** Whether the first bytes of a new connection are worth a look. */
-    boolean isActive() {
-        return joins.isFull();
+    boolean isActive(int arriving) {
+        return joins.isFull(arriving);
     }
 
     /** Whether these first bytes are a whole request that gets {@link #RESPONSE}. */
-    boolean refuses(InetAddress peer, ByteString first) {
+    boolean refuses(InetAddress peer, ByteString first, int arriving) {
         String head = first.decodeString(StandardCharsets.ISO_8859_1);
-        return JOIN.matcher(head).lookingAt() && head.endsWith("\r\n\r\n") && joins.refuses(
-                addresses.client(peer, FORWARDED_FOR.matcher(head).results().map(header -> header.group(1)).toList()));
+        return JOIN.matcher(head).lookingAt() && head.endsWith("\r\n\r\n") && joins.refusesSocket(
+                addresses.client(peer, FORWARDED_FOR.matcher(head).results().map(header -> header.group(1)).toList()),
+                arriving);
     }
 
     /** The refusal of a request that only HTTP could read, as with TLS, WHIP and WHEP. */
     Optional<HttpResponse> answer(InetAddress client) {
-        return joins.refuses(client)
+        return joins.refusesRequest(client)
                 ? Optional.of(HttpResponse.create().withStatus(503)
                         .addHeader(RawHeader.create("Retry-After", RETRY_SECONDS)).withEntity(REASON))
                 : Optional.empty();

@@ -26,17 +26,12 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import scala.runtime.BoxedUnit;
 
 /** Turns accepted sockets into flows of Akka Streams. It sends the internal messages that Akka's own listener sends (ADR 30). Thread safe. */
 final class SocketStreams {
-    /** Sockets that may wait for the signaling threads: enough to show as their delay, which slows set-ups down, and too few to swamp them. */
-    private static final int MAX_PENDING = 128;
-    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
     private static final AtomicInteger NUMBER = new AtomicInteger();
 
@@ -72,13 +67,9 @@ final class SocketStreams {
                 .thenApply(selectors -> new SocketStreams(system, selectors, options, handler));
     }
 
-    /** Returns whether another socket should be accepted; if not, only after a short pause. */
-    boolean awaitRoom() {
-        if (pending.get() < MAX_PENDING) {
-            return true;
-        }
-        LockSupport.parkNanos(PAUSE_NANOS);
-        return false;
+    /** How many adopted sockets still wait for the signaling threads. */
+    int pending() {
+        return pending.get();
     }
 
     /** @param first what has been read from the socket; its flow begins with that */

@@ -277,8 +277,8 @@ class HttpPortTest {
         InetAddress proxy = InetAddress.getByName(PROXY);
         String head = UPGRADE + "X-Forwarded-For: " + STRANGER + "\r\n";
 
-        assertTrue(entrance.refusal().refuses(proxy, ByteString.fromString(head + "\r\n")));
-        assertFalse(entrance.refusal().refuses(proxy, ByteString.fromString(head)),
+        assertTrue(entrance.refusal().refuses(proxy, ByteString.fromString(head + "\r\n"), 0));
+        assertFalse(entrance.refusal().refuses(proxy, ByteString.fromString(head), 0),
                 "a later header may name another client");
     }
 

@@ -52,7 +52,7 @@ public final class JoinQueue {
     public synchronized CompletableFuture<Boolean> add(InetAddress client) {
         Entry entry = new Entry(nanoClock.getAsLong());
         // The margin is for clients that got their WebSocket while there was room: refusing one here costs half as much as its join.
-        places.allow(isFull() && places.displacesFor(client)
+        places.allow(isFull(0) && places.displacesFor(client)
                 ? waiting.size()
                 : Math.min(JoinPacer.MAX_WAITING, limit() * 3));
         entry.place = places.take(client, () -> refuse(entry));
@@ -95,13 +95,23 @@ public final class JoinQueue {
         pacer.onFinished();
     }
 
-    public synchronized boolean isFull() {
-        return waiting.size() >= limit();
+    /** @param arriving clients that were accepted, but have not reached the queue yet */
+    public synchronized boolean isFull(int arriving) {
+        return waiting.size() + arriving >= limit();
     }
 
-    /** Whether a client of this address is refused before it gets a WebSocket; if so, it is counted. */
-    public synchronized boolean refuses(InetAddress client) {
-        if (!isFull() || places.displacesFor(client)) {
+    /** Whether a connection that has just been accepted is refused; if so, it is counted. See {@link #isFull} for {@code arriving}. */
+    public synchronized boolean refusesSocket(InetAddress client, int arriving) {
+        return isFull(arriving) && refuseUnlessDisplacing(client);
+    }
+
+    /** The same for an HTTP request. Its limit is higher, so that the work for a client that has passed {@link #refusesSocket} is not wasted. */
+    public synchronized boolean refusesRequest(InetAddress client) {
+        return waiting.size() >= Math.min(JoinPacer.MAX_WAITING, limit() * 2) && refuseUnlessDisplacing(client);
+    }
+
+    private boolean refuseUnlessDisplacing(InetAddress client) {
+        if (places.displacesFor(client)) {
             return false;
         }
         countRefusal();

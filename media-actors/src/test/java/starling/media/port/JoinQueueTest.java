@@ -52,7 +52,7 @@ class JoinQueueTest {
         for (int i = 0; i < count; i++) {
             InetAddress client = address(++clients);
             long came = now;
-            CompletableFuture<Boolean> turn = queue.refuses(client)
+            CompletableFuture<Boolean> turn = queue.refusesSocket(client, 0)
                     ? CompletableFuture.completedFuture(false)
                     : queue.add(client);
             turn.minimalCompletionStage().thenAccept(begins -> onTurn(begins, came));
@@ -196,14 +196,25 @@ class JoinQueueTest {
         for (CompletableFuture<Boolean> next = queue.add(address(0)); !next.isDone(); next = queue.add(address(0))) {
             newest = next;
         }
-        assertTrue(queue.refuses(address(0)));
-        assertFalse(queue.refuses(address(-1)));
+        assertTrue(queue.refusesSocket(address(0), 0));
+        assertFalse(queue.refusesSocket(address(-1), 0));
         long before = queue.refused();
 
         assertFalse(queue.add(address(-1)).isDone());
 
         assertFalse(newest.getNow(true));
         assertEquals(before + 1, queue.refused());
+    }
+
+    @Test
+    void shouldCountArrivingClientsAndLetThemPassLater() {
+        offer(750, 20);
+        come(1000);
+        assertFalse(queue.refusesRequest(address(0)));
+
+        offer(0, 1);
+        assertFalse(queue.refusesSocket(address(0), 0));
+        assertTrue(queue.refusesSocket(address(0), 500));
     }
 
     @Test

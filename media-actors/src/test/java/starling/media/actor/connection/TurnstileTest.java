@@ -87,7 +87,7 @@ class TurnstileTest {
         runTimersAfter(200);
         threads.remove().run();
         assertEquals(List.of("a"), begun);
-        assertFalse(queue.refuses(InetAddress.getLoopbackAddress()));
+        assertFalse(queue.refusesSocket(InetAddress.getLoopbackAddress(), 0));
 
         runTimersAfter(10);
         assertEquals(List.of("a", "b"), begun);
