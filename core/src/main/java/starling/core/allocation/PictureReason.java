@@ -1,6 +1,7 @@
 package starling.core.allocation;
 
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 import starling.core.media.SentEncodings;
 import starling.core.media.WantedEncodings;
 
@@ -33,7 +34,7 @@ public enum PictureReason {
      * @param target the one that it is being moved to
      * @param share of its line; null: nobody asks what that carries
      */
-    public static PictureReason of(int asked, int current, int target, SentEncodings sent, TrackShare share) {
+    public static PictureReason of(int asked, int current, int target, SentEncodings sent, @Nullable TrackShare share) {
         if (asked == WantedEncodings.NONE) {
             return NOTHING_ASKED;
         }

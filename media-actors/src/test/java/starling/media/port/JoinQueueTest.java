@@ -221,7 +221,8 @@ class JoinQueueTest {
     void shouldLetOnlyOneClientPassForAnAddressWithTwoPlaces() {
         offer(750, 20);
         come(1000);
-        assertFalse(queue.add(address(0)).isDone() || queue.add(address(0)).isDone());
+        assertFalse(queue.add(address(0)).isDone());
+        assertFalse(queue.add(address(0)).isDone());
         int waiting = queue.waiting();
 
         come(100);

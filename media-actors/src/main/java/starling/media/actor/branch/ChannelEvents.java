@@ -1,5 +1,7 @@
 package starling.media.actor.branch;
 
+import static java.util.Objects.requireNonNull;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -120,7 +122,7 @@ final class ChannelEvents {
     void update(SessionId session, long nowNanos) {
         boolean shared = members.announcedSize() <= MAX_MEMBERS_FOR_SHARED_UPDATES;
         updates.due(id -> members.announced(id) != null, nowNanos)
-                .forEach(id -> updated(members.announced(id), shared, session, nowNanos));
+                .forEach(id -> updated(requireNonNull(members.announced(id)), shared, session, nowNanos));
     }
 
     /** There are more or fewer members, and no event tells of whom: one about somebody here has the new counts. */

@@ -1,5 +1,7 @@
 package starling.media.actor.branch;
 
+import static java.util.Objects.requireNonNull;
+
 import akka.actor.typed.ActorRef;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -36,7 +38,7 @@ final class ChannelMembers implements Participants {
     static class Known implements Participant {
         Member member;
         private final @Nullable NodeLife node;
-        private TransportKind transport;
+        private @Nullable TransportKind transport;
         private long connectedNanos;
         private long number;
         private int moves;
@@ -65,9 +67,9 @@ final class ChannelMembers implements Participants {
             return transport != null;
         }
 
-        /** How this member is reached; null until announced. */
+        /** How this member is reached; it must be announced. */
         TransportKind transport() {
-            return transport;
+            return requireNonNull(transport);
         }
 
         /** The how-manieth announcement known here this member's was, from 1. */
@@ -154,6 +156,7 @@ final class ChannelMembers implements Participants {
     }
 
     /** Marks a member of this node as announced; null if it is unknown or was announced before. */
+    @Nullable
     Entry announce(ConnectionId id, TransportKind transport, long nowNanos) {
         Entry entry = entries.get(id);
         if (entry == null || entry.announced()) {
@@ -166,6 +169,7 @@ final class ChannelMembers implements Participants {
     }
 
     /** Takes in a member of another node; null if it is known. */
+    @Nullable
     Known addElsewhere(Member member, NodeLife node, TransportKind transport, long connectedNanos, int moves) {
         if (announced.containsKey(member.connectionId()) || entries.containsKey(member.connectionId())) {
             return null;
@@ -256,6 +260,7 @@ final class ChannelMembers implements Participants {
     }
 
     /** Takes a member of this node out; null if it is unknown. */
+    @Nullable
     Entry remove(ConnectionId id) {
         Entry entry = entries.remove(id);
         newcomers.remove(entry);
@@ -267,6 +272,7 @@ final class ChannelMembers implements Participants {
     }
 
     /** Takes a member of another node out; null if it is unknown. */
+    @Nullable
     Known removeElsewhere(ConnectionId id) {
         Known known = entries.containsKey(id) ? null : announced.get(id);
         if (known != null) {
@@ -289,12 +295,12 @@ final class ChannelMembers implements Participants {
     }
 
     @Override
-    public Entry here(ConnectionId id) {
+    public @Nullable Entry here(ConnectionId id) {
         return entries.get(id);
     }
 
     @Override
-    public Known announced(ConnectionId id) {
+    public @Nullable Known announced(ConnectionId id) {
         return announced.get(id);
     }
 
@@ -373,7 +379,9 @@ final class ChannelMembers implements Participants {
         if (!sendersByBundle.containsKey(member.bundleId())) {
             return all;
         }
-        return all.stream().filter(track -> member.meets(announced.get(track.source().connection()).member)).toList();
+        return all.stream()
+                .filter(track -> member.meets(requireNonNull(announced.get(track.source().connection())).member))
+                .toList();
     }
 
     private void announce(Known known, TransportKind transport, long connectedNanos) {

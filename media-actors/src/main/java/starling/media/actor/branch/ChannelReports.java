@@ -218,7 +218,8 @@ final class ChannelReports {
 
     private ConnectionFacts facts(ChannelMembers.Entry entry, ChannelCounts counts, Instant now, long nowNanos) {
         Instant created = entry.announced() ? now.minusNanos(entry.ageNanos(nowNanos)) : now;
-        return new ConnectionFacts(entry.member, book.session(), Optional.ofNullable(entry.transport()), counts,
+        return new ConnectionFacts(entry.member, book.session(),
+                entry.announced() ? Optional.of(entry.transport()) : Optional.empty(), counts,
                 book.createdAt(entry.member.connectionId()).orElse(created), now,
                 entry.announced() ? entry.minutes(nowNanos) : 0, entry.meter, entry.moves());
     }
