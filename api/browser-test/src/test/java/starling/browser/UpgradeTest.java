@@ -63,8 +63,11 @@ class UpgradeTest {
                         replace(cluster, number, program);
                         assertFoundFromEveryNode(cluster, connections);
                         // An older node's clients would not get the state, so it can be set only when no such node is left.
-                        String answer = cluster.node(program.equals(before) ? NODES : number).post("Starling_20261227.SetChannelState",
-                                "{\"channel_id\": %s, \"state\": {\"slide\": 1}}".formatted(connections.get(0).get("channel_id"))).body();
+                        String answer = cluster.node(program.equals(before) ? NODES : number)
+                                .post("Starling_20261227.SetChannelState",
+                                        "{\"channel_id\": %s, \"state\": {\"slide\": 1}}"
+                                                .formatted(connections.get(0).get("channel_id")))
+                                .body();
                         assertEquals(number < NODES, answer.contains("ClusterNodeOutdated"), answer);
                         assertEquals(number == NODES && !program.equals(before), answer.contains("slide"), answer);
                     }
