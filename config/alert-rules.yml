@@ -75,7 +75,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} cuts off clients that fill its memory with what they do not finish"
-          description: "Somebody attacks it, or a proxy that is not in trusted_proxies makes all clients one address (docs/limits.md, Strangers)."
+          description: "Somebody attacks it, or a proxy that is not in trusted_proxies makes all clients one address (docs/limits.md, Unauthenticated clients)."
       - alert: StarlingDataChannelsDropped
         expr: increase(starling_media_sctp_out_of_memory_total[10m]) > 0
         for: 0m

@@ -14,7 +14,7 @@ public enum LogFile {
     CLUSTER("cluster.jsonl", "Membership, mode, drain, moved connections, vanished sessions.", Problem.MEMBERS),
     /** All of {@link #SORA} and {@link #CLUSTER}, and what libraries tell besides. */
     INTERNAL("internal.jsonl",
-            "For support: what sora.jsonl and cluster.jsonl have, more of each kind, and what the libraries tell.",
+            "For support: sora.jsonl and cluster.jsonl with higher rate limits, plus messages from libraries.",
             Problem.MEMBERS),
     /** The end of a connection that had entered its channel. */
     CONNECTION("connection.jsonl", "A connection that has ended: why, and what it had sent and received.",
@@ -24,40 +24,40 @@ public enum LogFile {
                     + " type_disconnect_reason? signaling_terminate_reason websocket_terminated_reason?"
                     + " data_channel_exit_reason? sora_client? local_stats rtc_stats? ..."),
     /** What was wrong with the media of connections. */
-    QUALITY("quality.jsonl", "A connection with whose media something was wrong in the last minute, and what.",
+    QUALITY("quality.jsonl", "The media problems that one connection had during the last minute.",
             "timestamp created_timestamp channel_id session_id client_id bundle_id connection_id role name? findings"),
     /** The conversation of signaling. */
-    SIGNALING("signaling.jsonl", "A message of signaling, and its end.",
+    SIGNALING("signaling.jsonl", "A signaling message, or the end of signaling.",
             "timestamp type channel_id? connection_id name? transport suppressed? ..."),
     /** Calls of the API. */
-    API("api.jsonl", "A call of the HTTP API, or of a client by data channel.",
+    API("api.jsonl", "An API call, over HTTP or from a client by data channel.",
             "timestamp operation json? connection_id? name? suppressed?"),
     /** Clients the application has answered about. */
-    AUTH_WEBHOOK("auth_webhook.jsonl", "A client the application was asked about, or would have been with a URL.",
+    AUTH_WEBHOOK("auth_webhook.jsonl", "An auth webhook request and its response; logged even without a URL.",
             "id timestamp url? req res?"),
     /** Clients the application has not answered about. */
-    AUTH_WEBHOOK_ERROR("auth_webhook_error.jsonl", "A client about whom there was no usable answer.",
+    AUTH_WEBHOOK_ERROR("auth_webhook_error.jsonl", "An authentication that failed with an error.",
             "id timestamp url? req res? error"),
     /** What was told of sessions. */
-    SESSION_WEBHOOK("session_webhook.jsonl", "What was told of a session and answered, or would have been with a URL.",
+    SESSION_WEBHOOK("session_webhook.jsonl", "A session webhook request and its response; logged even without a URL.",
             "id timestamp req res? ..."),
     /** What could not be told of sessions. */
-    SESSION_WEBHOOK_ERROR("session_webhook_error.jsonl", "What could not be told of a session.",
+    SESSION_WEBHOOK_ERROR("session_webhook_error.jsonl", "A session webhook request that failed.",
             "id timestamp req error status? ..."),
     /** What happened to connections. */
     EVENT_WEBHOOK("event_webhook.jsonl", "Every event of a connection, sent or not.", "id timestamp req ..."),
     /** What could not be told of connections. */
-    EVENT_WEBHOOK_ERROR("event_webhook_error.jsonl", "What could not be told of a connection.",
+    EVENT_WEBHOOK_ERROR("event_webhook_error.jsonl", "An event webhook request that failed.",
             "id timestamp req error status? ..."),
     /** What was told of clients' statistics. */
-    STATS_WEBHOOK("stats_webhook.jsonl", "What was told of a client's statistics; only with stats_webhook_log.",
+    STATS_WEBHOOK("stats_webhook.jsonl", "A request to the statistics webhook; only with stats_webhook_log.",
             "id timestamp req ..."),
     /** What could not be told of clients' statistics. */
     STATS_WEBHOOK_ERROR("stats_webhook_error.jsonl",
-            "What could not be told of a client's statistics; only with stats_webhook_log.",
+            "A failed request to the statistics webhook; only with stats_webhook_log.",
             "id timestamp req error status? ..."),
     /** Objects of clients' statistics. */
-    RTC_STATS("rtc_stats.jsonl", "One object of what a client told of itself.",
+    RTC_STATS("rtc_stats.jsonl", "One statistics object reported by a client.",
             "id connection_id name? label timestamp type version node_name session_id role channel_id spotlight bundle_id"
                     + " client_id group_id? simulcast log_written rtc_id rtc_type rtc_timestamp rtc_data");
 

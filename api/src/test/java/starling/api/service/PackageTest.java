@@ -65,7 +65,7 @@ class PackageTest {
         String readme = Files.readString(tree.resolve("README.md"));
         assertTrue(readme.contains("bin/starling demo\n"), readme);
         assertFalse(Files.readString(tree.resolve("README.ja.md")).contains("scripts/demo"));
-        assertTrue(readme.contains("\n## What there is\n") && !readme.contains("scripts/demo"), readme);
+        assertTrue(readme.contains("\n## Features\n") && !readme.contains("scripts/demo"), readme);
     }
 
     @Test
