@@ -56,7 +56,7 @@ public final class FakeControl implements NodeControl {
 
     public final LocalNode local = new LocalNode(new NodeName("node-01@127.0.0.1"),
             new NodeUrls("ws://127.0.0.1:5000/signaling", "http://127.0.0.1:3000/"), "2026.1.0",
-            new ConnectionLimit(10), Optional.empty(), false,
+            new ConnectionLimit(10), Optional.empty(), false, "",
             SharedSettings.of(PlacementRule.GATHER, List.of(), new SecureRandom()));
     public final List<String> keyFrameRequests = new ArrayList<>();
     /** Whether its connection has just ended. */

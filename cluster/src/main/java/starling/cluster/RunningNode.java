@@ -151,6 +151,7 @@ final class RunningNode implements StarlingNode {
         LocalNode local = new LocalNode(name,
                 new NodeUrls(settings.cluster().signalingUrl(), settings.cluster().apiUrl()),
                 settings.signaling().version(), limit, RelayExchange.facts(media), settings.cluster().temporaryNode(),
+                settings.cluster().region(),
                 SharedSettings.of(PlacementRule.of(settings.cluster().relay()), settings.cluster().shared(), random));
 
         NodeCounters counters = new NodeCounters();

@@ -195,7 +195,7 @@ final class ClusterFixture implements AutoCloseable {
         NodeSupervisor supervisor = new NodeSupervisor(settings,
                 FormationTimes.of(settings.cluster().failure()).scaled(factor), TRUST,
                 new LocalNode(name, new NodeUrls(settings.cluster().signalingUrl(), settings.cluster().apiUrl()),
-                        settings.signaling().version(), limit, Optional.empty(), temporary,
+                        settings.signaling().version(), limit, Optional.empty(), temporary, settings.cluster().region(),
                         SharedSettings.of(rule, settings.cluster().shared(), random)),
                 half, new Clocks(() -> System.nanoTime() + ahead.getOrDefault(number, 0L), InstantSource.system()),
                 random);

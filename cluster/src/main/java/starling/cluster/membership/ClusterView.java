@@ -82,7 +82,8 @@ public final class ClusterView {
 
     /** This node's own report. */
     public NodeFacts ownFacts() {
-        return new NodeFacts(self.name(), new NodeMembership(self.incarnation(), epoch, memberSince, local.temporary()),
+        return new NodeFacts(self.name(),
+                new NodeMembership(self.incarnation(), epoch, memberSince, local.temporary(), local.region()),
                 local.mode(), local.places(), local.urls(), local.version(),
                 new NodeFacts.Sharing(local.relay(), local.settings().rule(), true, local.hosts(), true),
                 local.settings().told());

@@ -27,6 +27,7 @@ public final class LocalNode {
     private final ConnectionLimit connections;
     private final Optional<RelayFacts> relay;
     private final boolean temporary;
+    private final String region;
     private final SharedSettings settings;
     private final SettingsWatch watch;
     private volatile NodeMode mode = NodeMode.NORMAL;
@@ -36,13 +37,14 @@ public final class LocalNode {
     private volatile Supplier<MediaLoad> load = () -> MediaLoad.IDLE;
 
     public LocalNode(NodeName name, NodeUrls urls, String version, ConnectionLimit connections,
-            Optional<RelayFacts> relay, boolean temporary, SharedSettings settings) {
+            Optional<RelayFacts> relay, boolean temporary, String region, SharedSettings settings) {
         this.name = requireNonNull(name, "name");
         this.urls = requireNonNull(urls, "urls");
         this.version = requireNonNull(version, "version");
         this.connections = requireNonNull(connections, "connections");
         this.relay = requireNonNull(relay, "relay");
         this.temporary = temporary;
+        this.region = region;
         this.settings = requireNonNull(settings, "settings");
         this.watch = new SettingsWatch(settings);
     }
@@ -89,6 +91,11 @@ public final class LocalNode {
     /** Whether it is not registered and vanishes when it stops. */
     public boolean temporary() {
         return temporary;
+    }
+
+    /** Empty if it has none. */
+    public String region() {
+        return region;
     }
 
     /** What it has of the settings that all nodes must agree on. */

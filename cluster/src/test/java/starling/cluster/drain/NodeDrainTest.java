@@ -25,7 +25,7 @@ import starling.media.port.ConnectionLimit;
 /** The mode before, during and after; closing itself is tried with whole nodes. */
 class NodeDrainTest {
     private final LocalNode local = new LocalNode(new NodeName("node-01@127.0.0.1"), new NodeUrls("", ""), "2026.1.0",
-            new ConnectionLimit(10), Optional.empty(), false,
+            new ConnectionLimit(10), Optional.empty(), false, "",
             SharedSettings.of(PlacementRule.GATHER, List.of(), new SecureRandom()));
     private final Deque<Runnable> tasks = new ArrayDeque<>();
     private final NodeDrain drain = new NodeDrain(local, new LocalRegistry(), Optional::empty, () -> 0,

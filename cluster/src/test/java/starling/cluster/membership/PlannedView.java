@@ -29,7 +29,7 @@ public final class PlannedView {
         this.rule = rule;
         this.address = address;
         LocalNode local = new LocalNode(new NodeName(self.name()), urls(self), "2026.1.0",
-                new ConnectionLimit(10), Optional.empty(), false,
+                new ConnectionLimit(10), Optional.empty(), false, "",
                 SharedSettings.of(rule, List.of(), new SecureRandom()));
         this.view = new ClusterView(local, self, 1, nanoClock);
     }

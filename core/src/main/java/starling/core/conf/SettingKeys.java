@@ -504,6 +504,9 @@ final class SettingKeys {
     static final SettingKey<List<String>> CLUSTER_SEED_NODES = key("cluster_seed_nodes", SettingTypes.seedNodes(), "",
             "Nodes that form the cluster by themselves once all of them run; that takes two or more. Other nodes register"
                     + " themselves through them. Give all nodes the same list.");
+    static final SettingKey<String> REGION = key("region", SettingTypes.region(), "",
+            "The site of this node. Clients stay in the region that they contacted, and a stream is relayed to another"
+                    + " region once. Nodes without it form one region.");
     static final SettingKey<String> CLUSTER_SIGNALING_URL = key("cluster_signaling_url",
             SettingTypes.url(List.of("ws", "wss")), "",
             "Where clients reach this node's signaling when another node redirects them. Needed if cluster = true,"

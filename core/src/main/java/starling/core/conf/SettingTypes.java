@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import starling.core.settings.AddressRange;
 import starling.core.settings.ClusterSecretSettings;
 import starling.core.settings.IpLiteral;
+import starling.core.settings.RegionName;
 import starling.core.settings.UploadSettings;
 import starling.core.settings.UrlHost;
 import starling.core.text.Written;
@@ -181,6 +182,10 @@ final class SettingTypes {
             boolean badNumber = ONLY_DIGITS_AND_DOTS.matcher(host).matches() && IpLiteral.parseIpv4(host).isEmpty();
             return badNumber ? Optional.empty() : Optional.of(text);
         });
+    }
+
+    static SettingType<String> region() {
+        return type(RegionName.EXPECTED, text -> Optional.of(text).filter(RegionName::isValid));
     }
 
     /** All nodes use the same ports, so two seeds cannot share a host. */

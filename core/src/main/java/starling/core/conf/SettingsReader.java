@@ -367,7 +367,7 @@ public final class SettingsReader {
         }
         return new ClusterSettings(enabled, signalingUrl, apiUrl, minPort, maxPort,
                 conf.get(SettingKeys.CLUSTER_TEMPORARY_NODE), clusterSecret(),
-                clusterRelay(), clusterFailure(), conf.shared(), seeds);
+                clusterRelay(), clusterFailure(), conf.shared(), seeds, conf.find(SettingKeys.REGION).orElse(""));
     }
 
     private ClusterSecretSettings clusterSecret() throws InvalidSettingException {

@@ -13,10 +13,11 @@ import java.util.List;
  * @param temporaryNode whether it does not count for the majority and is forgotten when it stops
  * @param shared what this node has of the settings that all nodes must agree on
  * @param seedNodes names of the nodes that form the cluster by themselves; empty if an operator does
+ * @param region empty if the node has none
  */
 public record ClusterSettings(boolean enabled, String signalingUrl, String apiUrl, int listenMinPort,
         int listenMaxPort, boolean temporaryNode, ClusterSecretSettings secret, ClusterRelaySettings relay,
-        ClusterFailureSettings failure, List<SharedSetting> shared, List<String> seedNodes) {
+        ClusterFailureSettings failure, List<SharedSetting> shared, List<String> seedNodes, String region) {
     public ClusterSettings {
         shared = List.copyOf(shared);
         seedNodes = List.copyOf(seedNodes);
@@ -25,7 +26,7 @@ public record ClusterSettings(boolean enabled, String signalingUrl, String apiUr
     ClusterSettings withDefaultUrls(String signaling, String api) {
         return new ClusterSettings(enabled, signalingUrl.isEmpty() ? signaling : signalingUrl,
                 apiUrl.isEmpty() ? api : apiUrl, listenMinPort, listenMaxPort, temporaryNode, secret, relay, failure,
-                shared, seedNodes);
+                shared, seedNodes, region);
     }
 
     /** Whether everybody who reaches the ports between nodes is taken for a node. */
