@@ -5,9 +5,9 @@ enum Agreement {
     /** Nothing. */
     NONE(""),
     /** The value. */
-    SAME_VALUE(" The same on all nodes."),
+    SAME_VALUE(" Must be the same on all nodes."),
     /** Whether there is a value. */
-    ALL_OR_NONE(" On all nodes of a cluster or on none.");
+    ALL_OR_NONE(" Set it on all nodes or on none.");
 
     private final String phrase;
 

@@ -16,6 +16,13 @@ class SampleConfigTest {
     private static final Path SAMPLE = Path.of("../config/sora.conf.sample");
     private static final Path DOCUMENT = Path.of("../docs/configuration.md");
     private static final String TABLE = "| key | type | default | meaning |\n|---|---|---|---|\n";
+    private static final String KEYS = "\n## Keys\n";
+    /** Headings, by the first key below them. */
+    private static final Map<String, String> SECTIONS = Map.of("node_name", "Addresses, ports and access",
+            "media_loops", "Media transport and TURN", "sender_max_bit_rate", "Limits, codecs and quality",
+            "data_channel_signaling", "Signaling and pages", "log_dir", "Logs and data", "archive_dir",
+            "Recording and upload", "rtp_forwarding_addresses", "RTP forwarding and speech", "journal_url", "Journal",
+            "label", "Authentication and webhooks", "cluster", "Cluster");
     private static final boolean WRITE = "1".equals(System.getenv("STARLING_WRITE"));
     private static final int WIDTH = 120;
     /** What a new node had better have, while the default is the original's. */
@@ -35,7 +42,7 @@ class SampleConfigTest {
     @Test
     void shouldListEveryKeyOfTheCodeAndNoOtherInTheDocument() throws IOException {
         String document = Files.readString(DOCUMENT);
-        String expected = document.substring(0, document.indexOf(TABLE) + TABLE.length()) + expectedRows();
+        String expected = document.substring(0, document.indexOf(KEYS) + KEYS.length()) + expectedRows();
         if (WRITE) {
             Files.writeString(DOCUMENT, expected);
         }
@@ -70,11 +77,24 @@ class SampleConfigTest {
     private static String expectedRows() {
         StringBuilder rows = new StringBuilder();
         for (SettingKey<?> key : SettingKeys.all()) {
-            rows.append("| `").append(key.name()).append("` | ").append(cell(key.type().expectation())).append(" | ")
-                    .append(key.standard().isEmpty() ? "none" : "`" + key.standard() + "`").append(" | ")
-                    .append(cell(key.meaning())).append(key.type().secret() ? " Shown to nobody." : "").append(" |\n");
+            if (SECTIONS.containsKey(key.name())) {
+                rows.append("\n### ").append(SECTIONS.get(key.name())).append("\n\n").append(TABLE);
+            }
+            rows.append("| `").append(key.name()).append("` | ").append(cell(type(key))).append(" | ")
+                    .append(key.standard().isEmpty() ? "unset" : "`" + key.standard() + "`").append(" | ")
+                    .append(cell(meaning(key))).append(" |\n");
         }
         return rows.toString();
+    }
+
+    private static String meaning(SettingKey<?> key) {
+        return key.meaning() + (key.type().secret() ? " Never shown or logged." : "");
+    }
+
+    /** The wording of error messages, without the syntax of intervals, which both files explain once. */
+    private static String type(SettingKey<?> key) {
+        return key.type().expectation().replace(", number, space and unit ms, s, min or h", "")
+                .replace("with commas between", "separated by commas");
     }
 
     private static String cell(String text) {
@@ -84,15 +104,19 @@ class SampleConfigTest {
     private static String expectedSample() {
         StringBuilder text = new StringBuilder(
                 """
-                        # Configuration of a Starling node: every key there is, with its default.
+                        # Configuration of a Starling node: all keys, with their defaults.
                         # One "key = value" per line, no quotation marks. A comment has its own line, starting with #.
-                        # Take the # away from a key's line to change it. Two keys are set already: media_udp_port, so that a firewall
-                        # knows it, and default_scalability_mode, for smooth video on weak connections.
+                        # An interval is a number, a space and a unit: ms, s, min or h.
+                        # Uncomment a key to change it. Two keys are already set: media_udp_port, to have fixed ports for the
+                        # firewall, and default_scalability_mode, for smooth video on weak connections.
                         """);
         for (SettingKey<?> key : SettingKeys.all()) {
             text.append('\n');
-            wrap(key.meaning()).forEach(line -> text.append("# ").append(line).append('\n'));
-            text.append("# Type: ").append(key.type().expectation()).append(".\n");
+            if (SECTIONS.containsKey(key.name())) {
+                text.append("# ---- ").append(SECTIONS.get(key.name())).append(" ----\n\n");
+            }
+            wrap(meaning(key)).forEach(line -> text.append("# ").append(line).append('\n'));
+            text.append("# Type: ").append(type(key)).append(".\n");
             if (key.standard().isEmpty()) {
                 text.append("# No default.\n# ").append(key.name()).append(" =\n");
             } else {
