@@ -31,6 +31,8 @@ import org.slf4j.LoggerFactory;
 final class OutgoingLink {
     private static final Logger LOG = LoggerFactory.getLogger(OutgoingLink.class);
     static final int MAX_OUTSTANDING = 64;
+    /** Opening takes up to six round trips, which between regions is longer than a request waits. */
+    private static final Duration OPENING_GRACE = Duration.ofSeconds(2);
 
     private final LinkFrames.Hello hello;
     private final ActorSystem<?> system;
@@ -134,7 +136,15 @@ final class OutgoingLink {
     private void expire(Waiting asked, Duration timeout) {
         boolean failed = asked.answer().completeExceptionally(new LinkException(LinkException.Reason.TIMEOUT,
                 hello.to() + " did not answer within " + timeout.toMillis() + " ms"));
-        if (failed && lastReceivedNanos - asked.askedNanos() <= 0) {
+        if (failed && welcome.isEmpty()) {
+            system.scheduler().scheduleOnce(OPENING_GRACE, () -> endIfStalled(asked), system.executionContext());
+        } else if (failed) {
+            endIfStalled(asked);
+        }
+    }
+
+    private void endIfStalled(Waiting asked) {
+        if (lastReceivedNanos - asked.askedNanos() <= 0) {
             end("the connection has stalled");
         }
     }

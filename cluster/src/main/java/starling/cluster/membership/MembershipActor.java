@@ -208,7 +208,7 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
         Address address = removed.member().address();
         if (getContext().getSystem().settings().config().getBoolean("starling.follow-host-names")
                 && !removed.previousStatus().equals(MemberStatus.exiting())
-                && IpLiteral.parse(address.host().get()).isEmpty()
+                && IpLiteral.parseHost(address.host().get()).isEmpty()
                 && !address.equals(cluster.selfMember().address()) && members.table().byAddress(address).isEmpty()) {
             RemotingConnections.drop(Adapter.toClassic(getContext().getSystem()), address);
         }

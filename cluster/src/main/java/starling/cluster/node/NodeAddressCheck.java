@@ -76,7 +76,7 @@ public record NodeAddressCheck(Function<String, Optional<InetAddress>> resolver)
     }
 
     private static boolean hasMachineName(NodeName name) {
-        return IpLiteral.parse(name.address()).isEmpty()
+        return IpLiteral.parseHost(name.address()).isEmpty()
                 && !name.address().toLowerCase(Locale.ROOT).contains("localhost");
     }
 }

@@ -8,7 +8,7 @@ import starling.core.id.NodeKey;
 
 /** The name of a node, {@code name@address}; the address is where other nodes reach it. */
 public record NodeName(String value) {
-    private static final Pattern FORM = Pattern.compile("[A-Za-z0-9_.-]{1,64}@[A-Za-z0-9_.:-]{1,253}");
+    private static final Pattern FORM = Pattern.compile("[A-Za-z0-9_.-]{1,64}@([A-Za-z0-9_.:-]{1,253}|\\[[0-9a-f:]{2,39}])");
 
     public NodeName {
         requireNonNull(value, "value");
@@ -22,7 +22,7 @@ public record NodeName(String value) {
         return FORM.matcher(text).matches() ? Optional.of(new NodeName(text)) : Optional.empty();
     }
 
-    /** The part behind the @: a literal address or a host name. */
+    /** The part behind the @: a host name or a literal address, IPv6 in brackets. */
     public String address() {
         return value.substring(value.indexOf('@') + 1);
     }

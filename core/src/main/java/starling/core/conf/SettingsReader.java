@@ -235,7 +235,7 @@ public final class SettingsReader {
         }
         ports.add(SettingKeys.TURN_TLS_LISTEN_PORT, network.mediaIpv4Address(), turn.tlsListenPort().orElse(0));
         String name = conf.get(SettingKeys.NODE_NAME);
-        Optional<InetAddress> own = IpLiteral.parse(name.substring(name.indexOf('@') + 1));
+        Optional<InetAddress> own = IpLiteral.parseHost(name.substring(name.indexOf('@') + 1));
         if (own.isPresent() && conf.get(SettingKeys.CLUSTER)) {
             int first = conf.get(SettingKeys.CLUSTER_LISTEN_MIN_PORT);
             ports.add(SettingKeys.CLUSTER_LISTEN_MIN_PORT, own.get(), first);

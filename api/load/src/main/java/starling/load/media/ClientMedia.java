@@ -215,7 +215,8 @@ public final class ClientMedia {
         if (video && !track.keyFrameSeen) {
             requestKeyFrame(track, PayloadStamp.isKeyFrame(b, stamp), nowNanos);
         }
-        switch (track.numbers(PayloadStamp.encoding(b, stamp)).note(PayloadStamp.number(b, stamp))) {
+        NumberWindow.Seen seen = track.numbers(PayloadStamp.encoding(b, stamp)).note(PayloadStamp.number(b, stamp));
+        switch (seen) {
             case DUPLICATE -> {
                 stats.duplicates++;
                 return;
@@ -242,6 +243,9 @@ public final class ClientMedia {
         delays.add(nowNanos - PayloadStamp.sendNanos(b, stamp));
         urlStats.windowPackets++;
         urlStats.delay.add(nowNanos - PayloadStamp.sendNanos(b, stamp));
+        if (seen == NumberWindow.Seen.NEWER) {
+            urlStats.inOrderDelay.add(nowNanos - PayloadStamp.sendNanos(b, stamp));
+        }
     }
 
     private void play(ReceivedTrack track, byte[] b, int stamp, long nowNanos) {

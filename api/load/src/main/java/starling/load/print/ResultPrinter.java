@@ -185,6 +185,7 @@ public final class ResultPrinter {
                     .put("clients", url.clients()).put("expected", url.expected())
                     .put("received", url.stats().windowPackets).put("lost", url.lost());
             delays(one.putObject("delay_ms"), url.stats().delay);
+            delays(one.putObject("in_order_delay_ms"), url.stats().inOrderDelay);
             url.cpuMicrosPerPacket().ifPresent(micros -> one.put("us_per_packet", micros));
         }
         return root.toPrettyString();

@@ -4,11 +4,14 @@ package starling.load.stats;
 public final class UrlStats {
     /** One-way delays of the measured window, audio and video. */
     public final DelayHistogram delay = new DelayHistogram();
+    /** The same without packets that a later one had overtaken, as retransmitted ones are. */
+    public final DelayHistogram inOrderDelay = new DelayHistogram();
     public long receivedPackets;
     public long windowPackets;
 
     void addAll(UrlStats other) {
         delay.addAll(other.delay);
+        inOrderDelay.addAll(other.inOrderDelay);
         receivedPackets += other.receivedPackets;
         windowPackets += other.windowPackets;
     }
