@@ -18,7 +18,7 @@ class RelayExchangeTest {
 
     private static RelayEndpoint endpoint(int number) throws Exception {
         return new RelayEndpoint(ThreeNodes.name(number), NodeKey.of(ThreeNodes.name(number)), 1000L + number,
-                InetAddress.getByName("127.0.0." + number), List.of(49010, 49011), "secret of " + number);
+                InetAddress.getByName("127.0.0." + number), List.of(49010, 49011), "secret of " + number, "");
     }
 
     @Test

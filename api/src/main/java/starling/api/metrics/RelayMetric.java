@@ -29,6 +29,9 @@ public enum RelayMetric {
             peer -> peer.received().rejected()), //
     STREAMS_SENT("streams_sent", "relay_streams_sent", "Sources handed to another node at this moment.", //
             peer -> peer.sent().streams()), //
+    STREAMS_FORWARDED("streams_forwarded", "relay_streams_forwarded", //
+            "Sources of a third node that are passed on to another node at this moment.", //
+            peer -> peer.sent().forwarded()), //
     STREAMS_RECEIVED("streams_received", "relay_streams_received", //
             "Sources fetched from another node at this moment.", //
             peer -> peer.received().streams());

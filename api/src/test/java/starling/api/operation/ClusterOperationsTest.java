@@ -158,7 +158,7 @@ class ClusterOperationsTest {
         assertTrue(report.endsWith("'error':{'sdp_generation_error':0,'signaling_error':8},"
                 + "'cluster_relay':[{'node_name':'node-02@127.0.0.2','total_received':3,'total_sent':1,"
                 + "'total_received_byte_size':4,'total_sent_byte_size':2,'total_retransmitted':5,"
-                + "'total_recovered':6,'total_lost':7,'total_rejected':8,'streams_sent':9,'streams_received':10}],"
+                + "'total_recovered':6,'total_lost':7,'total_rejected':8,'streams_sent':9,'streams_forwarded':3,'streams_received':10}],"
                 + "'cluster':{'raft_state':'follower','raft_term':3,'raft_commit_index':12}}"), report);
     }
 

@@ -26,6 +26,8 @@ import starling.core.media.TrackKey;
  *              loss in percent, which older nodes ignore
  * RATES        handle, what each of the track's encodings takes, kbit/s (3 times 24 bits)
  * MESSAGES     an SCTP packet (RFC 9260) of what clients say to each other
+ * JOIN         as SUBSCRIBE with GOES_ON (all ones: none), then a {@link TreeRequest}: origin (16 bits), rank (48 bits), parent (16 bits)
+ * ROUTE        handle, rank (48 bits), parent (16 bits)
  * </pre>
  */
 public final class RelayBody {
@@ -41,6 +43,10 @@ public final class RelayBody {
     public static final int LIMIT = 8;
     /** The same. */
     public static final int MESSAGES = 9;
+    /** Replaces SUBSCRIBE between nodes with regions; older nodes have none. */
+    public static final int JOIN = 10;
+    /** The origin's answer to a JOIN. */
+    public static final int ROUTE = 11;
 
     /** MEDIA: the packet begins a key frame. */
     public static final int BEGINS_KEY_FRAME = 1;
@@ -63,6 +69,8 @@ public final class RelayBody {
     private static final int ID_SIZE = 26;
     private static final int SUBSCRIBE_SIZE = HANDLE_SIZE + 1 + ID_SIZE;
     private static final int GOES_ON_SIZE = SUBSCRIBE_SIZE + 6;
+    private static final int JOIN_SIZE = GOES_ON_SIZE + 10;
+    private static final int ROUTE_SIZE = HANDLE_SIZE + 8;
     private static final int STATE_SIZE = 10;
     private static final int REPORT_SIZE = STATE_SIZE + 20;
     private static final int RATES_SIZE = HANDLE_SIZE + 3 * SourceKey.ENCODINGS;
@@ -83,6 +91,8 @@ public final class RelayBody {
             case RATES -> length == RATES_SIZE;
             case LIMIT -> length == LIMIT_SIZE;
             case MESSAGES -> length > 0;
+            case JOIN -> length == JOIN_SIZE;
+            case ROUTE -> length == ROUTE_SIZE;
             default -> false;
         };
     }
@@ -103,7 +113,7 @@ public final class RelayBody {
         return MEDIA_SIZE;
     }
 
-    /** MEDIA: the packet's number at its source; STATE: the highest, -1 if there is none. */
+    /** MEDIA: the packet's number at its source; STATE: the highest, -1 if there is none; ROUTE: the rank. */
     public static long sequence(byte[] b, int off) {
         return sequenceAt(b, off + HANDLE_SIZE);
     }
@@ -130,6 +140,33 @@ public final class RelayBody {
     /** SUBSCRIBE: the highest number that the node has; -1: none. */
     public static long goesOnAfter(byte[] b, int off, int flags) {
         return (flags & GOES_ON) == 0 ? -1 : sequenceAt(b, off + SUBSCRIBE_SIZE);
+    }
+
+    /** The request's flags go into the header. */
+    public static int writeJoin(byte[] b, int off, int handle, SourceKey key, long highest, TreeRequest request) {
+        int at = off + writeSubscribe(b, off, handle, key, highest);
+        BigEndian.put16(b, at, request.origin());
+        putSequence(b, at + 2, request.rank());
+        BigEndian.put16(b, at + 8, request.parent());
+        return JOIN_SIZE;
+    }
+
+    /** Of a JOIN. */
+    public static TreeRequest request(byte[] b, int off, int flags) {
+        int at = off + GOES_ON_SIZE;
+        return new TreeRequest(BigEndian.u16(b, at), sequenceAt(b, at + 2), BigEndian.u16(b, at + 8), flags);
+    }
+
+    public static int writeRoute(byte[] b, int off, int handle, long rank, int parent) {
+        BigEndian.put32(b, off, handle);
+        putSequence(b, off + HANDLE_SIZE, rank);
+        BigEndian.put16(b, off + ROUTE_SIZE - 2, parent);
+        return ROUTE_SIZE;
+    }
+
+    /** Of a ROUTE. */
+    public static int parent(byte[] b, int off) {
+        return BigEndian.u16(b, off + ROUTE_SIZE - 2);
     }
 
     /** SUBSCRIBE: what is wanted, or null if that is no source. */

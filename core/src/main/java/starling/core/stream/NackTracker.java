@@ -40,6 +40,7 @@ final class NackTracker {
     private final boolean adaptive;
     private final boolean urgent;
     private long patienceNanos = REORDER_MILLIS * MILLIS;
+    private long backOffNanos;
     private int size;
     private long nextDeadlineNanos = Long.MAX_VALUE;
     private long lastKeyFrame = -1;
@@ -132,7 +133,7 @@ final class NackTracker {
                     batch[count++] = seqs[i];
                     tries[i]++;
                     askedAt[i] = nowNanos;
-                    dueAt[i] = nowNanos + interval;
+                    dueAt[i] = nowNanos + Math.max(interval, tries[i] * backOffNanos);
                 }
             }
             next = Math.min(next, dueAt[i]);
@@ -152,6 +153,11 @@ final class NackTracker {
         boolean wanted = keyFrameWanted;
         keyFrameWanted = false;
         return wanted;
+    }
+
+    /** Spreads the requests for a packet over its whole lifetime, however short the RTT is. */
+    void backOff() {
+        backOffNanos = MIN_INTERVAL_NANOS;
     }
 
     void setRoundTripNanos(long nanos) {

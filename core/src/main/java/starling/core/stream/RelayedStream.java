@@ -36,9 +36,14 @@ public final class RelayedStream {
         return true;
     }
 
-    /** Before the first packet: those up to this number have come by another way. */
+    /** The other node may be waiting for a missing packet itself, for much longer than the RTT to it. */
+    public void expectSlowRepair() {
+        nacks.backOff();
+    }
+
+    /** Before the first packet from a node: those up to this number have come by another way. */
     public void resume(long highest) {
-        expected = highest + 1;
+        expected = Math.max(expected, highest + 1);
     }
 
     /** The node has sent packets up to that number. */

@@ -91,6 +91,7 @@ public enum LoopCounter {
     RELAY_NACK_SENT("requests to other nodes for missing packets"), //
     RELAY_NACK_RECEIVED("requests of other nodes for missing packets"), //
     RELAY_KEY_FRAME_WISHES("key frames asked of other nodes"), //
+    RELAY_REROUTED("times that a running stream changed to another parent in its relay tree"), //
     RELAY_STRANGER("datagrams between nodes under no known node's name, dropped"), //
     RELAY_NOT_AUTHENTIC("datagrams between nodes with a wrong authentication tag, dropped"), //
     RELAY_REPLAYED("datagrams between nodes seen before, dropped"), //

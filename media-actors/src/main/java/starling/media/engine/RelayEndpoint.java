@@ -9,9 +9,10 @@ import java.util.List;
  * @param life a number the process drew at its start
  * @param ports UDP, in the order of the loops behind them
  * @param secret 32 bytes in Base64, drawn at the start of the process
+ * @param region empty if the node has none
  */
 public record RelayEndpoint(String nodeName, int nodeKey, long life, InetAddress address, List<Integer> ports,
-        String secret) {
+        String secret, String region) {
     /** More loops than that have no port of their own. */
     public static final int MAX_PORTS = 256;
 

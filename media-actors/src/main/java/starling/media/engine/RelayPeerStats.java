@@ -6,10 +6,12 @@ public record RelayPeerStats(String nodeName, Sent sent, Received received) {
      * @param packets media packets; {@code bytes} with everything but the IP and UDP headers
      * @param retransmitted of them, those sent once more on request
      * @param streams sources handed to the node at present, each once however many receivers it has there
+     * @param forwarded of these, the sources that this node itself gets from another
      */
-    public record Sent(long packets, long bytes, long retransmitted, long streams) {
+    public record Sent(long packets, long bytes, long retransmitted, long streams, long forwarded) {
         Sent plus(Sent o) {
-            return new Sent(packets + o.packets, bytes + o.bytes, retransmitted + o.retransmitted, streams + o.streams);
+            return new Sent(packets + o.packets, bytes + o.bytes, retransmitted + o.retransmitted, streams + o.streams,
+                    forwarded + o.forwarded);
         }
     }
 

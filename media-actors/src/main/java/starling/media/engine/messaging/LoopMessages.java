@@ -197,7 +197,7 @@ public final class LoopMessages {
         if (message == null) {
             return false;
         }
-        if (!routes.relay().send(message)) {
+        if (!routes.relay().send(message, tools.nowNanos())) {
             tools.counters().increment(LoopCounter.MESSAGES_NOT_RELAYED);
         }
         return handToLoops(message, sent.compressed ? sent.bytes : null, sender.waiting());

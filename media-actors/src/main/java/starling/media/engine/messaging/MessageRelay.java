@@ -8,7 +8,7 @@ public interface MessageRelay {
     /** There are no others. */
     MessageRelay NONE = new MessageRelay() {
         @Override
-        public boolean send(ClientMessage message) {
+        public boolean send(ClientMessage message, long nowNanos) {
             return true;
         }
 
@@ -23,7 +23,7 @@ public interface MessageRelay {
      *
      * @return false: a node that has readers does not get it, as too much waits
      */
-    boolean send(ClientMessage message);
+    boolean send(ClientMessage message, long nowNanos);
 
     /** From now on clients of this node receive the label, or none does. */
     void onReaders(MessageLabel label, boolean any);

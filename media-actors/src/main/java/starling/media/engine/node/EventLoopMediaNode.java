@@ -37,7 +37,6 @@ import starling.core.media.Sparing;
 import starling.core.media.TrackKey;
 import starling.core.media.WantedEncodings;
 import starling.core.messaging.MessagingTerms;
-import starling.core.relay.RelayTopology;
 import starling.core.rights.Sending;
 import starling.core.settings.IpLiteral;
 import starling.core.settings.MediaIpv6;
@@ -99,7 +98,7 @@ public final class EventLoopMediaNode implements MediaNode {
         this.certificate = new NodeCertificate(random, clock.instant());
         this.dtlsPool = new DtlsPool(Math.max(1, Runtime.getRuntime().availableProcessors() - 1));
         this.relay = settings.relay()
-                .map(own -> new RelayNode(own, RelayTopology.STAR, random, System.nanoTime(), memory.maxWaitingBytes))
+                .map(own -> new RelayNode(own, random, System.nanoTime(), memory.maxWaitingBytes))
                 .orElse(null);
         if (relay != null) {
             messageRoutes.relay(relay.messages());

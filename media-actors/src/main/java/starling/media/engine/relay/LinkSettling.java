@@ -49,6 +49,11 @@ final class LinkSettling {
         used |= 1L << stream.id();
     }
 
+    /** Messages of these streams, a bit for each, were sent through other nodes. */
+    void onRouted(long streams) {
+        used |= streams;
+    }
+
     void afterHandedOut(Runnable done) {
         if (used == 0) {
             done.run();

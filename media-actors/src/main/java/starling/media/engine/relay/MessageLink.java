@@ -1,11 +1,13 @@
 package starling.media.engine.relay;
 
 import java.util.ArrayDeque;
+import java.util.List;
 import starling.core.buffer.PacketBuffer;
 import starling.core.id.ConnectionId;
 import starling.core.messaging.ClientMessage;
 import starling.core.relay.RelayBody;
 import starling.core.relay.RelayMessage;
+import starling.core.relay.RoutedMessage;
 import starling.core.sctp.MessageBytes;
 import starling.core.sctp.Reliability;
 import starling.core.sctp.SctpAssociation;
@@ -14,6 +16,7 @@ import starling.core.sctp.SctpLimits;
 import starling.core.sctp.SctpOutput;
 import starling.core.sctp.SctpStream;
 import starling.media.engine.LoopCounter;
+import starling.media.engine.RelayEndpoint;
 import starling.media.engine.loop.LoopTools;
 import starling.media.engine.loop.TimerWheel;
 import starling.media.engine.messaging.LoopMessages;
@@ -27,19 +30,25 @@ import starling.media.engine.messaging.WaitingBytes;
 final class MessageLink implements SctpOutput, TimerWheel.Expiry {
     /** What may be on its way to the other node, beyond which messages are lost for the clients there. */
     static final int MAX_WAITING_BYTES = 16 << 20;
-    private static final SctpLimits LIMITS = new SctpLimits(RelayMessage.MAX_SIZE, MAX_WAITING_BYTES,
+    private static final SctpLimits LIMITS = new SctpLimits(RoutedMessage.MAX_SIZE, MAX_WAITING_BYTES,
             MAX_WAITING_BYTES);
     private static final int PORT = 5000;
     /** By which the other node tells apart what comes; {@link LinkSettling} has further ones. */
     private static final int LABELS = 1;
     private static final int MESSAGE = 2;
+    private static final int ROUTED = 7;
+    private static final int ACKNOWLEDGEMENT = 8;
     /** Senders take turns by stream. The first one is for labels. */
-    private static final int STREAMS = 64;
+    static final int STREAMS = 64;
 
     private final LoopTools tools;
     private final LoopMessages messages;
     private final NodeMessages node;
+    private final RelayEndpoint peer;
+    private final boolean usesTree;
     private final RelayLink way;
+    private final RoutedOutbox outbox;
+    private final RoutedInbox inbox;
     private final LinkSettling settling;
     private final TimerWheel.Timer timer = new TimerWheel.Timer(this);
     private final Runnable turn = this::turn;
@@ -53,15 +62,21 @@ final class MessageLink implements SctpOutput, TimerWheel.Expiry {
     private LabelMarks told;
     private boolean labelsChanged;
     private SctpAssociation association;
+    private volatile boolean established;
     private boolean ended = true;
     private boolean hasTurn;
     private boolean closed;
 
-    MessageLink(LoopTools tools, LoopMessages messages, NodeMessages node, RelayLink way) {
+    MessageLink(LoopTools tools, LoopMessages messages, NodeMessages node, RelayEndpoint peer, boolean usesTree,
+            RelayLink way) {
         this.tools = tools;
         this.messages = messages;
         this.node = node;
+        this.peer = peer;
+        this.usesTree = usesTree;
         this.way = way;
+        this.outbox = new RoutedOutbox(peer.nodeKey(), () -> tools.commands().tell(this::wake));
+        this.inbox = new RoutedInbox(node.early(), this::deliver);
         this.settling = new LinkSettling(tools, messages.settling(), this::wake);
         node.add(this);
         begin();
@@ -71,12 +86,35 @@ final class MessageLink implements SctpOutput, TimerWheel.Expiry {
     private void begin() {
         ended = false;
         told = null;
+        tools.counters().add(LoopCounter.MESSAGES_NOT_RELAYED, outbox.reset(node.nextEpoch(), tools.nowNanos()));
         association = new SctpAssociation(PORT, PORT, LIMITS, tools.random(),
                 node.waiting().open(this, () -> tools.commands().tell(this::evict)), this);
         for (int id = 0; id < STREAMS; id++) {
             streams[id] = association.open(id, id == 0);
         }
         association.connect(tools.nowNanos());
+    }
+
+    RelayEndpoint peer() {
+        return peer;
+    }
+
+    /** See {@link RelayPeer#usesTree}. */
+    boolean usesTree() {
+        return usesTree;
+    }
+
+    RoutedOutbox outbox() {
+        return outbox;
+    }
+
+    /** Any thread: whether the node has acknowledged in time lately, so that it may forward messages and get forwarded ones. */
+    boolean isResponsive(long nowNanos) {
+        return established && !outbox.hasTimedOut(nowNanos);
+    }
+
+    static int streamOf(ConnectionId sender) {
+        return 1 + sender.spread(STREAMS - 1);
     }
 
     /** Any thread: whether somebody there may receive labels with this mark. */
@@ -91,25 +129,57 @@ final class MessageLink implements SctpOutput, TimerWheel.Expiry {
      * @param sharers how many nodes get the same array
      * @return false: too much waits
      */
-    boolean offer(ConnectionId sender, byte[] message, int sharers) {
-        if (!offered.hold(message.length)) {
+    boolean offer(int stream, byte[] message, int sharers) {
+        return onLoop(message.length, () -> tools.counters().add(LoopCounter.MESSAGES_NOT_RELAYED,
+                send(streams[stream], MESSAGE, MessageBytes.partOf(message, sharers)) ? 0 : 1));
+    }
+
+    /** Any thread. {@code onQueued} runs on the link's loop, unless too much waits. */
+    void offer(int stream, RoutedMessage message, Runnable onQueued) {
+        onLoop(message.message().length, () -> {
+            if (send(streams[stream], ROUTED, MessageBytes.own(message.write()))) {
+                onQueued.run();
+            }
+        });
+    }
+
+    private boolean onLoop(int bytes, Runnable work) {
+        if (!offered.hold(bytes)) {
             return false;
         }
         tools.commands().tell(() -> {
-            offered.release(message.length);
-            send(streams[1 + sender.spread(STREAMS - 1)], MessageBytes.partOf(message, sharers));
+            offered.release(bytes);
+            work.run();
         });
         return true;
     }
 
-    private void send(SctpStream stream, MessageBytes message) {
+    private boolean send(SctpStream stream, int payloadId, MessageBytes message) {
         boolean taken = hasRoom(stream, message.bytes().length)
-                && association.queue(stream, MESSAGE, message, Reliability.FULL, tools.nowNanos());
+                && association.queue(stream, payloadId, message, Reliability.FULL, tools.nowNanos());
         if (taken) {
             settling.onMessage(stream);
+            tools.counters().increment(LoopCounter.MESSAGES_TO_NODES);
         }
-        tools.counters().increment(taken ? LoopCounter.MESSAGES_TO_NODES : LoopCounter.MESSAGES_NOT_RELAYED);
         wake();
+        return taken;
+    }
+
+    /** Sends unacknowledged messages directly. The peer waits for every number, so one that finds no room is sent without its content. */
+    private void resend(boolean all) {
+        long nowNanos = tools.nowNanos();
+        for (var entry = outbox.poll(all, nowNanos); entry != null; entry = outbox.poll(all, nowNanos)) {
+            SctpStream stream = streams[entry.stream];
+            List<RoutedMessage.Target> target = List.of(entry.target);
+            if (!send(stream, ROUTED, MessageBytes.own(node.routed(target, entry.message).write()))) {
+                tools.counters().increment(LoopCounter.MESSAGES_NOT_RELAYED);
+                if (!association.queue(stream, ROUTED, node.routed(target, new byte[0]).write(), Reliability.FULL,
+                        nowNanos)) {
+                    evict();
+                    return;
+                }
+            }
+        }
     }
 
     /** On each stream as much may wait as is free beside it: who says too much leaves room for others. */
@@ -135,6 +205,8 @@ final class MessageLink implements SctpOutput, TimerWheel.Expiry {
             if (closed) {
                 done.run();
             } else {
+                settling.onRouted(outbox.pollUsedStreams());
+                resend(true); // a fence covers only what is ahead of it in this association
                 settling.afterHandedOut(done);
             }
         });
@@ -187,13 +259,18 @@ final class MessageLink implements SctpOutput, TimerWheel.Expiry {
         if (labelsChanged && association.isEstablished()) {
             tellLabels(nowNanos);
         }
+        resend(false);
+        if (nowNanos >= inbox.deadlineNanos()) {
+            association.queue(streams[0], ACKNOWLEDGEMENT, inbox.acknowledgement(), Reliability.FULL, nowNanos);
+        }
         settling.write(association, streams, !labelsChanged);
         association.flush(nowNanos);
         if (ended) {
             begin();
         }
         way.flush();
-        tools.timers().schedule(timer, association.nextDeadlineNanos());
+        tools.timers().schedule(timer,
+                Math.min(association.nextDeadlineNanos(), Math.min(outbox.deadlineNanos(), inbox.deadlineNanos())));
     }
 
     private void receive(PacketBuffer packet, long nowNanos) {
@@ -233,6 +310,7 @@ final class MessageLink implements SctpOutput, TimerWheel.Expiry {
         settling.close();
         tools.timers().end(timer);
         arrived.clear();
+        inbox.clear();
     }
 
     @Override
@@ -243,6 +321,7 @@ final class MessageLink implements SctpOutput, TimerWheel.Expiry {
 
     @Override
     public void established() {
+        established = true;
         labelsChanged = true;
     }
 
@@ -251,14 +330,44 @@ final class MessageLink implements SctpOutput, TimerWheel.Expiry {
         if (payloadId == LABELS) {
             count(wanted.learn(message));
         } else if (payloadId == MESSAGE) {
-            ClientMessage said = RelayMessage.read(message);
-            count(said != null);
-            if (said != null) {
-                tools.counters().increment(LoopCounter.MESSAGES_FROM_NODES);
-                messages.accept(said);
-            }
+            deliver(message);
+        } else if (payloadId == ROUTED) {
+            onRouted(stream, message);
+        } else if (payloadId == ACKNOWLEDGEMENT) {
+            outbox.onAcknowledgement(message);
         } else {
             settling.received(payloadId, message);
+        }
+    }
+
+    private void onRouted(int stream, byte[] bytes) {
+        RoutedMessage message = stream < STREAMS ? RoutedMessage.read(bytes) : null;
+        count(message != null);
+        if (message == null) {
+            return;
+        }
+        node.forward(stream, message);
+        MessageLink origin = node.link(message.origin());
+        if (origin == this) {
+            if (!accept(stream, message)) {
+                tools.commands().tell(this::evict); // it will not come again, so only a new epoch closes the gap
+            }
+        } else if (origin != null && origin.peer.life() == message.life()) {
+            origin.onLoop(bytes.length, () -> origin.accept(stream, message));
+        }
+    }
+
+    private boolean accept(int stream, RoutedMessage message) {
+        wake();
+        return closed || inbox.accept(stream, message.targets().get(0), message.message(), tools.nowNanos());
+    }
+
+    private void deliver(byte[] message) {
+        ClientMessage said = RelayMessage.read(message);
+        count(said != null);
+        if (said != null) {
+            tools.counters().increment(LoopCounter.MESSAGES_FROM_NODES);
+            messages.accept(said);
         }
     }
 
@@ -279,6 +388,7 @@ final class MessageLink implements SctpOutput, TimerWheel.Expiry {
     @Override
     public void ended(SctpEnd why) {
         ended = true;
+        established = false;
         settling.onEnded();
         for (int id = 1; id < STREAMS; id++) {
             tools.counters().add(LoopCounter.MESSAGES_NOT_RELAYED, streams[id].waiting());

@@ -1,20 +1,36 @@
 package starling.media.engine.relay;
 
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import starling.core.limit.SharedBudget;
 import starling.core.messaging.ClientMessage;
 import starling.core.messaging.MessageLabel;
 import starling.core.relay.RelayMessage;
+import starling.core.relay.RelayTree;
+import starling.core.relay.RoutedMessage;
+import starling.media.engine.RelaySettings;
 import starling.media.engine.messaging.MessageRelay;
 import starling.media.engine.messaging.Rounds;
+import starling.media.engine.messaging.WaitingBytes;
 
 /**
  * What the clients of this node say, on its way to the other nodes: once to each that has readers of the label, and to no other. So
- * each node tells the others which labels are read there. Thread safe.
+ * each node tells the others which labels are read there. Between nodes with regions a message crosses once to each region, with a list of
+ * the nodes to pass it on to (ADR 65). Thread safe.
  */
 public final class NodeMessages implements MessageRelay {
+    private final RelaySettings self;
+    private final long life;
+    private final AtomicInteger epochs = new AtomicInteger();
+    private final WaitingBytes early;
     private final SharedBudget waiting;
     private final List<MessageLink> links = new CopyOnWriteArrayList<>();
     private final LabelMarks labels = new LabelMarks();
@@ -22,7 +38,10 @@ public final class NodeMessages implements MessageRelay {
     private final int[] labelsByMark = new int[LabelMarks.COUNT];
 
     /** @param maxWaitingBytes for all other nodes together */
-    NodeMessages(long maxWaitingBytes) {
+    NodeMessages(RelaySettings self, long life, long maxWaitingBytes) {
+        this.self = self;
+        this.life = life;
+        early = new WaitingBytes(maxWaitingBytes);
         waiting = new SharedBudget(maxWaitingBytes);
     }
 
@@ -41,6 +60,26 @@ public final class NodeMessages implements MessageRelay {
         return labels;
     }
 
+    /** Room for routed messages that have overtaken others. */
+    WaitingBytes early() {
+        return early;
+    }
+
+    int nextEpoch() {
+        return epochs.incrementAndGet();
+    }
+
+    /** The link with the node of that key, or null. */
+    @Nullable
+    MessageLink link(int node) {
+        for (MessageLink link : links) {
+            if (link.peer().nodeKey() == node) {
+                return link;
+            }
+        }
+        return null;
+    }
+
     void add(MessageLink link) {
         links.add(link);
     }
@@ -50,7 +89,7 @@ public final class NodeMessages implements MessageRelay {
     }
 
     @Override
-    public boolean send(ClientMessage message) {
+    public boolean send(ClientMessage message, long nowNanos) {
         int mark = LabelMarks.of(message.label());
         int sharers = 0;
         for (MessageLink link : links) {
@@ -60,11 +99,62 @@ public final class NodeMessages implements MessageRelay {
             return true;
         }
         byte[] written = RelayMessage.write(message);
+        int stream = MessageLink.streamOf(message.sender());
         boolean taken = true;
+        Map<String, List<RoutedOutbox.Entry>> regions = new HashMap<>();
         for (MessageLink link : links) {
-            taken &= !link.wants(mark) || link.offer(message.sender(), written, sharers);
+            if (!link.wants(mark)) {
+                continue;
+            }
+            if (!link.usesTree()) {
+                taken &= link.offer(stream, written, sharers);
+                continue;
+            }
+            RoutedOutbox.Entry entry = link.outbox().add(stream, written, nowNanos);
+            if (entry == null) {
+                taken = false;
+            } else if (link.isResponsive(nowNanos)) {
+                regions.computeIfAbsent(link.peer().region(), region -> new ArrayList<>()).add(entry);
+            } else {
+                route(List.of(entry));
+            }
         }
+        regions.forEach((region, entries) -> {
+            Collections.rotate(entries, stream); // spreads senders over the nodes, and so over congestion windows
+            split(entries, region.equals(self.region()) ? RelayTree.FAN_OUT : 1).forEach(this::route);
+        });
         return taken;
+    }
+
+    /** Sends one copy to the first target, for all. */
+    private void route(List<RoutedOutbox.Entry> entries) {
+        RoutedOutbox.Entry first = entries.get(0);
+        offer(first.stream, routed(entries.stream().map(entry -> entry.target).toList(), first.message),
+                () -> first.sentDirectly = true);
+    }
+
+    RoutedMessage routed(List<RoutedMessage.Target> targets, byte[] message) {
+        return new RoutedMessage(self.nodeKey(), life, targets, message);
+    }
+
+    /** Passes a received message on to its other targets. The list shrinks with each hop, so there is no loop. */
+    void forward(int stream, RoutedMessage message) {
+        split(message.targets().subList(1, message.targets().size()), RelayTree.FAN_OUT)
+                .forEach(targets -> offer(stream, message.to(targets), () -> {}));
+    }
+
+    /** What is dropped here stays unacknowledged, so its origin sends it again. */
+    private void offer(int stream, RoutedMessage message, Runnable onQueued) {
+        MessageLink link = link(message.targets().get(0).node());
+        if (link != null) {
+            link.offer(stream, message, onQueued);
+        }
+    }
+
+    private static <T> List<List<T>> split(List<T> all, int maxParts) {
+        int parts = Math.min(maxParts, all.size());
+        return IntStream.range(0, parts)
+                .mapToObj(i -> all.subList(i * all.size() / parts, (i + 1) * all.size() / parts)).toList();
     }
 
     @Override

@@ -8,6 +8,7 @@ import starling.core.media.SourceKey;
 import starling.core.relay.RelayBody;
 import starling.core.relay.RelayHeader;
 import starling.core.relay.RelayReceiver;
+import starling.core.relay.TreeRequest;
 import starling.core.rtcp.RtcpReader;
 import starling.core.rtp.RtpHeader;
 import starling.media.engine.LoopCounter;
@@ -34,6 +35,7 @@ public final class RelayLoop implements SourceTable.Origin {
     private final RtcpReader nacks = new RtcpReader();
     private final RelayPeers peers;
     private final RelayUpstreams upstreams;
+    private final RelayTrees trees;
     private PacketBuffer current = new PacketBuffer();
     private long publishNanos;
 
@@ -46,6 +48,7 @@ public final class RelayLoop implements SourceTable.Origin {
         this.index = index;
         this.peers = new RelayPeers(node, new RelayHost(tools, sources, messages, port, index));
         this.upstreams = new RelayUpstreams(tools, peers);
+        this.trees = new RelayTrees(tools, node.settings(), peers);
         node.add(peers);
     }
 
@@ -69,7 +72,7 @@ public final class RelayLoop implements SourceTable.Origin {
         if (!node.isRemote(connection) || node.homeOf(connection) != index) {
             return null;
         }
-        return upstreams.open(source, node.upstream(connection));
+        return upstreams.open(source, node.nodeOf(connection));
     }
 
     /** Takes what has come, at most {@code limit} datagrams; returns how many. */
@@ -138,6 +141,9 @@ public final class RelayLoop implements SourceTable.Origin {
             case RelayBody.STATE -> onState(peer, b, body, flags, RelayHeader.generation(b, off), nowNanos);
             case RelayBody.RATES -> onRates(peer, b, body);
             case RelayBody.SUBSCRIBE -> onSubscribe(peer.sinks(loop), b, body, flags, nowNanos);
+            case RelayBody.JOIN -> tools.counters().add(LoopCounter.RELAY_REFUSED,
+                    onJoin(peer, peer.sinks(loop), b, body, flags, nowNanos) ? 0 : 1);
+            case RelayBody.ROUTE -> onRoute(peer, b, body, nowNanos);
             case RelayBody.UNSUBSCRIBE -> peer.sinks(loop).unsubscribe(RelayBody.handle(b, body));
             default -> onFeedback(peer.sinks(loop), kind, b, body, length, nowNanos);
         }
@@ -205,10 +211,39 @@ public final class RelayLoop implements SourceTable.Origin {
 
     private void onSubscribe(RelaySinks sinks, byte[] b, int body, int flags, long nowNanos) {
         SourceKey key = RelayBody.source(b, body);
-        boolean ours = key != null && node.serves(key.connection());
-        if (!ours
-                || !sinks.subscribe(RelayBody.handle(b, body), key, RelayBody.goesOnAfter(b, body, flags), nowNanos)) {
+        boolean ours = key != null && !node.isRemote(key.connection());
+        if (!ours || sinks.subscribe(RelayBody.handle(b, body), key, RelayBody.goesOnAfter(b, body, flags),
+                nowNanos) == null) {
             tools.counters().increment(LoopCounter.RELAY_REFUSED);
+        }
+    }
+
+    /** Returns false if it is refused. */
+    private boolean onJoin(RelayPeer peer, RelaySinks sinks, byte[] b, int body, int flags, long nowNanos) {
+        SourceKey key = RelayBody.source(b, body);
+        TreeRequest request = RelayBody.request(b, body, flags);
+        if (key == null || request.origin() != node.nodeOf(key.connection())) {
+            return false;
+        }
+        int handle = RelayBody.handle(b, body);
+        long after = RelayBody.goesOnAfter(b, body, RelayBody.GOES_ON);
+        if (request.origin() == node.settings().nodeKey()) {
+            return trees.onRequest(peer, sinks, handle, key, after, request);
+        }
+        RelayUpstream upstream = upstreams.get(key);
+        RelaySink sink = upstream != null && upstream.mayServe(request)
+                ? sinks.subscribe(handle, key, after, nowNanos)
+                : null;
+        if (sink != null) {
+            sink.forwardTo(request);
+        }
+        return sink != null;
+    }
+
+    private void onRoute(RelayPeer peer, byte[] b, int body, long nowNanos) {
+        RelayUpstream upstream = upstreams.get(RelayBody.handle(b, body));
+        if (upstream != null) {
+            upstream.onRoute(peer.key(), RelayBody.sequence(b, body), RelayBody.parent(b, body), nowNanos);
         }
     }
 

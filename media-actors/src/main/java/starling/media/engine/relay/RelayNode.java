@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import starling.core.id.ConnectionId;
 import starling.core.relay.RelayKeys;
-import starling.core.relay.RelayTopology;
 import starling.media.engine.RelayEndpoint;
 import starling.media.engine.RelayPeerStats;
 import starling.media.engine.RelaySettings;
@@ -21,7 +20,6 @@ import starling.media.engine.RelaySettings;
  */
 public final class RelayNode {
     private final RelaySettings settings;
-    private final RelayTopology topology;
     private final long life;
     private final long startNanos;
     private final byte[] secret = new byte[RelayKeys.SECRET_SIZE];
@@ -33,14 +31,12 @@ public final class RelayNode {
      * @param startNanos monotonic clock, not after any loop's first reading
      * @param maxWaitingBytes what clients have said and other nodes have not taken yet
      */
-    public RelayNode(RelaySettings settings, RelayTopology topology, SecureRandom random, long startNanos,
-            long maxWaitingBytes) {
+    public RelayNode(RelaySettings settings, SecureRandom random, long startNanos, long maxWaitingBytes) {
         this.settings = settings;
-        this.topology = topology;
         this.whereabouts = new Whereabouts(settings.nodeKey());
         this.life = random.nextLong();
         this.startNanos = startNanos;
-        this.messages = new NodeMessages(maxWaitingBytes);
+        this.messages = new NodeMessages(settings, life, maxWaitingBytes);
         random.nextBytes(secret);
     }
 
@@ -74,7 +70,7 @@ public final class RelayNode {
         return whereabouts;
     }
 
-    private int nodeOf(ConnectionId connection) {
+    int nodeOf(ConnectionId connection) {
         return whereabouts.nodeOf(connection);
     }
 
@@ -86,16 +82,6 @@ public final class RelayNode {
     /** Whether the connection lives on another node. */
     public boolean isRemote(ConnectionId connection) {
         return nodeOf(connection) != settings.nodeKey();
-    }
-
-    /** Key of the node from which this one fetches the tracks of a connection of another. */
-    int upstream(ConnectionId connection) {
-        return topology.upstream(settings.nodeKey(), nodeOf(connection));
-    }
-
-    /** Whether this node hands the connection's tracks to others. */
-    boolean serves(ConnectionId connection) {
-        return topology.serves(settings.nodeKey(), nodeOf(connection));
     }
 
     /** Number of the loop that fetches the tracks of a connection of another node, for all loops of this one. */
@@ -117,7 +103,7 @@ public final class RelayNode {
         InetAddress address = loops.get(0).local().getAddress();
         return new RelayEndpoint(settings.nodeName(), settings.nodeKey(), life, address,
                 loops.stream().map(loop -> loop.local().getPort()).toList(),
-                Base64.getEncoder().encodeToString(secret));
+                Base64.getEncoder().encodeToString(secret), settings.region());
     }
 
     /** Any thread: from now on these are the other nodes; false if a loop could not be told. */

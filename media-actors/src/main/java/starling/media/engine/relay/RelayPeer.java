@@ -54,6 +54,11 @@ final class RelayPeer {
         return endpoint.nodeKey();
     }
 
+    /** Whether streams and messages between the two nodes may pass through others: both have a region. */
+    boolean usesTree() {
+        return !endpoint.region().isEmpty() && !node.settings().region().isEmpty();
+    }
+
     /** The link with that loop of the peer; null if it has no such loop. */
     RelayLink link(int loop) {
         if (loop >= links.length) {
@@ -94,7 +99,7 @@ final class RelayPeer {
     /** It is there, for the first time or again. */
     void open() {
         if (node.messageLoop(key()) == host.index()) {
-            messages = new MessageLink(host.tools(), host.messages(), node.messages(),
+            messages = new MessageLink(host.tools(), host.messages(), node.messages(), endpoint, usesTree(),
                     link(RelayNode.messageLoop(node.settings().nodeKey(), links.length)));
         }
     }

@@ -1,9 +1,11 @@
 package starling.media.engine.relay;
 
+import org.jspecify.annotations.Nullable;
 import starling.core.buffer.PacketBuffer;
 import starling.core.media.SentEncodings;
 import starling.core.media.SourceKey;
 import starling.core.relay.RelayBody;
+import starling.core.relay.TreeRequest;
 import starling.core.rtcp.RtcpKind;
 import starling.core.rtcp.RtcpReader;
 import starling.media.engine.LoopCounter;
@@ -20,15 +22,19 @@ final class RelaySink extends Sink {
     private final RelayLink link;
     private final int handle;
     private final SourceKey key;
+    private final Runnable unsubscribe;
+    /** The latest request of a child for which this node is a relay; null at the origin. */
+    private @Nullable TreeRequest child;
     private Source source;
     private long refreshedNanos;
 
-    RelaySink(RelayHost host, RelayLink link, int handle, SourceKey key) {
+    RelaySink(RelayHost host, RelayLink link, int handle, SourceKey key, Runnable unsubscribe) {
         this.sources = host.sources();
         this.tools = host.tools();
         this.link = link;
         this.handle = handle;
         this.key = key;
+        this.unsubscribe = unsubscribe;
     }
 
     int handle() {
@@ -61,6 +67,25 @@ final class RelaySink extends Sink {
             }
         }
         tellState();
+    }
+
+    @Nullable
+    TreeRequest child() {
+        return child;
+    }
+
+    void forwardTo(TreeRequest request) {
+        link.traffic.streamsForwarded += child == null ? 1 : 0;
+        child = request;
+    }
+
+    /** When a relay fails, its children ask for what they have missed, which may be more than the usual second. */
+    void keepForRepair() {
+        source.onHeld();
+    }
+
+    void unsubscribe() {
+        unsubscribe.run();
     }
 
     /** The hot path. */
@@ -161,6 +186,7 @@ final class RelaySink extends Sink {
     }
 
     void close() {
+        link.traffic.streamsForwarded -= child == null ? 0 : 1;
         source.remove(this);
         sources.unsubscribe(source);
     }

@@ -1,6 +1,7 @@
 package starling.media.engine.relay;
 
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 import starling.core.media.SourceKey;
 
 /** The sources that one loop of another node fetches from this loop, by the handles it gave them. Used by the loop's thread alone. */
@@ -27,14 +28,15 @@ final class RelaySinks {
     }
 
     /**
-     * The other node wants this source, or still wants it; false: it names a slot beyond the limit.
+     * The other node wants this source, or still wants it; null: it names a slot beyond the limit.
      *
      * @param after the newest packet that it has got by another way; -1: none
      */
-    boolean subscribe(int handle, SourceKey key, long after, long nowNanos) {
+    @Nullable
+    RelaySink subscribe(int handle, SourceKey key, long after, long nowNanos) {
         int slot = RelayHandle.slot(handle);
         if (slot >= RelayHandle.MAX_STREAMS) {
-            return false;
+            return null;
         }
         if (slot >= sinks.length) {
             sinks = Arrays.copyOf(sinks, Integer.highestOneBit(slot) * 2);
@@ -46,12 +48,12 @@ final class RelaySinks {
             sink = null;
         }
         if (sink == null) {
-            sink = new RelaySink(host, link, handle, key);
+            sink = new RelaySink(host, link, handle, key, () -> unsubscribe(handle));
             sinks[slot] = sink;
             link.traffic.streamsSent++;
         }
         sink.refresh(after, nowNanos);
-        return true;
+        return sink;
     }
 
     void unsubscribe(int handle) {

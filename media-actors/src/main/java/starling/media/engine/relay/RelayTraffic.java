@@ -15,6 +15,7 @@ final class RelayTraffic {
     long lost;
     long rejected;
     long streamsSent;
+    long streamsForwarded;
     long streamsReceived;
 
     RelayTraffic(String nodeName) {
@@ -24,7 +25,7 @@ final class RelayTraffic {
 
     void publish() {
         published = new RelayPeerStats(nodeName,
-                new RelayPeerStats.Sent(sentPackets, sentBytes, retransmitted, streamsSent),
+                new RelayPeerStats.Sent(sentPackets, sentBytes, retransmitted, streamsSent, streamsForwarded),
                 new RelayPeerStats.Received(receivedPackets, receivedBytes, recovered, lost, rejected,
                         streamsReceived));
     }

@@ -4,10 +4,13 @@ import org.jspecify.annotations.Nullable;
 import starling.core.buffer.PacketBuffer;
 import starling.core.media.SourceKey;
 import starling.core.relay.RelayBody;
+import starling.core.relay.TreePosition;
+import starling.core.relay.TreeRequest;
 import starling.core.stream.RelayedStream;
 import starling.media.engine.LoopCounter;
 import starling.media.engine.loop.LoopTools;
 import starling.media.engine.loop.TimerWheel;
+import starling.media.engine.route.Sink;
 import starling.media.engine.route.Source;
 import starling.media.engine.route.Upstream;
 
@@ -15,7 +18,7 @@ import starling.media.engine.route.Upstream;
  * One source fetched from another node, for all loops of this one. Wishes are repeated, so that no loss and no restart of a
  * control plane ends a stream. Used by the loop's thread alone.
  */
-final class RelayUpstream implements Upstream, TimerWheel.Expiry {
+final class RelayUpstream implements Upstream, TreePosition.Output, TimerWheel.Expiry {
     private static final long FIRST_REPEAT_NANOS = 50_000_000L;
     private static final long REPEAT_NANOS = 700_000_000L;
     /** A stream of another generation that is not newer takes over after so long. */
@@ -27,8 +30,12 @@ final class RelayUpstream implements Upstream, TimerWheel.Expiry {
     private final LoopTools tools;
     private final Source source;
     private final int handle;
-    private final int from;
+    private final int origin;
     private final TimerWheel.Timer timer = new TimerWheel.Timer(this);
+    private int from;
+    /** Null unless the stream has a relay tree. */
+    private @Nullable TreePosition position;
+    private long stateNanos = Long.MIN_VALUE;
     private RelayedStream stream = new RelayedStream();
     private int generation = -1;
     private boolean begun;
@@ -41,13 +48,14 @@ final class RelayUpstream implements Upstream, TimerWheel.Expiry {
     private long recoveredBefore;
     private long lostBefore;
 
-    /** @param from key of the node to fetch from */
+    /** @param from key of the sender's node */
     RelayUpstream(RelayUpstreams all, RelayPeers peers, LoopTools tools, Source source, int handle, int from) {
         this.all = all;
         this.peers = peers;
         this.tools = tools;
         this.source = source;
         this.handle = handle;
+        this.origin = from;
         this.from = from;
         this.subscribeNanos = tools.nowNanos();
         this.latestNanos = subscribeNanos;
@@ -68,7 +76,11 @@ final class RelayUpstream implements Upstream, TimerWheel.Expiry {
 
     /** Null while that node is not there. */
     private @Nullable RelayLink link() {
-        RelayPeer peer = peers.get(from);
+        return link(from);
+    }
+
+    private @Nullable RelayLink link(int node) {
+        RelayPeer peer = peers.get(node);
         return peer == null ? null : peer.link(source.key().connection());
     }
 
@@ -97,11 +109,24 @@ final class RelayUpstream implements Upstream, TimerWheel.Expiry {
         begun = true;
         if (source.goesOnWith(sequence, nowNanos)) {
             stream.resume(source.highestSequence());
+        } else if (position != null) {
+            renewStream(); // it may have the numbers of a former parent
+        }
+    }
+
+    private void renewStream() {
+        count();
+        stream = new RelayedStream();
+        recoveredBefore = 0;
+        lostBefore = 0;
+        if (position != null) {
+            stream.expectSlowRepair();
         }
     }
 
     /** How far the other node has sent; false if that is about the source before it started anew. */
     boolean onState(long highest, int stateGeneration, long nowNanos) {
+        stateNanos = nowNanos;
         if (!accepts(stateGeneration, nowNanos)) {
             return false;
         }
@@ -134,10 +159,7 @@ final class RelayUpstream implements Upstream, TimerWheel.Expiry {
             if (!newer && nowNanos - latestNanos < SILENCE_NANOS) {
                 return false;
             }
-            count();
-            stream = new RelayedStream();
-            recoveredBefore = 0;
-            lostBefore = 0;
+            renewStream();
             source.restart(nowNanos);
         }
         generation = other;
@@ -156,7 +178,7 @@ final class RelayUpstream implements Upstream, TimerWheel.Expiry {
     public void onTimer(long nowNanos) {
         RelayLink link = link();
         byte[] out = tools.scratch();
-        if (nowNanos >= subscribeNanos) {
+        if (nowNanos >= subscribeNanos && !pollTree(nowNanos)) {
             subscribeNanos = nowNanos + repeatNanos;
             repeatNanos = Math.min(2 * repeatNanos, REPEAT_NANOS);
             if (link != null) {
@@ -178,6 +200,88 @@ final class RelayUpstream implements Upstream, TimerWheel.Expiry {
             source.requestKeyFrame(nowNanos);
         }
         tools.timers().schedule(timer, Math.min(subscribeNanos, stream.nextNackDeadlineNanos()));
+    }
+
+    /** Returns false if the stream has no tree, or its origin is not known yet. */
+    private boolean pollTree(long nowNanos) {
+        if (position == null) {
+            RelayPeer peer = peers.get(origin);
+            if (peer == null || !peer.usesTree()) {
+                return false;
+            }
+            position = new TreePosition(origin, this, nowNanos);
+            stream.expectSlowRepair();
+        }
+        subscribeNanos = nowNanos + TreePosition.POLL_NANOS;
+        boolean onlyRelays = source.hasReceivers() && !source.hasClients();
+        for (Sink sink : source.sinks()) {
+            onlyRelays &= child(sink) != null;
+        }
+        position.poll(Math.max(latestNanos, stateNanos), onlyRelays, nowNanos);
+        return true;
+    }
+
+    /** Null if the sink leads to no child in this tree. After a migration, some are left from the former origin's. */
+    private @Nullable TreeRequest child(Sink sink) {
+        TreeRequest request = sink instanceof RelaySink relayed ? relayed.child() : null;
+        return request != null && request.origin() == origin ? request : null;
+    }
+
+    boolean mayServe(TreeRequest child) {
+        return position != null && position.mayServe(child);
+    }
+
+    void onRoute(int sender, long rank, int parent, long nowNanos) {
+        if (sender != origin || position == null || !position.onRoute(rank, parent, nowNanos)) {
+            return;
+        }
+        for (Sink sink : source.sinks()) {
+            TreeRequest child = child(sink);
+            if (child != null && !mayServe(child)) {
+                ((RelaySink) sink).unsubscribe();
+            }
+        }
+        if (source.hasReceivers()) { // else the last child has ended this upstream
+            pollTree(nowNanos);
+        }
+    }
+
+    /** See {@link TreePosition#switchTo}. All nodes number the packets alike, but each counts its own generations. */
+    boolean switchTo(int node) {
+        if (position == null || !position.switchTo(node)) {
+            return false;
+        }
+        count();
+        tools.counters().add(LoopCounter.RELAY_REROUTED, begun ? 1 : 0);
+        from = node;
+        generation = -1;
+        begun = false;
+        tellLimit(link());
+        return true;
+    }
+
+    @Override
+    public void subscribe(int node, TreeRequest request) {
+        RelayLink link = link(node);
+        if (link == null) {
+            return;
+        }
+        // After a long silence a key frame is of more use than the missed packets.
+        boolean resumes = !begun || node != from || tools.nowNanos() - latestNanos < SILENCE_NANOS;
+        link.send(RelayBody.JOIN, request.flags(), 0, RelayBody.writeJoin(tools.scratch(), RelayLink.BODY_AT, handle,
+                source.key(), resumes ? source.highestSequence() : -1, request));
+        if (node == from) {
+            tellLimit(link);
+            count();
+        }
+    }
+
+    @Override
+    public void unsubscribe(int node) {
+        RelayLink link = link(node);
+        if (link != null) {
+            tell(link, RelayBody.UNSUBSCRIBE);
+        }
     }
 
     private void subscribe(RelayLink link, byte[] out) {
@@ -233,10 +337,10 @@ final class RelayUpstream implements Upstream, TimerWheel.Expiry {
         all.remove(this);
         count();
         tools.timers().end(timer);
-        RelayLink link = link();
-        if (link != null) {
-            tell(link, RelayBody.UNSUBSCRIBE);
+        if (position != null) {
+            position.close();
         }
+        unsubscribe(from);
         return true;
     }
 

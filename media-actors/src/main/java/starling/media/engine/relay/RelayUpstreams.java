@@ -1,7 +1,10 @@
 package starling.media.engine.relay;
 
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import starling.core.media.SourceKey;
 import starling.media.engine.LoopCounter;
 import starling.media.engine.loop.LoopTools;
 import starling.media.engine.route.Source;
@@ -11,6 +14,7 @@ final class RelayUpstreams {
     private final LoopTools tools;
     private final RelayPeers peers;
     private RelayUpstream[] upstreams = new RelayUpstream[16];
+    private final Map<SourceKey, RelayUpstream> byKey = new HashMap<>();
     private int uses;
 
     RelayUpstreams(LoopTools tools, RelayPeers peers) {
@@ -38,6 +42,7 @@ final class RelayUpstreams {
         }
         RelayUpstream upstream = new RelayUpstream(this, peers, tools, source, RelayHandle.of(slot, ++uses), from);
         upstreams[slot] = upstream;
+        byKey.put(source.key(), upstream);
         upstream.onTimer(tools.nowNanos());
         return upstream;
     }
@@ -45,14 +50,26 @@ final class RelayUpstreams {
     /** Nobody on this node receives its source any more. */
     void remove(RelayUpstream upstream) {
         upstreams[RelayHandle.slot(upstream.handle())] = null;
+        byKey.remove(upstream.source().key(), upstream);
     }
 
-    /** The one with that handle, if it is fetched from that node; else null. */
+    /** The one with that handle, if it is fetched from that node or has waited to change to it; else null. */
     @Nullable
     RelayUpstream get(int from, int handle) {
+        RelayUpstream upstream = get(handle);
+        return upstream != null && (upstream.from() == from || upstream.switchTo(from)) ? upstream : null;
+    }
+
+    @Nullable
+    RelayUpstream get(SourceKey key) {
+        return byKey.get(key);
+    }
+
+    @Nullable
+    RelayUpstream get(int handle) {
         int slot = RelayHandle.slot(handle);
         RelayUpstream upstream = slot < upstreams.length ? upstreams[slot] : null;
-        return upstream != null && upstream.handle() == handle && upstream.from() == from ? upstream : null;
+        return upstream != null && upstream.handle() == handle ? upstream : null;
     }
 
     /** Counts the present ones at the peers they come from. */

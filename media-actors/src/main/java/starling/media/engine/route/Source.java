@@ -115,6 +115,16 @@ public final class Source {
         return !subscribers.isEmpty();
     }
 
+    /** The array is replaced on each change, and must not be modified. */
+    public Sink[] sinks() {
+        return subscribers.sinks();
+    }
+
+    /** Whether a client of this loop receives it. */
+    public boolean hasClients() {
+        return subscribers.receivers().length > 0;
+    }
+
     public void add(Receiver receiver) {
         boolean first = !hasReceivers();
         subscribers.add(receiver);

@@ -354,7 +354,7 @@ class LoopMessagesTest {
         List<String> read = new ArrayList<>();
         routes.relay(new MessageRelay() {
             @Override
-            public boolean send(ClientMessage message) {
+            public boolean send(ClientMessage message, long nowNanos) {
                 return sent.add(message);
             }
 

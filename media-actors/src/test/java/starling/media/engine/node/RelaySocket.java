@@ -34,7 +34,7 @@ final class RelaySocket implements AutoCloseable {
         socket.configureBlocking(false);
         int port = ((InetSocketAddress) socket.getLocalAddress()).getPort();
         this.endpoint = new RelayEndpoint("node-" + nodeKey, nodeKey, nodeKey, address, List.of(port),
-                Base64.getEncoder().encodeToString(new byte[RelayKeys.SECRET_SIZE]));
+                Base64.getEncoder().encodeToString(new byte[RelayKeys.SECRET_SIZE]), "");
         this.from = new InetSocketAddress(from.address(), from.ports().get(0));
         this.sender = new RelaySender(RelayKeys.derive(Base64.getDecoder().decode(from.secret()), nodeKey, nodeKey, 0,
                 0), true, nodeKey, 0, 0);

@@ -26,7 +26,6 @@ import starling.core.id.ConnectionId;
 import starling.core.limit.SharedBudget;
 import starling.core.media.TransportRoles;
 import starling.core.messaging.MessagingTerms;
-import starling.core.relay.RelayTopology;
 import starling.core.settings.SenderLimits;
 import starling.core.srtp.PacketTransform;
 import starling.core.srtp.SrtpMasterKeys;
@@ -140,7 +139,7 @@ final class SimulatedNode implements LoopHost, AutoCloseable {
         sentPackets = new SharedBudget(1 << 30);
         nodeKey = settings.nodeKey();
         random = new Random(nodeKey);
-        relay = new RelayNode(settings, RelayTopology.STAR, new SecureRandom(), 0, 1 << 24);
+        relay = new RelayNode(settings, new SecureRandom(), 0, 1 << 24);
         messageRoutes.relay(relay.messages());
         loop = new MediaLoop(this, onItsOwn ? 1 : 0, new ClientPorts(port), counters, selector, nowNanos);
         relayLoop = onItsOwn

@@ -9,8 +9,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntBinaryOperator;
 import java.util.function.Predicate;
 import starling.core.media.Codec;
+import starling.core.relay.RelayHeader;
 import starling.core.relay.RelayKeys;
 import starling.core.relay.RelaySender;
 import starling.media.engine.RelayEndpoint;
@@ -26,6 +28,13 @@ final class SimulatedRelayNetwork implements AutoCloseable {
     private final List<SimulatedNode> nodes = new ArrayList<>();
     private Predicate<byte[]> loss = datagram -> false;
     private List<byte[]> recorded;
+    /** Of the nodes that are added from now on. */
+    String region = "";
+    private final Map<InetSocketAddress, Integer> keys = new HashMap<>();
+    private IntBinaryOperator delay = (from, to) -> 0;
+    /** By the millisecond of their arrival. */
+    private final Map<Long, List<Runnable>> delayed = new HashMap<>();
+    private long nowMillis;
 
     /** A new node; the others do not know it before {@link #introduce}. */
     SimulatedNode node(int nodeKey, boolean onItsOwn) throws IOException {
@@ -41,9 +50,10 @@ final class SimulatedRelayNetwork implements AutoCloseable {
                 PORT);
         SimulatedPort port = new SimulatedPort(address, this::carry);
         ports.put(address, port);
+        keys.put(address, nodeKey);
         String host = address.getHostString();
         RelaySettings settings = new RelaySettings("node-" + nodeKey + "@" + host, nodeKey, host, PORT, PORT,
-                encrypted);
+                encrypted, region);
         SimulatedNode node = new SimulatedNode(settings, port, onItsOwn, dtlsPool);
         nodes.add(node);
         return node;
@@ -59,6 +69,11 @@ final class SimulatedRelayNetwork implements AutoCloseable {
     /** Until the next call, datagrams for which this says true are lost. */
     void lose(Predicate<byte[]> which) {
         loss = which;
+    }
+
+    /** @param millis by the keys of sender and receiver; negative: the datagram is lost */
+    void delay(IntBinaryOperator millis) {
+        delay = millis;
     }
 
     /** From now on datagrams are kept and not delivered. */
@@ -84,7 +99,12 @@ final class SimulatedRelayNetwork implements AutoCloseable {
         if (recorded != null) {
             recorded.add(datagram);
         } else if (!loss.test(datagram) && ports.containsKey(to)) {
-            deliver(to, datagram);
+            int millis = delay.applyAsInt(RelayHeader.nodeKey(datagram, 0), keys.get(to));
+            if (millis == 0) {
+                deliver(to, datagram);
+            } else if (millis > 0) {
+                delayed.computeIfAbsent(nowMillis + millis, at -> new ArrayList<>()).add(() -> deliver(to, datagram));
+            }
         }
     }
 
@@ -112,6 +132,10 @@ final class SimulatedRelayNetwork implements AutoCloseable {
 
     void run(int millis) {
         for (int i = 0; i < millis; i++) {
+            List<Runnable> arrivals = delayed.remove(++nowMillis);
+            if (arrivals != null) {
+                arrivals.forEach(Runnable::run);
+            }
             nodes.forEach(node -> node.run(1));
             settle();
         }

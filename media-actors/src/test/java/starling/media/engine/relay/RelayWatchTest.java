@@ -17,7 +17,7 @@ class RelayWatchTest {
     private void seconds(String node, int seconds, int recovered, int lost) {
         for (int i = 1; i <= seconds; i++) {
             peers.clear();
-            peers.add(new RelayPeerStats(node, new RelayPeerStats.Sent(0, 0, 0, 0),
+            peers.add(new RelayPeerStats(node, new RelayPeerStats.Sent(0, 0, 0, 0, 0),
                     new RelayPeerStats.Received(100L * i, 100_000L * i, (long) recovered * i, (long) lost * i, 0, 1)));
             watch.look();
         }

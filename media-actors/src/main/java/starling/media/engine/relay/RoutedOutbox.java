@@ -1,0 +1,134 @@
+package starling.media.engine.relay;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import starling.core.relay.RoutedMessage;
+
+/**
+ * Numbers the messages for one node, and keeps them until that node acknowledges them, because a node that forwards them may fail. Thread
+ * safe.
+ */
+@NullMarked
+final class RoutedOutbox {
+    /** Enough for one SCTP retransmission over a long link. */
+    private static final long TIMEOUT_NANOS = 1_200_000_000L;
+    /** After a timeout, the node gets its messages directly and forwards none for so long. */
+    private static final long DIRECT_NANOS = 10_000_000_000L;
+    private static final int OVERHEAD_BYTES = 128;
+
+    /** A message that is not acknowledged yet. */
+    static final class Entry {
+        final int stream;
+        final RoutedMessage.Target target;
+        final byte[] message;
+        private final long dueNanos;
+        /** Whether the association with the target has taken it. Used by the link's loop alone. */
+        boolean sentDirectly;
+
+        private Entry(int stream, RoutedMessage.Target target, byte[] message, long dueNanos) {
+            this.stream = stream;
+            this.target = target;
+            this.message = message;
+            this.dueNanos = dueNanos;
+        }
+    }
+
+    private final int node;
+    private final Runnable onFirst;
+    private final ArrayDeque<Entry> entries = new ArrayDeque<>();
+    private final long[] next = new long[MessageLink.STREAMS];
+    private final long[] acknowledged = new long[MessageLink.STREAMS];
+    private final int[] bytes = new int[MessageLink.STREAMS];
+    private int freeBytes = MessageLink.MAX_WAITING_BYTES;
+    private int epoch;
+    /** A bit for each stream with messages since {@link #pollUsedStreams}. */
+    private long used;
+    private long directUntilNanos = Long.MIN_VALUE;
+
+    /** @param onFirst called when there is a {@link #deadlineNanos} again */
+    RoutedOutbox(int node, Runnable onFirst) {
+        this.node = node;
+        this.onFirst = onFirst;
+    }
+
+    /** Returns null if there is no room. A stream may hold as much as is free beside it. */
+    synchronized @Nullable Entry add(int stream, byte[] message, long nowNanos) {
+        int size = message.length + OVERHEAD_BYTES;
+        if (bytes[stream] + size > freeBytes) {
+            return null;
+        }
+        bytes[stream] += size;
+        freeBytes -= size;
+        used |= 1L << stream;
+        Entry entry = new Entry(stream, new RoutedMessage.Target(node, epoch, next[stream]++), message,
+                nowNanos + TIMEOUT_NANOS);
+        entries.add(entry);
+        if (entries.size() == 1) {
+            onFirst.run();
+        }
+        return entry;
+    }
+
+    /** Takes what {@link RoutedInbox#acknowledgement} wrote. */
+    synchronized void onAcknowledgement(byte[] message) {
+        ByteBuffer in = ByteBuffer.wrap(message);
+        if (in.remaining() >= Integer.BYTES && in.getInt() == epoch) {
+            while (in.remaining() > Long.BYTES) {
+                acknowledged[Math.floorMod(in.get(), MessageLink.STREAMS)] = in.getLong();
+            }
+        }
+    }
+
+    /**
+     * Removes and returns the next message that has to be sent directly, or null.
+     *
+     * @param all also those whose timeout has not passed
+     */
+    synchronized @Nullable Entry poll(boolean all, long nowNanos) {
+        for (Entry entry = entries.peek(); entry != null; entry = entries.peek()) {
+            boolean missing = entry.target.number() >= acknowledged[entry.stream];
+            if (missing && nowNanos >= entry.dueNanos) {
+                directUntilNanos = nowNanos + DIRECT_NANOS;
+            } else if (missing && !all) {
+                return null;
+            }
+            entries.remove();
+            bytes[entry.stream] -= entry.message.length + OVERHEAD_BYTES;
+            freeBytes += entry.message.length + OVERHEAD_BYTES;
+            if (missing && !entry.sentDirectly) {
+                return entry;
+            }
+        }
+        return null;
+    }
+
+    synchronized long deadlineNanos() {
+        return entries.isEmpty() ? Long.MAX_VALUE : entries.element().dueNanos;
+    }
+
+    synchronized boolean hasTimedOut(long nowNanos) {
+        return nowNanos < directUntilNanos;
+    }
+
+    synchronized long pollUsedStreams() {
+        long streams = used;
+        used = 0;
+        return streams;
+    }
+
+    /** Begins a new numbering. Returns how many messages are given up. */
+    synchronized int reset(int newEpoch, long nowNanos) {
+        int lost = 0;
+        while (poll(true, nowNanos) != null) {
+            lost++;
+        }
+        epoch = newEpoch;
+        used = 0;
+        Arrays.fill(next, 0);
+        Arrays.fill(acknowledged, 0);
+        return lost;
+    }
+}
