@@ -37,7 +37,7 @@ public final class RelayPeers {
         known.values().removeIf(peer -> nowNanos - peer.seenNanos() > GRACE_NANOS);
         for (NodeFacts facts : members) {
             if (!facts.nodeName().equals(self) && (known.size() < MAX_PEERS || known.containsKey(facts.nodeName()))) {
-                facts.sharing().relay().flatMap(relay -> endpoint(facts.nodeName(), relay))
+                facts.sharing().relay().flatMap(relay -> endpoint(facts, relay))
                         .ifPresent(endpoint -> known.put(facts.nodeName(), new Known(endpoint, nowNanos)));
             }
         }
@@ -47,10 +47,11 @@ public final class RelayPeers {
         return endpoints;
     }
 
-    private static Optional<RelayEndpoint> endpoint(String nodeName, RelayFacts relay) {
+    private static Optional<RelayEndpoint> endpoint(NodeFacts facts, RelayFacts relay) {
         try {
-            return Optional.of(new RelayEndpoint(nodeName, NodeKey.of(nodeName), relay.life(),
-                    InetAddress.getByName(relay.address()), relay.ports(), relay.secret()));
+            return Optional.of(new RelayEndpoint(facts.nodeName(), NodeKey.of(facts.nodeName()), relay.life(),
+                    InetAddress.getByName(relay.address()), relay.ports(), relay.secret(),
+                    facts.membership().region()));
         } catch (UnknownHostException | IllegalArgumentException e) {
             return Optional.empty();
         }

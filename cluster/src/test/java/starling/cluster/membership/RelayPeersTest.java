@@ -18,7 +18,7 @@ class RelayPeersTest {
     private final RelayPeers peers = new RelayPeers("a@127.0.0.1");
 
     private static NodeFacts facts(String name, Optional<RelayFacts> relay) {
-        return new NodeFacts(name, new NodeMembership(1, 1, Instant.EPOCH, false), NodeMode.NORMAL,
+        return new NodeFacts(name, new NodeMembership(1, 1, Instant.EPOCH, false, "tokyo"), NodeMode.NORMAL,
                 new NodePlaces(0, 0, 10), new NodeUrls("ws://x", "http://x"), "2026.1.0",
                 new NodeFacts.Sharing(relay, null, false), null);
     }
@@ -35,6 +35,11 @@ class RelayPeersTest {
     void shouldKnowTheOtherMembersThatRelay() {
         assertEquals(List.of(2L, 3L), lives(0, facts("c@127.0.0.1", 3), facts("a@127.0.0.1", 1),
                 facts("b@127.0.0.1", 2), facts("d@127.0.0.1", Optional.empty())));
+    }
+
+    @Test
+    void shouldKnowTheRegionOfAPeer() {
+        assertEquals("tokyo", peers.update(List.of(facts("b@127.0.0.1", 2)), 0).get(0).region());
     }
 
     @Test

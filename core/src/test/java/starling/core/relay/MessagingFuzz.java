@@ -38,7 +38,7 @@ public final class MessagingFuzz {
         String list = "01" + HexFormat.of().formatHex(SENDER.value().getBytes(StandardCharsets.US_ASCII));
         return List
                 .of("0f" + "6869", "1f" + compressed, "14" + "789c030000000001", "2f" + relayed, "4f" + list + "6869",
-                        "2f0000" + list + relayed)
+                        "2f0000" + list + relayed, "2f" + "00".repeat(11) + "01" + "00".repeat(14) + relayed)
                 .stream()
                 .map(HexFormat.of()::parseHex).toList();
     }
@@ -48,6 +48,10 @@ public final class MessagingFuzz {
             return;
         }
         byte[] came = Arrays.copyOfRange(input, 1, input.length);
+        RoutedMessage routed = RoutedMessage.read(came);
+        if (routed != null && !Arrays.equals(came, routed.write())) {
+            throw new AssertionError("forwarded it is another message");
+        }
         byte[] sent = (input[0] & COMPRESSED) == 0 ? null : came;
         ClientMessage message = (input[0] & OF_ANOTHER_NODE) == 0
                 ? said(sent == null ? came : inflate(came))

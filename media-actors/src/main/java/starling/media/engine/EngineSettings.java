@@ -104,6 +104,6 @@ public record EngineSettings(InetAddress listenAddress, InetAddress advertisedAd
             return Optional.empty();
         }
         return Optional.of(new RelaySettings(node.nodeName(), NodeKey.of(node.nodeName()), node.nodeHost(),
-                cluster.listenMinPort(), cluster.listenMaxPort(), cluster.relay().encrypted()));
+                cluster.listenMinPort(), cluster.listenMaxPort(), cluster.relay().encrypted(), cluster.region()));
     }
 }

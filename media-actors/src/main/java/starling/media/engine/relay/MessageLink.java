@@ -168,7 +168,7 @@ final class MessageLink implements SctpOutput, TimerWheel.Expiry {
     /** Sends unacknowledged messages directly. The peer waits for every number, so one that finds no room is sent without its content. */
     private void resend(boolean all) {
         long nowNanos = tools.nowNanos();
-        for (var entry = outbox.poll(all, nowNanos); entry != null; entry = outbox.poll(all, nowNanos)) {
+        for (RoutedOutbox.Entry entry : outbox.poll(all, nowNanos)) {
             SctpStream stream = streams[entry.stream];
             List<RoutedMessage.Target> target = List.of(entry.target);
             if (!send(stream, ROUTED, MessageBytes.own(node.routed(target, entry.message).write()))) {

@@ -3,6 +3,7 @@ package starling.media.engine.relay;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import starling.core.relay.RoutedMessage;
@@ -83,26 +84,34 @@ final class RoutedOutbox {
     }
 
     /**
-     * Removes and returns the next message that has to be sent directly, or null.
+     * Removes and returns the messages that have to be sent directly. After one timeout these are all, as the others took the same route.
      *
-     * @param all also those whose timeout has not passed
+     * @param all even without a timeout
      */
-    synchronized @Nullable Entry poll(boolean all, long nowNanos) {
-        for (Entry entry = entries.peek(); entry != null; entry = entries.peek()) {
-            boolean missing = entry.target.number() >= acknowledged[entry.stream];
-            if (missing && nowNanos >= entry.dueNanos) {
-                directUntilNanos = nowNanos + DIRECT_NANOS;
-            } else if (missing && !all) {
-                return null;
-            }
-            entries.remove();
-            bytes[entry.stream] -= entry.message.length + OVERHEAD_BYTES;
-            freeBytes += entry.message.length + OVERHEAD_BYTES;
-            if (missing && !entry.sentDirectly) {
-                return entry;
-            }
+    synchronized List<Entry> poll(boolean all, long nowNanos) {
+        while (!entries.isEmpty() && isAcknowledged(entries.element())) {
+            remove();
         }
-        return null;
+        if (nowNanos >= deadlineNanos()) {
+            directUntilNanos = nowNanos + DIRECT_NANOS;
+        } else if (!all) {
+            return List.of();
+        }
+        List<Entry> missing = entries.stream().filter(entry -> !entry.sentDirectly && !isAcknowledged(entry)).toList();
+        while (!entries.isEmpty()) {
+            remove();
+        }
+        return missing;
+    }
+
+    private boolean isAcknowledged(Entry entry) {
+        return entry.target.number() < acknowledged[entry.stream];
+    }
+
+    private void remove() {
+        Entry entry = entries.remove();
+        bytes[entry.stream] -= entry.message.length + OVERHEAD_BYTES;
+        freeBytes += entry.message.length + OVERHEAD_BYTES;
     }
 
     synchronized long deadlineNanos() {
@@ -121,10 +130,7 @@ final class RoutedOutbox {
 
     /** Begins a new numbering. Returns how many messages are given up. */
     synchronized int reset(int newEpoch, long nowNanos) {
-        int lost = 0;
-        while (poll(true, nowNanos) != null) {
-            lost++;
-        }
+        int lost = poll(true, nowNanos).size();
         epoch = newEpoch;
         used = 0;
         Arrays.fill(next, 0);

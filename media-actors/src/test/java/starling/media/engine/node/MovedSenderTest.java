@@ -51,6 +51,23 @@ class MovedSenderTest extends MovingRoom {
         viewers.forEach(viewer -> assertWhole(camera, viewer));
     }
 
+    @Test
+    void shouldBuildTheRelayTreeAnewAtEachNodeOfTheSender() throws IOException {
+        open(true, "tokyo", "frankfurt");
+        show(a, b, c);
+        network.delay((from, to) -> from == a.key || to == a.key ? 100 : 1);
+
+        for (MovingNode next : List.of(c, b, a)) {
+            move(sender, next);
+            run(1_500);
+        }
+        camera.moves = false;
+        run(200);
+
+        assertAllWhole();
+        assertEquals(1, b.fetchedFrom(a) + c.fetchedFrom(a));
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldShowEveryPictureOnEveryNodeWithoutAKeyFrameThereAndBack(boolean twoLoops) throws IOException {

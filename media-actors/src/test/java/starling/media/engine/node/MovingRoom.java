@@ -32,7 +32,14 @@ abstract class MovingRoom {
 
     /** @param twoLoops whether a node's clients are on another loop than its relay port */
     final void open(boolean twoLoops) throws IOException {
+        open(twoLoops, "", "");
+    }
+
+    /** With one region for the first node, and one for the others. */
+    final void open(boolean twoLoops, String firstRegion, String secondRegion) throws IOException {
+        network.region = firstRegion;
         a = new MovingNode(network, 100, twoLoops);
+        network.region = secondRegion;
         b = new MovingNode(network, 200, twoLoops);
         c = new MovingNode(network, 300, twoLoops);
         network.introduce();

@@ -2,9 +2,11 @@ package starling.media.engine.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import starling.core.ice.IceTimers;
 import starling.core.id.ChannelId;
 import starling.core.media.Codec;
@@ -33,14 +35,13 @@ class RelayOverSocketsTest {
     private final List<EventLoopMediaNode> nodes = new ArrayList<>();
     private final List<SocketClient> clients = new ArrayList<>();
 
-    @BeforeEach
-    void start() throws IOException {
+    private void start(String host) throws IOException {
         InetAddress loopback = InetAddress.getByName("127.0.0.1");
         for (int key : KEYS) {
             nodes.add(EventLoopMediaNode.start(
                     new EngineSettings(loopback, loopback, 2, 0, true, "starling", IceTimers.DEFAULT,
                             TimeUnit.SECONDS.toNanos(30),
-                            Optional.of(new RelaySettings("node-" + key, key, "127.0.0.1", 0, 0, true))),
+                            Optional.of(new RelaySettings("node-" + key, key, host, 0, 0, true))),
                     InstantSource.system()));
         }
         List<RelayEndpoint> endpoints = nodes.stream().map(node -> node.relayEndpoint().orElseThrow()).toList();
@@ -74,8 +75,11 @@ class RelayOverSocketsTest {
                 .mapToLong(figure).sum();
     }
 
-    @Test
-    void shouldCarryASourceToThreeNodes() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"127.0.0.1", "[::1]"})
+    void shouldCarryASourceToThreeNodes(String host) throws IOException {
+        assumeTrue(NetworkInterface.getByInetAddress(InetAddress.getByName(host)) != null, "no such address here");
+        start(host);
         SocketClient sender = join(0);
         nodes.get(0).negotiate(sender.id, new NegotiatedMedia(List.of(Tracks.sent(Codec.VP8)), List.of()));
         List<SocketClient> receivers = new ArrayList<>();
