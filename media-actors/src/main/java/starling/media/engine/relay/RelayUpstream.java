@@ -269,7 +269,7 @@ final class RelayUpstream implements Upstream, TreePosition.Output, TimerWheel.E
         // After a long silence a key frame is of more use than the missed packets.
         boolean resumes = !begun || node != from || tools.nowNanos() - latestNanos < SILENCE_NANOS;
         link.send(RelayBody.JOIN, request.flags(), 0, RelayBody.writeJoin(tools.scratch(), RelayLink.BODY_AT, handle,
-                source.key(), resumes ? source.highestSequence() : -1, request));
+                source.key(), resumes ? source.resumeAfter() : -1, request));
         if (node == from) {
             tellLimit(link);
             count();

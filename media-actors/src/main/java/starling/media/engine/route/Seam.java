@@ -23,6 +23,12 @@ final class Seam {
         missing.clear(oldest, Source.NEAR_PACKETS + 1); // what is kept no longer has come all the same
     }
 
+    /** The number before the oldest recent packet that is still missing, or {@code newest} if there is none. */
+    long completeUpTo(long newest) {
+        int behind = missing.previousSetBit((int) Math.max(-1, Source.NEAR_PACKETS / 2 - (newest - highest)));
+        return behind < 0 ? newest : highest - behind - 1;
+    }
+
     /** Whether a packet of the new upstream is new to the source, too. */
     boolean takes(long sequence) {
         long behind = highest - sequence;

@@ -249,6 +249,11 @@ public final class Source {
         return highestSequence;
     }
 
+    /** After which number a new upstream should resume: repairs may have been under way when the sender migrated. */
+    public long resumeAfter() {
+        return seam == null ? highestSequence : seam.completeUpTo(highestSequence);
+    }
+
     /** Changes each time the sender starts anew, modulo 65536. */
     public int generation() {
         return generation;

@@ -58,7 +58,8 @@ class MovedSenderTest extends MovingRoom {
         network.delay((from, to) -> from == a.key || to == a.key ? 100 : 1);
 
         for (MovingNode next : List.of(c, b, a)) {
-            move(sender, next);
+            // The migration state takes as long over a link as media does.
+            new Move(sender, next).freeze().pass(next == b ? 70 : 110).resume().pass(30).leave().pass(50).tell();
             run(1_500);
         }
         camera.moves = false;

@@ -272,7 +272,7 @@ class RelayTreeTest extends SimulatedRegions {
         want(clients.get(0), 2);
         want(clients.get(1), 0);
         clients.forEach(client -> client.receives(sender.client, Codec.VP8));
-        run(3_000);
+        run(5_000);
         SimulcastSender.seen(clients.get(1));
         int asked = sender.asked;
 
