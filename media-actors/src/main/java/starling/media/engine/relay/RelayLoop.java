@@ -48,7 +48,7 @@ public final class RelayLoop implements SourceTable.Origin {
         this.index = index;
         this.peers = new RelayPeers(node, new RelayHost(tools, sources, messages, port, index));
         this.upstreams = new RelayUpstreams(tools, peers);
-        this.trees = new RelayTrees(tools, node.settings(), peers);
+        this.trees = new RelayTrees(tools, sources, node.settings(), peers);
         node.add(peers);
     }
 

@@ -79,11 +79,6 @@ final class RelaySink extends Sink {
         child = request;
     }
 
-    /** When a relay fails, its children ask for what they have missed, which may be more than the usual second. */
-    void keepForRepair() {
-        source.onHeld();
-    }
-
     void unsubscribe() {
         unsubscribe.run();
     }

@@ -10,21 +10,27 @@ import starling.core.relay.TreeRequest;
 import starling.media.engine.RelaySettings;
 import starling.media.engine.loop.LoopTools;
 import starling.media.engine.loop.TimerWheel;
+import starling.media.engine.route.Source;
+import starling.media.engine.route.SourceTable;
 
 /** The trees of the streams whose origin is this node. All nodes subscribe to a stream at the same loop, which alone uses this. */
 @NullMarked
 final class RelayTrees implements TimerWheel.Expiry {
     private static final long SWEEP_NANOS = 1_000_000_000L;
+    /** Fetched from the sender's loop in addition: after a migration, distant nodes resume later and from older packets than near ones. */
+    private static final int HISTORY_PACKETS = 150;
 
     private final LoopTools tools;
+    private final SourceTable sources;
     private final RelaySettings self;
     private final RelayPeers peers;
     private final Map<SourceKey, RelayTree> trees = new HashMap<>();
     private final TimerWheel.Timer sweep = new TimerWheel.Timer(this);
     private long ranks;
 
-    RelayTrees(LoopTools tools, RelaySettings self, RelayPeers peers) {
+    RelayTrees(LoopTools tools, SourceTable sources, RelaySettings self, RelayPeers peers) {
         this.tools = tools;
+        this.sources = sources;
         this.self = self;
         this.peers = peers;
     }
@@ -43,9 +49,12 @@ final class RelayTrees implements TimerWheel.Expiry {
             sinks.unsubscribe(handle);
             return true;
         }
+        Source source = sources.subscribeAfter(key, after < 0 ? after : Math.max(0, after - HISTORY_PACKETS));
         RelaySink sink = sinks.subscribe(handle, key, after, nowNanos);
-        if (sink != null && tree.hasRelays()) {
-            sink.keepForRepair();
+        if (sink == null) {
+            sources.unsubscribe(source);
+        } else if (tree.hasRelays()) {
+            source.onHeld(); // the children of a failed relay may miss more than the second that is usually stored
         }
         return sink != null;
     }

@@ -26,7 +26,7 @@ final class LoopUpstream implements Upstream, LoopRing.Addressee {
     }
 
     void start() {
-        long after = source.highestSequence();
+        long after = source.resumeAfter();
         owner.commands().tell(() -> sink.open(after));
     }
 

@@ -83,12 +83,17 @@ public final class Source {
         feedback = 0;
     }
 
-    /** It has another upstream than before, which has brought nothing yet. */
-    public void onMoved(long nowNanos) {
+    /** Its upstream has ended, and the next one may repeat packets. */
+    void onUpstreamEnded(long nowNanos) {
         batch.flush(nowNanos);
         if (keyFrames != null && highestSequence >= 0) {
             seam = new Seam(store, highestSequence);
         }
+    }
+
+    /** It has another upstream than before, which has brought nothing yet. */
+    public void onMoved(long nowNanos) {
+        onUpstreamEnded(nowNanos);
         if (keyFrames != null) {
             keyFrames.onTimer(nowNanos); // who waits is not asked for while there is no upstream
         }

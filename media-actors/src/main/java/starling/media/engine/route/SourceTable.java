@@ -109,6 +109,7 @@ public final class SourceTable {
         if (source.key().kind() == MediaKind.AUDIO) {
             source.renumber(tools.nowNanos()); // spotlight numbers it on each node anew
         }
+        source.onUpstreamEnded(tools.nowNanos());
         subscribe(source.key());
         source.onMoved(tools.nowNanos());
     }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntBinaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,11 +56,15 @@ class MovedSenderTest extends MovingRoom {
     void shouldBuildTheRelayTreeAnewAtEachNodeOfTheSender() throws IOException {
         open(true, "tokyo", "frankfurt");
         show(a, b, c);
-        network.delay((from, to) -> from == a.key || to == a.key ? 100 : 1);
+        IntBinaryOperator delay = (from, to) -> from == a.key || to == a.key ? 100 : 1;
 
         for (MovingNode next : List.of(c, b, a)) {
+            // Before the second migration the distant node misses a frame, which the old node will not repair any more.
+            network.delay((from, to) -> next == b && to == a.key ? -1 : delay.applyAsInt(from, to));
+            Move move = new Move(sender, next).pass(20);
+            network.delay(delay);
             // The migration state takes as long over a link as media does.
-            new Move(sender, next).freeze().pass(next == b ? 70 : 110).resume().pass(30).leave().pass(50).tell();
+            move.pass(40).freeze().pass(next == b ? 70 : 110).resume().pass(30).leave().pass(50).tell();
             run(1_500);
         }
         camera.moves = false;
