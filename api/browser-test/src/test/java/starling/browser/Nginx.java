@@ -29,6 +29,12 @@ final class Nginx implements AutoCloseable {
         return Files.isExecutable(PROGRAM) && Files.exists(STREAM_MODULE);
     }
 
+    static void writePemFiles(Path directory, DtlsCertificate certificate) throws IOException {
+        Files.writeString(directory.resolve("fullchain.pem"), pem("CERTIFICATE", certificate.encoded()));
+        Files.writeString(directory.resolve("privkey.pem"), pem("PRIVATE KEY",
+                PrivateKeyInfoFactory.createPrivateKeyInfo(certificate.privateKey()).getEncoded()));
+    }
+
     /**
      * Starts it.
      *
@@ -39,9 +45,7 @@ final class Nginx implements AutoCloseable {
             throws IOException, InterruptedException {
         Cluster.delete(directory);
         Files.createDirectories(directory);
-        Files.writeString(directory.resolve("fullchain.pem"), pem("CERTIFICATE", certificate.encoded()));
-        Files.writeString(directory.resolve("privkey.pem"), pem("PRIVATE KEY",
-                PrivateKeyInfoFactory.createPrivateKeyInfo(certificate.privateKey()).getEncoded()));
+        writePemFiles(directory, certificate);
         UnaryOperator<String> here = sample -> moved(sample, directory, host, ports);
         Files.writeString(directory.resolve("starling.conf"), writingIn(directory) + here.apply(signaling()));
         Path main = Files.writeString(directory.resolve("nginx.conf"), here.apply(sample("nginx-443.conf.sample")));

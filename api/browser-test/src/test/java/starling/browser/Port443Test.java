@@ -4,16 +4,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import starling.core.cert.DtlsCertificate;
 import starling.partition.FreePorts;
 import starling.testing.Timing;
@@ -50,9 +54,7 @@ class Port443Test {
                 Map.of(443, port, 5000, node.address().signalingPort(), 3478, node.address().mediaPort(), 3000,
                         node.address().apiPort(),
                         8443, FreePorts.freePorts(1, HOST), 5349, FreePorts.freePorts(1, HOST))));
-        Browser browser = stage.launch("port-443", "--allow-loopback-in-peer-connection",
-                "--host-resolver-rules=MAP *.example.com " + HOST,
-                "--ignore-certificate-errors-spki-list=" + pin(certificate));
+        Browser browser = launchTrusting(stage, certificate);
         String site = "sfu.example.com:" + port;
         String channel = stage.channel();
 
@@ -73,6 +75,40 @@ class Port443Test {
         Page page = browser.open("https://" + site + "/");
         assertEquals("404 426", status(page, "/") + " " + status(page, "/signaling"));
         assertEquals("415 415", status(page, "/whip/lobby") + " " + status(page, "/whep/lobby"), "without an offer");
+    }
+
+    /** The node's JDK has TLS 1.2 switched off, since a page cannot see the version. */
+    @Test
+    @Tag("trial")
+    void shouldCarryACallOverTls13WithoutAProxy(Stage stage, @TempDir Path dir) throws Exception {
+        DtlsCertificate certificate = DtlsCertificate.generate(new SecureRandom(), Instant.now());
+        Nginx.writePemFiles(dir, certificate);
+        Path security = Files.writeString(dir.resolve("security"), "jdk.tls.disabledAlgorithms=TLSv1.2");
+        int port = FreePorts.freePorts(2, HOST);
+        stage.node("tls-13", HOST, """
+                tls_fullchain_file = %s/fullchain.pem
+                tls_privkey_file = %1$s/privkey.pem
+                signaling_tls_port = %d
+                turn_tls = true
+                turn_tls_fqdn = turn.example.com
+                turn_tls_listen_port = %d
+                auth_webhook_url = %s
+                """.formatted(dir, port, port + 1, stage.closeAfterTest(new Backend(Port443Test::terms)).url()),
+                List.of("env", "JDK_JAVA_OPTIONS=-Djava.security.properties=" + security));
+        Browser browser = launchTrusting(stage, certificate);
+        String channel = stage.channel();
+
+        Participant ada = join(stage.participant(browser), channel, "sfu.example.com:" + port, "turn_tls_only");
+        Participant bob = join(stage.participant(browser), channel, "sfu.example.com:" + port, "turn_tls_only");
+
+        assertMeet(ada, bob);
+        assertEquals("relay tls, relay tls", way(ada) + ", " + way(bob));
+    }
+
+    private static Browser launchTrusting(Stage stage, DtlsCertificate certificate) throws Exception {
+        return stage.launch("port-443", "--allow-loopback-in-peer-connection",
+                "--host-resolver-rules=MAP *.example.com " + HOST,
+                "--ignore-certificate-errors-spki-list=" + pin(certificate));
     }
 
     /** @param way the only one that the node is to offer for media */

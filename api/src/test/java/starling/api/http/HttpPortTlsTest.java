@@ -40,6 +40,7 @@ class HttpPortTlsTest extends HttpPortTest {
     void shouldEndWhoWantsAnotherHandshake() throws Exception {
         listen(Duration.ofSeconds(60));
         SSLSocket socket = (SSLSocket) from(GUEST);
+        socket.setEnabledProtocols(new String[]{"TLSv1.2"});
         say(socket, GET);
         hear(socket, "Not found.\n");
 

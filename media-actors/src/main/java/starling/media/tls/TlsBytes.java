@@ -1,6 +1,7 @@
 package starling.media.tls;
 
 import java.io.IOException;
+import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
 import java.nio.channels.SocketChannel;
@@ -17,16 +18,13 @@ import tlschannel.WouldBlockException;
 /**
  * What a client says and hears on a connection whose TLS ends here. Reading does the handshake. Like a socket that does not block, but for
  * two things that no selector knows: it may hold what has come already, and what is still to go.
- *
- * <p>
- * Speaks TLS 1.2 only. With 1.3 a client may ask for new keys whenever it likes, 3,000 times in one record; the JDK cannot refuse, and is busy
- * with that record for up to a second.
  */
 public final class TlsBytes implements ByteChannel {
-    private static final String[] VERSIONS = {"TLSv1.2"};
+    private static final String[] VERSIONS = {"TLSv1.3", "TLSv1.2"};
 
     private final ByteChannel network;
     private final TlsChannel tls;
+    private final KeyUpdateLimit keyUpdates = new KeyUpdateLimit(System::nanoTime);
     private boolean established;
     private boolean unsent;
 
@@ -42,7 +40,9 @@ public final class TlsBytes implements ByteChannel {
     }
 
     /** Over a socket that a selector watches: when 0 was read, it tells whether there is more. */
-    public static TlsBytes of(SocketChannel socket, SSLContext context) {
+    public static TlsBytes of(SocketChannel socket, SSLContext context) throws IOException {
+        // A flight of TLS 1.3 is several writes, and Nagle's algorithm would hold all but the first for a round trip.
+        socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
         return new TlsBytes(new PausingSocket(socket), context);
     }
 
@@ -63,9 +63,9 @@ public final class TlsBytes implements ByteChannel {
     public int read(ByteBuffer into) throws IOException {
         for (;;) {
             try {
-                return tls.read(into);
+                return keyUpdates.read(tls, into);
             } catch (NeedsTaskException e) {
-                // Clients may ask for new keys at any time, which costs them less than us.
+                // With TLS 1.2 clients may renegotiate at any time, which costs them less than us.
                 if (established) {
                     throw new SSLHandshakeException("a client wants a second handshake");
                 }

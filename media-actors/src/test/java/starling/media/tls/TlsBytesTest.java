@@ -13,14 +13,18 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.security.ProviderException;
 import java.security.SecureRandom;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLException;
+import org.bouncycastle.tls.CipherSuite;
 import org.bouncycastle.tls.ContentType;
 import org.bouncycastle.tls.DefaultTlsClient;
+import org.bouncycastle.tls.HandshakeType;
 import org.bouncycastle.tls.ProtocolVersion;
 import org.bouncycastle.tls.ServerOnlyTlsAuthentication;
 import org.bouncycastle.tls.TlsAuthentication;
@@ -30,6 +34,8 @@ import org.bouncycastle.tls.crypto.impl.bc.BcTlsCrypto;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import starling.media.engine.TestTls;
 
 /** Clients that say what the JDK's own would not. */
@@ -70,10 +76,10 @@ class TlsBytesTest {
         return length;
     }
 
-    private Client greet() throws Exception {
+    private Client greet(ProtocolVersion newest, int... suites) throws Exception {
         Client greeted = new Client(client.getInputStream(), client.getOutputStream());
         Future<?> greeting = thread.submit(() -> {
-            greeted.connect(new Trusting());
+            greeted.connect(new Trusting(newest, suites));
             greeted.getOutputStream().write(1);
             return null;
         });
@@ -82,15 +88,58 @@ class TlsBytesTest {
         return greeted;
     }
 
-    /** With TLS 1.3 it could keep a thread busy with requests for new keys. */
     @Test
-    void shouldSpeakTls12WithWhoKnowsMore() throws Exception {
-        assertEquals(ProtocolVersion.TLSv12, greet().version());
+    void shouldPreferTls13() throws Exception {
+        assertEquals(ProtocolVersion.TLSv13, greet(ProtocolVersion.TLSv13).version());
+    }
+
+    @Test
+    void shouldStillSpeakTls12() throws Exception {
+        assertEquals(ProtocolVersion.TLSv12, greet(ProtocolVersion.TLSv12).version());
+    }
+
+    @Test
+    void shouldFollowSomeKeyUpdatesButNotAFlood() throws Exception {
+        Client greeted = greet(ProtocolVersion.TLSv13);
+        for (int i = 0; i < 10; i++) {
+            greeted.updateKeysAndSend();
+            assertEquals(1, hear());
+            bytes.write(ByteBuffer.wrap(new byte[]{7}));
+            assertEquals(7, greeted.getInputStream().read());
+        }
+
+        assertThrows(SSLException.class, () -> {
+            for (int i = 0; i < 10; i++) {
+                greeted.updateKeysAndSend();
+                hear();
+            }
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {CipherSuite.TLS_AES_128_GCM_SHA256, CipherSuite.TLS_AES_256_GCM_SHA384,
+            CipherSuite.TLS_CHACHA20_POLY1305_SHA256})
+    void shouldStopWithinARecordFullOfKeyUpdates(int suite) throws Exception {
+        greet(ProtocolVersion.TLSv13, suite).sendRecordOfKeyUpdates();
+
+        assertThrows(SSLException.class, this::hear);
+    }
+
+    @Test
+    void shouldAllowKeyUpdatesAgainInEachMinute() {
+        AtomicLong nanos = new AtomicLong();
+        KeyUpdateLimit limit = new KeyUpdateLimit(nanos::get);
+        for (int key = 0; key < 64; key++) {
+            nanos.set(TimeUnit.MINUTES.toNanos(key / 32));
+            limit.countKey();
+        }
+
+        assertThrows(ProviderException.class, limit::countKey);
     }
 
     @Test
     void shouldNotReadOnAndOnFromAClientThatSaysNothing() throws Exception {
-        Client greeted = greet();
+        Client greeted = greet(ProtocolVersion.TLSv12);
         for (int i = 0; i < 5_000; i++) {
             greeted.sayNothing();
         }
@@ -121,19 +170,42 @@ class TlsBytesTest {
             return getContext().getServerVersion();
         }
 
+        void updateKeysAndSend() throws IOException {
+            send13KeyUpdate(true);
+            getOutputStream().write(1);
+        }
+
+        void sendRecordOfKeyUpdates() throws IOException {
+            ByteBuffer record = ByteBuffer.allocate(15_000);
+            while (record.hasRemaining()) {
+                record.put(new byte[]{HandshakeType.key_update, 0, 0, 1, 0});
+            }
+            safeWriteRecord(ContentType.handshake, record.array(), 0, record.capacity());
+        }
+
         void sayNothing() throws IOException {
             safeWriteRecord(ContentType.application_data, new byte[0], 0, 0);
         }
     }
 
     private static final class Trusting extends DefaultTlsClient {
-        Trusting() {
+        private final ProtocolVersion newest;
+        private final int[] suites;
+
+        Trusting(ProtocolVersion newest, int[] suites) {
             super(new BcTlsCrypto(new SecureRandom()));
+            this.newest = newest;
+            this.suites = suites;
+        }
+
+        @Override
+        protected int[] getSupportedCipherSuites() {
+            return suites.length == 0 ? super.getSupportedCipherSuites() : suites;
         }
 
         @Override
         protected ProtocolVersion[] getSupportedVersions() {
-            return ProtocolVersion.TLSv13.downTo(ProtocolVersion.TLSv12);
+            return newest.downTo(ProtocolVersion.TLSv12);
         }
 
         @Override

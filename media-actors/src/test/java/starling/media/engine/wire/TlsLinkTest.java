@@ -167,6 +167,7 @@ class TlsLinkTest {
     /** It may ask at any time, and lets the loop do the costly part. */
     @Test
     void shouldEndWhoWantsAnotherHandshake() throws Exception {
+        client.setEnabledProtocols(new String[]{"TLSv1.2"});
         Future<?> greeted = thread.submit(() -> {
             client.getOutputStream().write(message(1, Integer.BYTES));
             client.startHandshake();
