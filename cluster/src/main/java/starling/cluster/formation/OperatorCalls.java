@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -20,6 +19,7 @@ import java.util.stream.Stream;
 import starling.cluster.node.ClusterError;
 import starling.cluster.node.ClusterException;
 import starling.cluster.node.NodeName;
+import starling.media.port.Threads;
 
 /** InitCluster, RegisterClusterNode and PurgeClusterNode as the node does them that was called. Not thread safe. */
 final class OperatorCalls {
@@ -139,7 +139,7 @@ final class OperatorCalls {
             enrolment.keep(operation);
             return CompletableFuture.completedFuture(answer);
         }
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        Throwable cause = Threads.unwrap(failure);
         ClusterError error = cause instanceof ClusterException known ? known.error() : ClusterError.OUTCOME_UNKNOWN;
         if (error == ClusterError.OUTCOME_UNKNOWN || enrolment.registered()) {
             enrolment.keep(operation);

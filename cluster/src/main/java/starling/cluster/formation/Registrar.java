@@ -6,7 +6,6 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import starling.cluster.ledger.Ledger;
@@ -14,6 +13,7 @@ import starling.cluster.ledger.LedgerException;
 import starling.cluster.ledger.LedgerState;
 import starling.cluster.node.ClusterError;
 import starling.cluster.node.ClusterException;
+import starling.media.port.Threads;
 
 /** Changes the list of registered nodes, at the leader of the ledger. Not thread safe. */
 final class Registrar {
@@ -137,7 +137,7 @@ final class Registrar {
 
     /** What a failure of the ledger means to an operator. */
     static RequestAnswer refused(Throwable failure, String what) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        Throwable cause = Threads.unwrap(failure);
         if (cause instanceof ClusterException known) {
             return RequestAnswer.refused(known.error(), known.getMessage());
         }

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
@@ -17,6 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import starling.cluster.node.ClusterError;
 import starling.cluster.node.ClusterException;
+import starling.media.port.Threads;
 
 /**
  * Calls InitCluster or RegisterClusterNode in place of an operator (ADR 64). A node in no cluster polls its seeds, and registers if
@@ -32,6 +32,7 @@ final class SeedJoin {
     private static final CompletionStage<Void> NOTHING = CompletableFuture.completedStage(null);
 
     private final String self;
+    private final String formerMember;
     private final Seeds seeds;
     private final Asking asking;
     private final OperatorCalls calls;
@@ -48,6 +49,8 @@ final class SeedJoin {
     SeedJoin(String self, Seeds seeds, Asking asking, OperatorCalls calls, Enrolment enrolment,
             BooleanSupplier inCluster, Executor blocking, LongSupplier nanoClock) {
         this.self = self;
+        this.formerMember = self + " was purged, or its ledger was removed, so it does not join by itself. To use it"
+                + " again, run on it: starling cluster register MEMBER";
         this.seeds = seeds;
         this.asking = asking;
         this.calls = calls;
@@ -72,7 +75,7 @@ final class SeedJoin {
             return;
         }
         if (joinedBefore) {
-            waiting(formerMember());
+            waiting(formerMember);
             return;
         }
         busy = true;
@@ -80,7 +83,7 @@ final class SeedJoin {
             busy = false;
             nextPollNanos = nanoClock.getAsLong() + (failure == null ? POLL_NANOS : RETRY_NANOS);
             if (failure != null) {
-                waiting(String.valueOf(cause(failure).getMessage()));
+                waiting(String.valueOf(Threads.unwrap(failure).getMessage()));
             }
         });
     }
@@ -88,7 +91,7 @@ final class SeedJoin {
     /** Whether this node, which is in no cluster, consents to founding one of these seeds. */
     RequestAnswer consent(List<String> proposed) {
         if (joinedBefore) {
-            return RequestAnswer.refused(ClusterError.ALREADY_INITIALIZED, formerMember());
+            return RequestAnswer.refused(ClusterError.ALREADY_INITIALIZED, formerMember);
         }
         return proposed.equals(seeds.names())
                 ? RequestAnswer.done()
@@ -108,7 +111,7 @@ final class SeedJoin {
         return CompletableFuture.allOf(seeds.names().stream().filter(seed -> !seed.equals(self))
                 .map(seed -> asking.ask(seed, look, Duration.ZERO).handle((answer, failure) -> {
                     if (failure != null) {
-                        obstacles.put(seed, obstacle(seed, cause(failure)));
+                        obstacles.put(seed, obstacle(seed, Threads.unwrap(failure)));
                     } else if (!answer.names().isEmpty()) {
                         members.put(seed, answer);
                     } else if (!answer.clusterId().isEmpty()) {
@@ -156,20 +159,11 @@ final class SeedJoin {
         return calls.register(contact, false);
     }
 
-    private String formerMember() {
-        return self + " was purged, or its ledger was removed, so it does not join by itself. To use it again, run on"
-                + " it: starling cluster register MEMBER";
-    }
-
     /** Only a node that ignores the seeds in the request answers NOT_INITIALIZED. */
     private static String obstacle(String seed, Throwable failure) {
         return failure instanceof ClusterException refusal && refusal.error() == ClusterError.NOT_INITIALIZED
                 ? seed + " runs a version without cluster_seed_nodes: upgrade it, or run starling cluster init"
                 : String.valueOf(failure.getMessage());
-    }
-
-    private static Throwable cause(Throwable failure) {
-        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
     }
 
     private void waiting(String why) {
