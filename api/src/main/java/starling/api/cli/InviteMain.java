@@ -6,6 +6,7 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -14,8 +15,11 @@ import java.util.Locale;
 import java.util.Optional;
 import starling.api.invite.Inviter;
 import starling.api.invite.NewKey;
+import starling.api.start.Discovery;
 import starling.api.start.Environment;
 import starling.api.start.StartException;
+import starling.core.conf.LoadedSettings;
+import starling.core.settings.ClusterSettings;
 import starling.core.settings.NodeSettings;
 
 /**
@@ -77,13 +81,14 @@ record InviteMain(Path root, PrintStream out, PrintStream err, Instant now) {
 
     private void run(InviteOptions options, Optional<Path> config)
             throws CommandException, IOException, StartException {
-        NodeSettings settings = Environment.settings(config, "").settings();
+        LoadedSettings loaded = Environment.settings(config, "");
+        NodeSettings settings = loaded.settings();
         Optional<Path> configured = settings.invitations().keysFile().map(root::resolve);
         Path conf = config.orElse(root.resolve("config/sora.conf"));
         Path keys = options.path("--keys").or(() -> configured).orElse(conf.resolveSibling("invitation.keys"))
                 .toAbsolutePath();
         if (options.channel().isPresent()) {
-            invite(options, keys, settings);
+            invite(options, keys, loaded);
         } else {
             newKey(options, keys, root.resolve(settings.dataDir()));
         }
@@ -93,7 +98,8 @@ record InviteMain(Path root, PrintStream out, PrintStream err, Instant now) {
         }
     }
 
-    private void invite(InviteOptions options, Path keys, NodeSettings settings) throws CommandException, IOException {
+    private void invite(InviteOptions options, Path keys, LoadedSettings loaded) throws CommandException, IOException {
+        NodeSettings settings = loaded.settings();
         ObjectNode claims = options.claims(now);
         if (Files.notExists(keys)) {
             throw new IOException(
@@ -102,13 +108,26 @@ record InviteMain(Path root, PrintStream out, PrintStream err, Instant now) {
         String token = Inviter.token(claims, settings.invitations().claims(), keys, options.text("--key"),
                 options.path("--private-key"));
         out.println(token);
-        String node = options.text("--url").orElse(InviteLink.node(settings));
+        String node = options.text("--url").orElseGet(() -> InviteLink.node(withOwnUrl(loaded)));
         err.println("Valid until " + Instant.ofEpochSecond(claims.path("exp").longValue()) + ". To join"
                 + (settings.callPage() ? "" : ", once the node has call_page = true") + ":\n"
                 + InviteLink.call(node, token));
         if (settings.devtools()) {
             err.println("With the devtools:\n" + InviteLink.devtools(node, claims, token));
         }
+    }
+
+    /** A node with seeds derives its URL when it starts. The token is valid even if that fails here. */
+    private NodeSettings withOwnUrl(LoadedSettings loaded) {
+        ClusterSettings cluster = loaded.settings().cluster();
+        if (!cluster.seedNodes().isEmpty() && cluster.signalingUrl().isEmpty()) {
+            try {
+                return Discovery.complete(loaded, err, Duration.ZERO).settings();
+            } catch (StartException e) {
+                err.println("The link may have the wrong address; --url sets it. " + e.getMessage());
+            }
+        }
+        return loaded.settings();
     }
 
     private void newKey(InviteOptions options, Path keys, Path data) throws CommandException, IOException {

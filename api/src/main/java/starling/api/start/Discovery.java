@@ -19,7 +19,7 @@ import starling.core.settings.NodeSettings;
 
 /** Completes the settings at the start with what differs between machines. Does nothing without seeds or STUN servers. */
 @NullMarked
-final class Discovery {
+public final class Discovery {
     private static final Duration NAME_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration NAME_INTERVAL = Duration.ofMillis(250);
     /** RFC 8489 section 6.2.1. */
@@ -29,6 +29,12 @@ final class Discovery {
 
     /** Must precede the first DNS lookup of the process, at which the JVM reads its cache policy. */
     static LoadedSettings complete(LoadedSettings loaded, PrintStream out) throws StartException {
+        return complete(loaded, out, NAME_TIMEOUT);
+    }
+
+    /** @param nameTimeout how long to wait for DNS and the network */
+    public static LoadedSettings complete(LoadedSettings loaded, PrintStream out, Duration nameTimeout)
+            throws StartException {
         NodeSettings settings = loaded.settings();
         String name = settings.nodeName();
         if (!settings.cluster().seedNodes().isEmpty()) {
@@ -36,7 +42,7 @@ final class Discovery {
             Security.setProperty("networkaddress.cache.ttl", System.getProperty("sun.net.inetaddr.ttl", "1"));
             Security.setProperty("networkaddress.cache.negative.ttl",
                     System.getProperty("sun.net.inetaddr.negative.ttl", "1"));
-            name = awaitName(settings, out);
+            name = awaitName(settings, out, nameTimeout);
         }
         List<SettingWarning> warnings = new ArrayList<>(loaded.doubts());
         NetworkSettings network = settings.network();
@@ -49,9 +55,9 @@ final class Discovery {
                 warnings);
     }
 
-    private static String awaitName(NodeSettings settings, PrintStream out) throws StartException {
+    private static String awaitName(NodeSettings settings, PrintStream out, Duration timeout) throws StartException {
         OwnName own = new OwnName(NodeAddressCheck.SYSTEM.resolver(), Discovery::isLocal, AdvertisedAddress::towards);
-        long deadlineNanos = System.nanoTime() + NAME_TIMEOUT.toNanos();
+        long deadlineNanos = System.nanoTime() + timeout.toNanos();
         for (boolean first = true;; first = false) {
             try {
                 return own.find(settings);
@@ -60,7 +66,7 @@ final class Discovery {
                     throw e;
                 }
                 if (first) {
-                    out.println("waiting up to " + NAME_TIMEOUT.toSeconds() + " s: " + e.getMessage());
+                    out.println("waiting up to " + timeout.toSeconds() + " s: " + e.getMessage());
                 }
                 LockSupport.parkNanos(NAME_INTERVAL.toNanos());
             }

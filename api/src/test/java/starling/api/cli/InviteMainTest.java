@@ -53,6 +53,16 @@ class InviteMainTest {
                 + "recvonly&metadata=%7B%22access_token%22%3A%22" + out.toString(UTF_8).strip() + "%22%7D\n"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"node_name = b@127.0.0.3, http://127.0.0.3:5000/call/", "'', --url sets it"})
+    void shouldLinkToTheUrlThatANodeWithSeedsDerives(String name, String expected) throws Exception {
+        Files.writeString(conf, "cluster = true\ncluster_secret = the-secret-of-all-these-nodes\n"
+                + "cluster_seed_nodes = a@127.0.0.2, b@127.0.0.3\n" + name);
+
+        assertEquals(0, run("room"), () -> err.toString(UTF_8));
+        assertTrue(err.toString(UTF_8).contains(expected), err.toString(UTF_8));
+    }
+
     @Test
     void shouldNameTheConfiguredIssuerAndAudience() throws Exception {
         Files.writeString(conf,
