@@ -7,6 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -175,7 +179,7 @@ class StreamsTest {
     void shouldNeedATokenAndEndWithTheFile() throws Exception {
         Path keys = Files.writeString(directory.resolve("keys"), "one HS256 Zq3vX8mK1pLr7TfB2nWc9YhD4sGj6AeU0oIx\n");
         node = stage.node("streams", "127.0.0.1", "invitation_keys_file = " + keys + "\n");
-        Run refused = starling("ingest film.mp4 CHANNEL");
+        Run refused = starling("ingest film.mp4 CHANNEL --retry");
         refused.ends(1);
         refused.prints("STARLING_ACCESS_TOKEN");
 
@@ -185,6 +189,24 @@ class StreamsTest {
         Run ingest = starling("ingest film.mp4 CHANNEL");
         ingest.ends(0);
         ingest.prints("Sending.*Ended");
+    }
+
+    @Test
+    @Tag("trial")
+    @Tag("recording")
+    void shouldNotRetryAnUnusableFileOrAWrongPassword() throws Exception {
+        Files.writeString(directory.resolve("text.mp4"), "no film");
+        starling("ingest text.mp4 CHANNEL --retry").ends(1);
+
+        try (ServerSocket camera = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+            camera.setSoTimeout((int) LIMIT.toMillis());
+            Run ingest = starling("ingest rtsp://127.0.0.1:PORT/main CHANNEL --retry");
+            try (Socket client = camera.accept()) {
+                client.getOutputStream()
+                        .write("RTSP/1.0 401 Unauthorized\r\nCSeq: 1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+                ingest.ends(1);
+            }
+        }
     }
 
     private Participant viewer() {

@@ -117,7 +117,8 @@ final class ApiClient {
             JsonNode reason = json.path("error_reason");
             if (answer.statusCode() == 401) {
                 throw CommandException.refused(error, (token.isEmpty() ? "no token" : "another token")
-                        + " (expected: the node's api_token, in its configuration or in STARLING_API_TOKEN)");
+                        + " (expected: the node's api_token, in its configuration or in STARLING_API_TOKEN)")
+                        .permanent();
             }
             String message = reason.path("message").asText(reason.isMissingNode() ? "" : reason.toString());
             throw CommandException.refused(error, message);

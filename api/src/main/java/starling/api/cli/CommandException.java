@@ -9,6 +9,7 @@ final class CommandException extends Exception {
 
     private final int exitCode;
     private final String error;
+    private boolean permanent;
 
     CommandException(int exitCode, String message) {
         this(exitCode, "", message);
@@ -30,6 +31,16 @@ final class CommandException extends Exception {
         if (!condition) {
             throw new CommandException(USAGE, otherwise);
         }
+    }
+
+    /** Marks a failure that only the operator can end, so that another attempt is useless. */
+    CommandException permanent() {
+        permanent = true;
+        return this;
+    }
+
+    boolean isPermanent() {
+        return permanent;
     }
 
     int exitCode() {

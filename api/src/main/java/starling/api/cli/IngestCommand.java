@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -26,7 +27,8 @@ final class IngestCommand {
               --listen             wait at SOURCE for an encoder such as OBS, and again after each stream. RTMP and RTSP
                                    accept everybody, whatever the stream key; SRT checks ?passphrase=
               --loop               repeat a file without end
-              --retry              start again 2 s after each end or failure, as for a camera
+              --retry              start again 2 s after each end or failure, as for a camera; but not after a failure
+                                   that would only repeat, such as a wrong password or token
               --size WIDTHxHEIGHT  larger video is scaled down to fit (default: 1280x720)
               --bit-rate KBPS      of the video (default: 2500)
               --copy               do not encode the video; it must be H.264 without B-frames
@@ -38,6 +40,9 @@ final class IngestCommand {
             """;
     private static final long OPEN_SECONDS = 30;
     private static final long RETRY_SECONDS = 2;
+    /** The node's close reasons for a token or a request that it will never accept. */
+    private static final Pattern FINAL_REFUSAL = Pattern.compile(
+            "4490 (INVALID-CONNECT|INVITATION-(MISSING|TOO-LONG|MALFORMED|SIGNATURE|INVALID|EXPIRED|OTHER-))");
 
     private final ApiClient api;
     private final PrintStream out;
@@ -45,6 +50,7 @@ final class IngestCommand {
     private final StreamOptions options;
     private final IngestSource source;
     private final String channel;
+    private boolean everOpened;
 
     IngestCommand(ApiClient api, PrintStream out, EarlyEnd early, List<String> arguments) throws CommandException {
         this.api = api;
@@ -68,7 +74,7 @@ final class IngestCommand {
             try {
                 attempt.run();
             } catch (CommandException e) {
-                if (!retries && !(source.listens() && attempt.joined)) {
+                if (e.isPermanent() || attempt.wouldFailAgain() || !retries && !(source.listens() && attempt.joined)) {
                     throw e;
                 }
                 System.err.println("starling: " + e.getMessage());
@@ -92,12 +98,19 @@ final class IngestCommand {
                 : urls;
     }
 
-    /** One stream, from opening the source to its end. The fields hold what the publisher has reported. */
+    /** One stream, from opening the source to its end. The fields hold what the child processes have reported. */
     private final class Attempt {
         private volatile int port;
         private volatile boolean opened;
         private volatile boolean joined;
         private volatile String failure = "";
+        private volatile boolean unauthorized;
+        private boolean unusableFile;
+
+        /** A source that has worked before may recover, as a camera that refuses everybody while it boots. */
+        boolean wouldFailAgain() {
+            return FINAL_REFUSAL.matcher(failure).find() || !everOpened && (unauthorized || unusableFile);
+        }
 
         void run() throws CommandException {
             try (ChildProcess publisher = startPublisher()) {
@@ -123,6 +136,8 @@ final class IngestCommand {
                 }
                 boolean broke = (ffmpeg.hasEnded(ChildProcess.POLL_MILLIS) && ffmpeg.hasFailed())
                         || publisher.hasFailed();
+                everOpened |= opened;
+                unusableFile = source.isFile() && ffmpeg.hasFailed();
                 ffmpeg.kill(); // it has nothing to finish, and ignores SIGTERM while its source stalls
                 if (!failure.isEmpty()) {
                     fail(source + " into " + channel + ": " + failure);
@@ -188,6 +203,7 @@ final class IngestCommand {
 
         /** Once the publisher is gone, FFmpeg's errors would only hide the cause. */
         private void onFfmpegOutput(String line) {
+            unauthorized |= line.contains("401 Unauthorized");
             if (failure.isEmpty() && !early.isAsked()) {
                 System.err.println(source.redact(line));
             }

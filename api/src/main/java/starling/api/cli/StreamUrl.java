@@ -22,8 +22,11 @@ final class StreamUrl {
 
     private StreamUrl(Matcher parts) {
         text = parts.group();
-        shown = parts.group(1) + "://" + parts.group(3);
-        secrets = Stream.of((parts.group(2) + parts.group(4)).split("[?&]\\w+=|[/:@?&]"))
+        // In rtsp://ada:123/x@host, what looks like host and port may be a user and the start of a password.
+        boolean ambiguous = parts.group(4).contains("@");
+        shown = parts.group(1) + "://" + (ambiguous ? "***" : parts.group(3));
+        String hidden = parts.group(2) + (ambiguous ? parts.group(3) : "") + parts.group(4);
+        secrets = Stream.of(hidden.split("[?&]\\w+=|[/:@?&]"))
                 .filter(part -> !part.isEmpty()).sorted(Comparator.comparingInt(String::length).reversed()).toList();
     }
 

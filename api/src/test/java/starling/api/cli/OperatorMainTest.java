@@ -32,6 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -120,6 +121,16 @@ class OperatorMainTest {
 
         assertEquals(expected, refusal.getMessage().replaceAll(" \\(expected: .*", ""));
         assertEquals(CommandException.USAGE, refusal.exitCode());
+    }
+
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void shouldRetryAnIngestUntilAFailureIsPermanent() {
+        answers.add("503 {'error_type':'ClusterNoMajority'}");
+        answers.add("401 {'error_type':'Unauthorized'}");
+
+        assertEquals("Unauthorized",
+                assertThrows(CommandException.class, () -> run("ingest pom.xml room --retry")).error());
     }
 
     @Test
