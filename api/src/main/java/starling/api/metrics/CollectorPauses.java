@@ -42,7 +42,7 @@ final class CollectorPauses {
     void write(PrometheusText text) {
         List<Long> ranges = IntStream.range(0, counts.length()).mapToObj(counts::get).toList();
         text.histogram("starling_jvm_gc_pause_seconds",
-                "Pauses of the garbage collector since the first scrape: media waits meanwhile.",
+                "Garbage collection pauses since the first scrape. They delay media.",
                 BORDER_SECONDS, ranges, millis.sum() / 1000.0);
     }
 }

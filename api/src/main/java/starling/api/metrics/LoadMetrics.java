@@ -20,9 +20,9 @@ final class LoadMetrics {
         byLoop(text, load, "late_seconds",
                 "Longest wait of a packet or a timer for a media loop in the last 15 to 30 s.",
                 loop -> loop.peakLateNanos() / SECOND_NANOS);
-        byLoop(text, load, "reduced_videos", "Received videos of which an overloaded loop forwards fewer layers.",
+        byLoop(text, load, "reduced_videos", "Video subscriptions that an overloaded loop has reduced to fewer layers.",
                 loop -> loop.shed().reduced());
-        byLoop(text, load, "paused_videos", "Received videos that an overloaded loop has paused.",
+        byLoop(text, load, "paused_videos", "Video subscriptions that an overloaded loop has paused.",
                 loop -> loop.shed().paused());
     }
 

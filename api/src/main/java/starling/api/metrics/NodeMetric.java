@@ -10,67 +10,67 @@ import starling.cluster.NodeStatistics;
  * in {@code /metrics}. What media loops count is listed in {@link starling.media.engine.LoopCounter}.
  */
 public enum NodeMetric {
-    CREATED("total_connection_created", "connections_created_total", "Connections whose media came up.",
+    CREATED("total_connection_created", "connections_created_total", "Connections that established media.",
             s -> s.counts().created()), //
     DESTROYED("total_connection_destroyed", "connections_destroyed_total",
-            "Connections whose media had come up and that have ended.", s -> s.counts().destroyed()), //
+            "Established connections that have ended.", s -> s.counts().destroyed()), //
     UPDATED("total_connection_updated", "connection_updates_total",
-            "How often was told that a connection goes on.", s -> s.counts().updated()), //
+            "Periodic connection.updated events.", s -> s.counts().updated()), //
     SUCCESSFUL("total_successful_connections", "", "", s -> s.counts().created()), //
-    ONGOING("total_ongoing_connections", "connections", "Connections at this moment.", NodeStatistics::ongoing), //
+    ONGOING("total_ongoing_connections", "connections", "Current connections.", NodeStatistics::ongoing), //
     FAILED("total_failed_connections", "connections_failed_total",
-            "Connections that entered a channel and ended before their media came up.", s -> s.counts().failed()), //
-    JOINS_IN_PROGRESS("", "joins_in_progress", "Set-ups that have begun and have no media yet.",
+            "Connections that joined a channel but ended before establishing media.", s -> s.counts().failed()), //
+    JOINS_IN_PROGRESS("", "joins_in_progress", "Joins that have started and have no media yet.",
             s -> s.joins().inProgress()), //
-    JOINS_WAITING("", "joins_waiting", "Clients that wait for their set-up to begin.", s -> s.joins().waiting()), //
-    JOINS_REFUSED("", "joins_refused_total", "Clients refused because too many waited for their set-up.",
+    JOINS_WAITING("", "joins_waiting", "Clients in the join queue.", s -> s.joins().waiting()), //
+    JOINS_REFUSED("", "joins_refused_total", "Clients refused because the join queue was full.",
             s -> s.joins().refused()), //
     DURATION("total_duration_sec", "connection_duration_seconds_total",
-            "Time from the beginning to the end of all connections that have ended.",
+            "Total duration of all ended connections.",
             s -> seconds(s.counts().durationNanos())), //
     AVERAGE_DURATION("average_duration_sec", "", "",
             s -> seconds(average(s.counts().durationNanos(), s.counts().destroyed()))), //
-    SETUP("", "connection_setup_seconds_total", "Time from connect to connected media of all connections created.",
+    SETUP("", "connection_setup_seconds_total", "Total time from connect to established media.",
             s -> seconds(s.counts().setupNanos())), //
     AVERAGE_SETUP("average_setup_time_msec", "", "",
             s -> TimeUnit.NANOSECONDS.toMillis(average(s.counts().setupNanos(), s.counts().created()))), //
     TURN_UDP("total_turn_udp_connections", "turn_udp_connections_total",
-            "Connections created that came through TURN over UDP.", s -> s.counts().turnUdp()), //
+            "Connections established through TURN over UDP.", s -> s.counts().turnUdp()), //
     TURN_TCP("total_turn_tcp_connections", "turn_tcp_connections_total",
-            "Connections created that came through TURN over TCP, with TLS or without.", s -> s.counts().turnTcp()), //
-    SESSIONS_CREATED("total_session_created", "sessions_created_total", "Sessions begun on this node.",
+            "Connections established through TURN over TCP or TLS.", s -> s.counts().turnTcp()), //
+    SESSIONS_CREATED("total_session_created", "sessions_created_total", "Sessions started on this node.",
             s -> s.counts().sessionsCreated()), //
     SESSIONS_DESTROYED("total_session_destroyed", "sessions_destroyed_total", "Sessions ended on this node.",
             s -> s.counts().sessionsDestroyed()), //
     MOVED_AWAY("total_connection_moved_away", "connections_moved_away_total",
-            "Connections that have moved from this node to another.", s -> s.counts().movedAway()), //
+            "Connections that migrated away from this node.", s -> s.counts().movedAway()), //
     MOVED_HERE("total_connection_moved_here", "connections_moved_here_total",
-            "Connections that have moved from another node to this one.", s -> s.counts().movedHere()), //
+            "Connections that migrated to this node.", s -> s.counts().movedHere()), //
     STANDBY_CONNECTIONS("", "standby_connections", "Connections of other nodes that this node could take over now.",
             s -> s.standbys().held()), //
     TAKEN_OVER("", "connections_taken_over_total", "Connections that this node has taken over as their standby.",
             s -> s.standbys().takenOver()), //
-    AUDIO_STREAMS("", "audio_streams", "Connections whose sound is to go to the speech gateway.",
+    AUDIO_STREAMS("", "audio_streams", "Connections selected for streaming to the speech gateway.",
             s -> s.streaming().streams()), //
-    AUDIO_STREAMS_BROKEN("", "audio_streams_broken", "Those of them whose stream has failed and does not work again.",
+    AUDIO_STREAMS_BROKEN("", "audio_streams_broken", "Speech streams that failed and have not recovered.",
             s -> s.streaming().broken()), //
     AUDIO_STREAMING_SENT("", "audio_streaming_sent_packets_total", "Packets sent to the speech gateway.",
             s -> s.streaming().sentPackets()), //
     AUDIO_STREAMING_DROPPED("", "audio_streaming_dropped_packets_total",
-            "Packets that the speech gateway did not take in time.", s -> s.streaming().droppedPackets()), //
+            "Packets dropped because the speech gateway was too slow.", s -> s.streaming().droppedPackets()), //
     AUDIO_STREAMING_RESULTS("", "audio_streaming_results_total", "Results of the speech gateway.",
             s -> s.streaming().results()), //
     AUDIO_STREAMING_FAILURES("", "audio_streaming_failures_total", "Requests to the speech gateway that have failed.",
             s -> s.streaming().failures()), //
     SIGNALING_ERRORS("", "signaling_errors_total",
-            "Connections ended because of what the client said, or because its messages or media did not come in time.",
+            "Connections closed because of an invalid message or a signaling or media timeout.",
             s -> s.counts().signalingErrors()), //
     INVALID_TURN_TCP("total_received_invalid_turn_tcp_packet", "", "", s -> media(s, "turn_tcp_invalid")), //
-    INVITATION_ACCEPTED("total_invitation_accepted", "invitations_accepted_total", "Invitations found good.",
+    INVITATION_ACCEPTED("total_invitation_accepted", "invitations_accepted_total", "Invitations accepted.",
             s -> s.auth().invited()), //
     INVITATION_REFUSED("total_invitation_refused", "invitations_refused_total",
-            "Clients refused for their invitation, or for having none.", s -> s.auth().uninvited()), //
-    AUTH_ALLOWED("total_auth_webhook_allowed", "auth_webhook_allowed_total", "Clients the auth webhook let in.",
+            "Clients refused for an invalid or missing invitation.", s -> s.auth().uninvited()), //
+    AUTH_ALLOWED("total_auth_webhook_allowed", "auth_webhook_allowed_total", "Clients the auth webhook admitted.",
             s -> s.auth().allowed()), //
     AUTH_DENIED("total_auth_webhook_denied", "auth_webhook_denied_total", "Clients the auth webhook refused.",
             s -> s.auth().denied()), //

@@ -24,8 +24,8 @@ final class ProcessMetrics {
                 ManagementFactory.getRuntimeMXBean().getStartTime() / 1000.0);
         MemoryUsage heap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage();
         text.single("starling_jvm_heap_used_bytes", "Heap in use.", heap.getUsed());
-        text.single("starling_jvm_heap_max_bytes", "Heap there may be.", heap.getMax());
-        text.single("starling_jvm_threads", "Threads.", ManagementFactory.getThreadMXBean().getThreadCount());
+        text.single("starling_jvm_heap_max_bytes", "Maximum heap size.", heap.getMax());
+        text.single("starling_jvm_threads", "Live JVM threads.", ManagementFactory.getThreadMXBean().getThreadCount());
         collections(text);
     }
 
@@ -45,7 +45,7 @@ final class ProcessMetrics {
                     collector.getCollectionCount());
         }
         text.single("starling_jvm_gc_concurrent_seconds_total",
-                "Time that the garbage collector worked while media went on.",
+                "Time spent in concurrent garbage collection, which does not pause media.",
                 all.stream().filter(GarbageCollector::isConcurrent).mapToLong(GarbageCollectorMXBean::getCollectionTime)
                         .sum() / 1000.0);
         CollectorPauses.OF_PROCESS.write(text);

@@ -25,8 +25,8 @@ final class OpenApiDocument {
                 .put("title", "Starling HTTP API")
                 .put("version", "1")
                 .put("description",
-                        "Every operation is POST / with the header x-sora-target; what stands behind # in a path is not sent."
-                                + " See docs/api.md for what they mean.");
+                        "Every operation is POST / with the header x-sora-target. The part of a path after # is not"
+                                + " sent. docs/api.md describes the operations.");
         document.putArray("servers").addObject().put("url", "http://127.0.0.1:3000");
         ObjectNode paths = document.putObject("paths");
         operations.stream().sorted(Comparator.comparing(Operation::target))
@@ -57,7 +57,7 @@ final class OpenApiDocument {
         ObjectNode responses = post.putObject("responses");
         responses.putObject("200").put("description", "Done").putObject("content").putObject("application/json")
                 .putObject("schema");
-        responses.putObject("307").put("description", "Another node answers: send the same to location")
+        responses.putObject("307").put("description", "Repeat the request at the node in location")
                 .putObject("headers").putObject("location").putObject("schema").put("type", "string");
         for (DispatchError error : DispatchError.values()) {
             String status = Integer.toString(error.status());

@@ -2,9 +2,9 @@ package starling.api.webhook;
 
 /** What the outbox of the event webhook holds at this moment; all our own names. */
 public enum OutboxGauge {
-    WAITING("event_webhook_outbox", "Webhooks about connections that wait in the outbox."), //
-    BYTES("event_webhook_outbox_bytes", "What these take."), //
-    OLDEST("event_webhook_outbox_oldest_seconds", "For how long the oldest of them has waited."), //
+    WAITING("event_webhook_outbox", "Events waiting in the outbox."), //
+    BYTES("event_webhook_outbox_bytes", "Size of the events in the outbox."), //
+    OLDEST("event_webhook_outbox_oldest_seconds", "Age of the oldest event in the outbox."), //
     BLOCKED("event_webhook_outbox_failing", "1 while the outbox cannot be written.");
 
     private final String text;

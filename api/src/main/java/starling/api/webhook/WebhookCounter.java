@@ -2,23 +2,23 @@ package starling.api.webhook;
 
 /** What is counted of webhooks since the start of the node. */
 public enum WebhookCounter {
-    EVENT_SUCCESSFUL("total_successful_event_webhook", "Webhooks about connections answered 2xx."), //
+    EVENT_SUCCESSFUL("total_successful_event_webhook", "Event webhooks that got a 2xx response."), //
     EVENT_FAILED("total_failed_event_webhook",
-            "Webhooks about connections that got another status, no answer in time, or found no receiver."), //
-    EVENT_IGNORED("total_ignored_event_webhook", "Webhooks about connections not sent because a setting says so."), //
+            "Event webhooks that got a status other than 2xx, timed out or could not connect."), //
+    EVENT_IGNORED("total_ignored_event_webhook", "Event webhooks disabled by a setting."), //
     /** Our own name, as every one with this word. */
-    EVENT_DROPPED("total_dropped_event_webhook", "Webhooks about connections not sent because too many waited."), //
-    SESSION_SUCCESSFUL("total_successful_session_webhook", "Webhooks about sessions answered 2xx."), //
+    EVENT_DROPPED("total_dropped_event_webhook", "Event webhooks dropped because the queue was full."), //
+    SESSION_SUCCESSFUL("total_successful_session_webhook", "Session webhooks that got a 2xx response."), //
     SESSION_FAILED("total_failed_session_webhook",
-            "Webhooks about sessions that got another status, no answer in time, or found no receiver."), //
-    SESSION_IGNORED("total_ignored_session_webhook", "Webhooks about sessions not sent because a setting says so."), //
-    SESSION_DROPPED("total_dropped_session_webhook", "Webhooks about sessions not sent because too many waited."), //
-    STATS_SUCCESSFUL("total_successful_stats_webhook", "Webhooks with clients' statistics answered 2xx."), //
+            "Session webhooks that got a status other than 2xx, timed out or could not connect."), //
+    SESSION_IGNORED("total_ignored_session_webhook", "Session webhooks disabled by a setting."), //
+    SESSION_DROPPED("total_dropped_session_webhook", "Session webhooks dropped because the queue was full."), //
+    STATS_SUCCESSFUL("total_successful_stats_webhook", "Stats webhooks that got a 2xx response."), //
     STATS_FAILED("total_failed_stats_webhook",
-            "Webhooks with clients' statistics that got another status, no answer in time, or found no receiver."), //
-    STATS_IGNORED("total_ignored_stats_webhook", "Clients' statistics that no webhook was wanted for."), //
+            "Stats webhooks that got a status other than 2xx, timed out or could not connect."), //
+    STATS_IGNORED("total_ignored_stats_webhook", "Statistics reports for which the webhook was disabled."), //
     STATS_DROPPED("total_dropped_stats_webhook",
-            "Webhooks with clients' statistics not sent because too many waited.");
+            "Stats webhooks dropped because the queue was full.");
 
     private final String text;
     private final String meaning;

@@ -7,15 +7,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import starling.api.FakeNode;
+import starling.api.GeneratedFile;
 import starling.api.disk.DiskRoom;
 import starling.api.disk.WrittenDirectory;
 import starling.api.log.LogCounts;
@@ -36,6 +40,16 @@ class NodeMetricsTextTest {
     static final List<CertificatePeriod> CERTIFICATES = List.of(
             new CertificatePeriod(CHAIN, "CN=Leaf", Instant.ofEpochSecond(20), Instant.ofEpochSecond(90)),
             new CertificatePeriod(CHAIN, "CN=CA", Instant.ofEpochSecond(10), Instant.ofEpochSecond(80)));
+    /** Headings of the reference. A metric belongs to the first whose pattern matches its name. */
+    private static final List<Map.Entry<String, String>> SECTIONS = List.of(
+            Map.entry("Cluster and relay", "starling_(cluster|raft|relay|media_relay)_.*"),
+            Map.entry("Data channels", "starling_media_(message|.*sctp).*"),
+            Map.entry("Media", "starling_media_.*"),
+            Map.entry("Webhooks and invitations", ".*_(webhook|invitation).*"),
+            Map.entry("Recording, upload and speech", "starling_(recording|upload|audio_stream).*"),
+            Map.entry("Process and JVM", "(process|starling_jvm)_.*"),
+            Map.entry("Connections and sessions", ".*_(connection|session|channel|join|signaling|client).*"),
+            Map.entry("Node", ".*"));
 
     private final FakeNode node = new FakeNode(null);
 
@@ -64,6 +78,21 @@ class NodeMetricsTextTest {
             assertEquals(peer.get(metric.member()).asDouble(),
                     metrics.value("starling_" + metric.metric() + "{node-02@127.0.0.2}"), metric.name());
         }
+    }
+
+    @Test
+    void shouldListEveryMetricInTheReference() throws Exception {
+        node.ledger = new LedgerStatus(RaftState.LEADER, 3, 12, Optional.empty());
+        Map<String, String> tables = new TreeMap<>();
+        metrics().tableRows().forEach((name, row) -> tables.merge(
+                SECTIONS.stream().filter(section -> name.matches(section.getValue())).findFirst().orElseThrow().getKey(),
+                row, String::concat));
+
+        Path file = Path.of("../docs/metrics.md");
+        StringBuilder page = new StringBuilder(GeneratedFile.introduction(file));
+        tables.forEach((title, rows) -> page.append("\n## ").append(title)
+                .append("\n\n| metric | type | meaning |\n|---|---|---|\n").append(rows));
+        GeneratedFile.assertCurrent(file, page.toString());
     }
 
     @Test

@@ -17,6 +17,8 @@ final class ParsedMetrics {
     private static final Set<String> HISTOGRAM = Set.of("_bucket", "_sum", "_count");
 
     private final Map<String, String> types = new LinkedHashMap<>();
+    private final Map<String, String> meanings = new LinkedHashMap<>();
+    private final Map<String, String> labels = new LinkedHashMap<>();
     private final Map<String, Double> samples = new LinkedHashMap<>();
 
     private ParsedMetrics() {}
@@ -35,6 +37,7 @@ final class ParsedMetrics {
             Matcher sample = SAMPLE.matcher(line);
             if (help.matches()) {
                 helped = help.group(1);
+                parsed.meanings.put(helped, help.group(2));
             } else if (type.matches()) {
                 current = type.group(1);
                 check(helped.equals(current), line, "HELP before TYPE");
@@ -49,6 +52,9 @@ final class ParsedMetrics {
                 double value = Double.parseDouble(sample.group(4));
                 String name = sample.group(2) == null ? metric : metric + "{" + sample.group(3) + "}";
                 check(parsed.samples.put(name, value) == null, line, "each sample once");
+                if (sample.group(2) != null && metric.equals(current)) {
+                    parsed.labels.put(current, "{" + sample.group(2) + "}");
+                }
             }
         }
         return parsed;
@@ -58,6 +64,14 @@ final class ParsedMetrics {
         if (!good) {
             throw new IllegalArgumentException(line + " (expected: " + expectation + ")");
         }
+    }
+
+    /** A row of a Markdown table for each metric, by name. */
+    Map<String, String> tableRows() {
+        Map<String, String> rows = new LinkedHashMap<>();
+        types.forEach((name, type) -> rows.put(name,
+                "| `" + name + labels.getOrDefault(name, "") + "` | " + type + " | " + meanings.get(name) + " |\n"));
+        return rows;
     }
 
     /** Of a histogram also those of its parts. */

@@ -9,7 +9,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
@@ -18,6 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import starling.api.GeneratedFile;
 import starling.api.http.ClientDescription;
 import starling.api.request.DispatchError;
 import starling.cluster.node.ClusterError;
@@ -25,6 +30,7 @@ import starling.cluster.node.ClusterError;
 /** {@code docs/api.md} names every operation and every error; {@code docs/openapi.json} has what each one takes. */
 class ApiDocumentTest {
     private static final Pattern TARGET = Pattern.compile("[A-Z][a-z]+_[0-9]{8}\\.[A-Za-z]+");
+    private static final Path REFERENCE = Path.of("../docs/api-reference.md");
 
     private static String document;
 
@@ -65,14 +71,52 @@ class ApiDocumentTest {
                 paths.path("/operations/Sora_20231220.StartRecording").findValuesAsText("operationId"));
     }
 
-    /** With {@code STARLING_WRITE=1} in the environment it is written anew. */
     private static void assertWritten(Path file, JsonNode description) throws IOException {
-        String described = new JsonMapper().writerWithDefaultPrettyPrinter().writeValueAsString(description) + "\n";
-        if ("1".equals(System.getenv("STARLING_WRITE"))) {
-            Files.writeString(file, described);
+        GeneratedFile.assertCurrent(file,
+                new JsonMapper().writerWithDefaultPrettyPrinter().writeValueAsString(description) + "\n");
+    }
+
+    /** Each operation is listed under the section of {@code docs/api.md} that describes it. */
+    @Test
+    void shouldListEveryOperationInTheReference() throws IOException {
+        Map<String, Operation> unlisted = new HashMap<>();
+        new Catalogue().operations.forEach(operation -> unlisted.put(operation.target(), operation));
+        String introduction = GeneratedFile.introduction(REFERENCE);
+        StringBuilder page = new StringBuilder(introduction);
+        for (String section : document.substring(document.indexOf("\n## Operations")).split("\n### ", -1)) {
+            String rows = TARGET.matcher(section).results().map(target -> unlisted.remove(target.group()))
+                    .filter(Objects::nonNull).map(ApiDocumentTest::row).collect(Collectors.joining());
+            if (!rows.isEmpty()) {
+                String title = section.substring(0, section.indexOf('\n'));
+                String anchor = title.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").replace(' ', '-');
+                page.append("\n### ").append(title).append("\n\n[Descriptions and responses](api.md#").append(anchor)
+                        .append(")\n\n| operation | required | optional |\n|---|---|---|\n").append(rows);
+            }
         }
 
-        assertEquals(described, Files.readString(file), "STARLING_WRITE=1 writes it anew");
+        assertEquals(Set.of(), unlisted.keySet());
+        GeneratedFile.assertCurrent(REFERENCE, page.toString());
+        assertEquals(List.of(),
+                new Catalogue().operations.stream().flatMap(operation -> operation.parameters().members().stream())
+                        .map(Parameters.Parameter::name).filter(name -> !introduction.contains("`" + name + "`"))
+                        .toList(),
+                "parameters that " + REFERENCE + " does not explain");
+    }
+
+    private static String row(Operation operation) {
+        Map<Boolean, String> byRequired = operation.parameters().members().stream()
+                .collect(Collectors.partitioningBy(Parameters.Parameter::required, Collectors
+                        .mapping(parameter -> "`" + parameter.name() + "`" + type(parameter), Collectors.joining(", "))));
+        return "| `" + operation.target() + "` | " + byRequired.get(true) + " | " + byRequired.get(false) + " |\n";
+    }
+
+    private static String type(Parameters.Parameter parameter) {
+        return switch (parameter.type()) {
+            case STRING -> parameter.allowed().isEmpty() ? "" : " (" + String.join(", ", parameter.allowed()) + ")";
+            case STRINGS -> " (array of strings)";
+            case ANY -> " (any JSON)";
+            default -> " (" + parameter.type().text() + ")";
+        };
     }
 
     @Test

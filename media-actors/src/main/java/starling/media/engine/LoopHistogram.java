@@ -6,10 +6,10 @@ import java.util.Locale;
 
 /** What media loops observe of many connections, by ranges; the lower-case name is the one operators see. */
 public enum LoopHistogram {
-    LINE_KBPS("kbit/s that the line to a receiver of video carries, looked at once a second for each", 1, //
+    LINE_KBPS("estimated downlink bandwidth in kbit/s, sampled once a second per video receiver", 1, //
             100, 250, 500, 1_000, 2_500, 5_000, 10_000, 25_000),
     /** Observed in milliseconds. */
-    PICTURE_WAIT_SECONDS("from when a receiver was to get somebody's video, and that was sent, to its first packet",
+    PICTURE_WAIT_SECONDS("time from subscribing to an active video track to its first forwarded packet",
             0.001, 100, 250, 500, 1_000, 2_500, 5_000, 10_000);
 
     private final String description;
