@@ -6,10 +6,10 @@ demo_usage() {
     cat <<EOF
 usage: starling demo [--port PORT]
 
-Starts a node for a first call on this machine, and tells where its pages are; the last line is \`ready\`. Ctrl-C ends it and removes its files,
-recordings too. It reads no configuration, listens on 127.0.0.1 alone, and leaves the usual ports to a node in service.
+Starts a node for a first call on this machine, and prints its URLs; the last line is \`ready\`. Ctrl-C stops it and deletes its files,
+including recordings. It reads no configuration, listens only on 127.0.0.1, and does not use the default ports of a production node.
 
-  --port PORT   of the pages for calls (default: $DEMO_PORT). The next two are taken for the HTTP API and for media over TCP
+  --port PORT   the port of the call page (default: $DEMO_PORT). The next two ports are used for the HTTP API and for media over TCP
 EOF
 }
 

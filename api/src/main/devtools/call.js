@@ -140,7 +140,7 @@ function up(mine, connection) {
     ? t('Sending only: the others are not shown.')
     : t('Nobody else is here. Open this page in a second window, or send the link to somebody.');
   if (mine.lostAt !== undefined) {
-    say(t('Connected again after {seconds} s, by {node}.', { seconds: ((performance.now() - mine.lostAt) / 1000).toFixed(1), node: served.host }), 'info');
+    say(t('Reconnected after {seconds} s through {node}.', { seconds: ((performance.now() - mine.lostAt) / 1000).toFixed(1), node: served.host }), 'info');
   }
   Object.assign(mine, { attempts: 0, lostAt: undefined, isUp: true });
   const [sampler, node] = [new Sampler(connection.pc), new line.NodeView(connection, mine.wanted.api)];
@@ -177,8 +177,8 @@ function over(mine, connection, { text, again, normal, unreached }) {
   }
   clear(mine);
   mine.lostAt ??= performance.now();
-  setState('connecting', t('connecting again…'));
-  say(`${words} ${t('Connecting again…')}`, 'info');
+  setState('connecting', t('reconnecting…'));
+  say(`${words} ${t('Reconnecting…')}`, 'info');
   const wait = nodes.waitAfter(mine.attempts++);
   const timer = setTimeout(() => enter(mine, nodes.urls(mine.wanted.urls)), wait);
   mine.stop = () => clearTimeout(timer);

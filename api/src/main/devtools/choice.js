@@ -29,7 +29,7 @@ async function tell(connection, apiUrl, choice) {
   const method = connection.rpcMethods.find((name) => /[/.]Choose$/.test(name));
   if (method) {
     await connection.rpc(method, choice).catch(() => {
-      throw new Error(t('The server has not taken the choice: try again.')); // the SDK does not pass on why
+      throw new Error(t('The server did not accept the subscription. Try again.')); // the SDK does not pass on why
     });
     return;
   }

@@ -16,10 +16,10 @@ export function showTransport(transport, pc) {
   if (transport) {
     facts.push(
       [t('transport'), transport.way],
-      [t('round trip'), milliseconds(transport.rtt) || '–'],
+      [t('round-trip time'), milliseconds(transport.rtt) || '–'],
       [t('sending'), rate(transport.sent)],
       [t('receiving'), rate(transport.received)],
-      [t('may send'), rate(transport.available)],
+      [t('uplink estimate'), rate(transport.available)],
       [t('TURN server'), transport.server || '–'],
       [t('from'), transport.local],
       [t('to'), transport.remote],

@@ -9,12 +9,12 @@ const PATIENCE = 3;
 /** Of the most that has arrived: a line that carries more than this is drawn at the top. */
 const AMPLE = 2.5;
 const WORDS = {
-  asked: t('as asked'),
+  asked: t('as requested'),
   no_simulcast: '',
-  not_sent: t('no larger sent'),
-  line: t('thin line'),
-  waiting_for_key_frame: t('awaits key frame'),
-  nothing_asked: t('not asked for'),
+  not_sent: t('largest sent'),
+  line: t('low bandwidth'),
+  waiting_for_key_frame: t('needs key frame'),
+  nothing_asked: t('not requested'),
   node_overloaded: t('node overloaded'),
 };
 

@@ -29,7 +29,7 @@ function readable(bytes) {
   try {
     return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
   } catch {
-    return t('{count} bytes that are no text', { count: bytes.byteLength });
+    return t('{count} bytes of binary data', { count: bytes.byteLength });
   }
 }
 

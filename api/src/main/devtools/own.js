@@ -5,7 +5,7 @@ import { t } from './shared/words.js';
 import { byId } from './show.js';
 
 /** While it is on, and while it is off. */
-const TEXTS = { audio: [t('mute'), t('unmute')], video: [t('stop picture'), t('start picture')] };
+const TEXTS = { audio: [t('mute'), t('unmute')], video: [t('stop video'), t('start video')] };
 const tile = byId('own');
 let stream = null;
 

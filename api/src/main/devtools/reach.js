@@ -12,10 +12,10 @@ function ports(offer) {
 /** ICE has failed, or the server has heard nothing. */
 export function unreached(offer) {
   return [t('No media gets through: the browser has tried {ports}. Open these ports in the firewall of the server, or correct its ipv4_address.', { ports: ports(offer) }),
-    t('On another machine, starling check-address tells which of them are closed.')].join(' ');
+    t('Run starling check-address on another machine to see which of them are closed.')].join(' ');
 }
 
 /** ICE has failed in the middle of a call. */
 export function lost(offer) {
-  return t('Connection lost: nothing comes from the server any more. Its media ports are {ports}.', { ports: ports(offer) });
+  return t('Connection lost: the server stopped responding. Its media ports are {ports}.', { ports: ports(offer) });
 }

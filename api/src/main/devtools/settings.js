@@ -56,7 +56,7 @@ function parsed(metadata) {
   try {
     return metadata === '' ? undefined : JSON.parse(metadata);
   } catch (e) {
-    throw new Error(t('The metadata is no JSON: {metadata} ({why})', { metadata, why: e.message }));
+    throw new Error(t('The metadata is not valid JSON: {metadata} ({why})', { metadata, why: e.message }));
   }
 }
 

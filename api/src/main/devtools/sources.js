@@ -98,7 +98,7 @@ function testTone() {
 
 async function camera(settings) {
   if (!navigator.mediaDevices) {
-    throw new Error(t('The browser gives a camera only to pages from https:// or localhost. Use the test picture here.'));
+    throw new Error(t('The browser allows camera access only on https:// or localhost. Use the test picture here.'));
   }
   const stream = await navigator.mediaDevices.getUserMedia({
     video: settings.video && {

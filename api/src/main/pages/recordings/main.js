@@ -24,7 +24,7 @@ function channelRow({ channel_id: id, connections, recording_id: recording, star
 
 function recordingRow(recording) {
   const { recording_id: id, start_timestamp: start, stop_timestamp: stop, connections, failed } = recording;
-  const unfinished = running.has(id) ? t('goes on') : t('no report here');
+  const unfinished = running.has(id) ? t('in progress') : t('no report here');
   const files = failed ? h('span', { class: 'warn' }, t('{connections}, of which {failed} failed', recording)) : connections;
   return {
     key: id,
@@ -52,7 +52,7 @@ async function look() {
   await lookAtChannels();
   if (looks++ % LIST_EVERY === 0) {
     const { recordings = [], problem } = await ask('newest.json');
-    render(byId('newest'), [table([t('Began'), t('Channel'), t('Length'), t('Connections'), t('Size'), ''], recordings.map(recordingRow),
+    render(byId('newest'), [table([t('Started'), t('Channel'), t('Length'), t('Connections'), t('Size'), ''], recordings.map(recordingRow),
       problem ?? t('Nothing was recorded yet.'))]);
   }
 }

@@ -36,7 +36,7 @@ function figure(file, preload) {
   ].filter(Boolean).join(', ');
   const where = file.link
     ? h('a', { href: file.link, download: file.filename, 'data-file': file.filename }, t('Save'))
-    : t('Lies on {node}', { node: file.node_name });
+    : t('Stored on {node}', { node: file.node_name });
   return h('figure', {}, Boolean(file.link) && player(file, who, preload), h('figcaption', {}, h('b', {}, who), h('span', { class: 'soft' }, facts), ' ', where));
 }
 

@@ -40,7 +40,7 @@ async function update() {
   const address = new URL(location);
   address.searchParams.set('channel', channel);
   history.replaceState(null, '', address);
-  status(t('Asking the nodes, and the clients how it is for them: two seconds…'));
+  status(t('Collecting statistics from nodes and clients (two seconds)…'));
   asking = true;
   await show(channel, byId('at').value).catch((e) => status(e.message, true));
   asking = false;

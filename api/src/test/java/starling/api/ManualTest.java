@@ -65,6 +65,8 @@ class ManualTest {
     /** Also of tests: they spell out names that the product puts together. */
     private static Set<String> known() throws IOException {
         Set<String> known = new HashSet<>(FOREIGN);
+        // Generated from the output of /metrics, so it has the names that the code puts together.
+        all(WORD, Files.readString(Document.ROOT.resolve("docs/metrics.md"))).forEach(known::add);
         for (Path source : Document.sources()) {
             String name = Document.ROOT.relativize(source).toString();
             all(WORD, name).forEach(known::add);

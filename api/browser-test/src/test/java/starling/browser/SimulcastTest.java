@@ -176,7 +176,7 @@ class SimulcastTest {
                   choice.dispatchEvent(new Event('change', { bubbles: true }));
                 }""");
         until(viewer,
-                "/^r0 .* 240.135.*as asked$/.test(document.querySelector('[data-connection-id] .facts')?.textContent)");
+                "/^r0 .* 240.135.*as requested$/.test(document.querySelector('[data-connection-id] .facts')?.textContent)");
         until(viewer, "document.querySelector('#line-estimate').textContent > 0");
     }
 

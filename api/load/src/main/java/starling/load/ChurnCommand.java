@@ -10,9 +10,9 @@ import starling.load.run.ServerApi;
 
 /** The part of the load tool that makes the load of {@code scripts/bench/soak}. */
 @Command(name = "churn", sortOptions = false, usageHelpWidth = 110, description = {
-        "Repeats a round of 20 s on a cluster until it is ended: calls and broadcasts begin in new channels, are recorded"
-                + " and moved, and end. One more call lasts all the time. The nodes need cluster_affinity = false and"
-                + " data_channel_messaging = true.",
+        "Repeats a 20 s round on a cluster until stopped. Each round starts, records, migrates and ends calls and"
+                + " broadcasts in new channels. One more call runs throughout. The nodes need cluster_affinity ="
+                + " false and data_channel_messaging = true.",
         "", "At the same point of each round it prints a line of JSON: what was planned so far, and what was done."})
 final class ChurnCommand extends ToolCommand {
     @Option(names = "--node", paramLabel = "NAME", required = true, description = "node_name; once for each node")

@@ -15,9 +15,9 @@ import starling.load.connects.HookReceiver;
 
 /** The part of the load tool that measures connects at a fixed rate. */
 @Command(name = "connects", sortOptions = false, usageHelpWidth = 110, description = {
-        "Lets clients come at a fixed rate and leave again, and measures how long each takes from its time to its offer"
-                + " (or, with --full, to its media transport). Several URLs are measured in turn.",
-        "", "With --receiver it is an auth webhook, too: it lets everybody in after a while."})
+        "Connects and disconnects clients at a fixed rate. Measures the time from each scheduled start to the"
+                + " offer, or with --full to the media transport. Several URLs are measured in turn.",
+        "", "With --receiver it also serves an auth webhook that admits every client after a delay."})
 final class ConnectCommand extends ToolCommand {
     @Option(names = "--url", paramLabel = "URL", defaultValue = "ws://127.0.0.1:5000/signaling", description = "signaling URL; several are measured one after the other (default: ${DEFAULT-VALUE})")
     private List<URI> urls;
@@ -25,19 +25,22 @@ final class ConnectCommand extends ToolCommand {
     private int rate;
     @Option(names = "--full", description = "each client stays until ICE and DTLS are done")
     private boolean full;
-    @Option(names = "--per-channel", paramLabel = "N", defaultValue = "10", description = "clients that come to one channel, one after the other (default: ${DEFAULT-VALUE})")
+    @Option(names = "--per-channel", paramLabel = "N", defaultValue = "10", description =
+            "consecutive clients that join the same channel (default: ${DEFAULT-VALUE})")
     private int perChannel;
     @Option(names = "--seconds", paramLabel = "S", defaultValue = "20", description = "length of one measurement (default: ${DEFAULT-VALUE})")
     private int seconds;
-    @Option(names = "--warm", paramLabel = "S", defaultValue = "45", description = "seconds of the same before, for each URL (default: ${DEFAULT-VALUE})")
+    @Option(names = "--warm", paramLabel = "S", defaultValue = "45", description =
+            "warm-up seconds for each URL (default: ${DEFAULT-VALUE})")
     private int warm;
     @Option(names = "--rounds", paramLabel = "N", defaultValue = "1", description = "measurements of each URL, in turn (default: ${DEFAULT-VALUE})")
     private int rounds;
     @Option(names = "--timeout", paramLabel = "S", defaultValue = "10", description = "seconds after which a client has failed (default: ${DEFAULT-VALUE})")
     private int timeout;
-    @Option(names = "--receiver", paramLabel = "ADDRESS:PORT", description = "be an auth webhook there meanwhile")
+    @Option(names = "--receiver", paramLabel = "ADDRESS:PORT", description = "serve an auth webhook at this address")
     private String receiver = "";
-    @Option(names = "--receiver-delay", paramLabel = "MS", defaultValue = "50", description = "milliseconds until it answers (default: ${DEFAULT-VALUE})")
+    @Option(names = "--receiver-delay", paramLabel = "MS", defaultValue = "50", description =
+            "the webhook's response delay (default: ${DEFAULT-VALUE})")
     private int receiverDelay;
     @Option(names = "--json", description = "print the result as JSON")
     private boolean json;

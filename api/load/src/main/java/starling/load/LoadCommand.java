@@ -23,10 +23,10 @@ import starling.load.run.LoadRun;
 /** The command itself, without a subcommand: one run, and its result. */
 @Command(name = "load", sortOptions = false, usageHelpWidth = 110, exitCodeOnExecutionException = 3, description = {
         "Sends synthetic audio and video through a Starling (or Sora-compatible) server and measures what arrives.", "",
-        "Every client is a complete one: WebSocket signaling, ICE, DTLS and SRTP on a socket of its own. Progress"
-                + " goes to standard error once a second, the result to standard output."}, footer = {"",
-                        "Exit code: 0 everybody joined and no more was lost than --max-loss allows; 1 otherwise;"
-                                + " 2 wrong options. Ctrl-C ends the measured window early; its result is told all the same.",
+        "Each client does WebSocket signaling, ICE, DTLS and SRTP on its own socket. Progress goes to standard"
+                + " error once a second, the result to standard output."}, footer = {"",
+                        "Exit code: 0 all clients joined and loss was within --max-loss; 1 otherwise; 2 wrong"
+                                + " options. Ctrl-C ends the measurement early and prints the result.",
                         "", "Examples:", "  scripts/load --receivers 99",
                         "  scripts/load --channels 12 --senders 0 --receivers 0 --participants 8 --video-kbps 1000",
                         "  scripts/load --url ws://127.0.0.1:5000/signaling --url ws://127.0.0.2:5000/signaling"
@@ -75,29 +75,36 @@ final class LoadCommand extends ToolCommand {
     private Codec codec;
     @Option(names = "--simulcast", description = "senders send three encodings: r2 with --video-kbps, r1 with a quarter, r0 with a sixteenth of it")
     private boolean simulcast;
-    @Option(names = "--rid", paramLabel = "r0|r1|r2|mixed", defaultValue = "r2", description = "which of them receivers ask for; mixed: in turn (default: ${DEFAULT-VALUE})")
+    @Option(names = "--rid", paramLabel = "r0|r1|r2|mixed", defaultValue = "r2", description =
+            "the encoding that receivers request; mixed: round robin (default: ${DEFAULT-VALUE})")
     private Wish rid;
-    @Option(names = "--switch", paramLabel = "S", defaultValue = "0", description = "seconds after which a receiver asks for another one by the server's API (default: never)")
+    @Option(names = "--switch", paramLabel = "S", defaultValue = "0", description =
+            "interval at which a receiver requests another encoding through the API (default: never)")
     private int change;
     @Option(names = "--api", paramLabel = "URL", description = "the server's API (default: port 3000 where the first --url is)")
     private URI api;
-    @Option(names = "--talk", description = "people take turns to speak; without it, they all make the same sound all the time")
+    @Option(names = "--talk", description = "participants take turns to speak (default: all send constant audio)")
     private boolean talk;
-    @Option(names = "--spotlight", description = "of each channel only those who speak are heard; with --talk and --simulcast")
+    @Option(names = "--spotlight", description = "use spotlight; implies --talk and --simulcast")
     private boolean spotlight;
-    @Option(names = "--spotlight-number", paramLabel = "N", description = "how many have the focus at once, 1 to 8 (default: the server's)")
+    @Option(names = "--spotlight-number", paramLabel = "N", description =
+            "number of focused senders, 1 to 8 (default: the server's)")
     private Integer spotlightNumber;
-    @Option(names = "--seed", paramLabel = "N", defaultValue = "1", description = "for who speaks when (default: ${DEFAULT-VALUE})")
+    @Option(names = "--seed", paramLabel = "N", defaultValue = "1", description =
+            "random seed for the speaking order (default: ${DEFAULT-VALUE})")
     private int seed;
-    @Option(names = "--messages", paramLabel = "N", defaultValue = "0", description = "messages a second that one client of each channel says to all who receive, by data channel (default: none)")
+    @Option(names = "--messages", paramLabel = "N", defaultValue = "0", description =
+            "data channel messages per second from one client of each channel to all receivers (default: none)")
     private int messages;
-    @Option(names = "--message-bytes", paramLabel = "N", defaultValue = "100", description = "their length, 16 to 262144 (default: ${DEFAULT-VALUE})")
+    @Option(names = "--message-bytes", paramLabel = "N", defaultValue = "100", description =
+            "message size, 16 to 262144 (default: ${DEFAULT-VALUE})")
     private int messageBytes;
     @Option(names = "--transport", paramLabel = "turn|direct", defaultValue = "turn", description = "through the server's TURN, as the SDKs do, or to its host candidate (default: ${DEFAULT-VALUE})")
     private Transport transport;
-    @Option(names = "--down-kbps", paramLabel = "KBPS", split = ",", description = "what the lines to receivers carry, in turn; what is above that waits for 300 ms at most (default: whatever comes)")
+    @Option(names = "--down-kbps", paramLabel = "KBPS", split = ",", description =
+            "downlink bandwidths, assigned to receivers in turn, with a 300 ms queue (default: unlimited)")
     private List<Integer> downKbps = List.of();
-    @Option(names = "--data-channels", description = "signaling moves from the WebSocket, which is closed, to data channels")
+    @Option(names = "--data-channels", description = "use data channel signaling and close the WebSocket")
     private boolean dataChannels;
     @Option(names = "--srtp", paramLabel = "PROFILE", split = ",", defaultValue = "AEAD_AES_128_GCM,AES128_CM_HMAC_SHA1_80", description = "SRTP profiles to offer, in this order (default: ${DEFAULT-VALUE})")
     private List<SrtpProfile> srtp;
@@ -105,7 +112,8 @@ final class LoadCommand extends ToolCommand {
     private int seconds;
     @Option(names = "--warm", paramLabel = "S", defaultValue = "2", description = "seconds between the last join and the window (default: ${DEFAULT-VALUE})")
     private int warm;
-    @Option(names = "--parallel", paramLabel = "N", defaultValue = "32", description = "joins under way at once (default: ${DEFAULT-VALUE})")
+    @Option(names = "--parallel", paramLabel = "N", defaultValue = "32", description =
+            "concurrent joins (default: ${DEFAULT-VALUE})")
     private int parallel;
     @Option(names = "--join-timeout", paramLabel = "S", defaultValue = "30", description = "seconds after which a join has failed (default: ${DEFAULT-VALUE})")
     private int joinTimeout;

@@ -12,17 +12,18 @@ import starling.load.stay.StayRun;
 
 /** The part of the load tool that shows what people in calls notice of an upgrade. */
 @Command(name = "stay", sortOptions = false, usageHelpWidth = 110, description = {
-        "Keeps people in calls while you stop, upgrade or kill nodes, and tells for how long they were away. Whose connection"
-                + " ends connects again, by whichever URL answers first, as applications do with the SDKs.",
+        "Keeps calls running while you stop, upgrade or kill nodes, and measures the interruptions. A disconnected"
+                + " client reconnects through the first URL that responds.",
         "",
-        "Ctrl-C ends the calls and tells the result. Exit code: 0 everybody is there and heard the others again in time;"
-                + " 1 otherwise; 2 wrong options."})
+        "Ctrl-C ends the calls and prints the result. Exit code: 0 all clients are connected and recovered within"
+                + " --max-away; 1 otherwise; 2 wrong options."})
 final class StayCommand extends ToolCommand {
     @Option(names = "--url", paramLabel = "URL", defaultValue = "ws://127.0.0.1:5000/signaling", description = "signaling URL; name those of all nodes (default: ${DEFAULT-VALUE})")
     private List<URI> urls;
     @Option(names = "--channels", paramLabel = "N", defaultValue = "6", description = "calls (default: ${DEFAULT-VALUE})")
     private int channels;
-    @Option(names = "--people", paramLabel = "N", defaultValue = "3", description = "people in each (default: ${DEFAULT-VALUE})")
+    @Option(names = "--people", paramLabel = "N", defaultValue = "3", description =
+            "participants per call (default: ${DEFAULT-VALUE})")
     private int people;
     @Option(names = "--video-kbps", paramLabel = "KBPS", defaultValue = "100", description = "video of each person (default: ${DEFAULT-VALUE})")
     private int videoKbps;
@@ -30,11 +31,15 @@ final class StayCommand extends ToolCommand {
     private int videoFps;
     @Option(names = "--no-audio", description = "without Opus and its 50 packets a second")
     private boolean noAudio;
-    @Option(names = "--movable", description = "signaling by data channel and no WebSocket, so that nodes can move the connections to each other; tells how many moves were followed, and how long sound and pictures paused")
+    @Option(names = "--movable", description =
+            "use data channel signaling without a WebSocket, so that connections can migrate; reports the"
+                    + " migrations and the gaps in audio and video")
     private boolean movable;
-    @Option(names = "--seconds", paramLabel = "S", defaultValue = "86400", description = "how long the calls go on (default: ${DEFAULT-VALUE})")
+    @Option(names = "--seconds", paramLabel = "S", defaultValue = "86400", description =
+            "duration of the calls (default: ${DEFAULT-VALUE})")
     private int seconds;
-    @Option(names = "--max-away", paramLabel = "S", defaultValue = "5", description = "seconds for which somebody may hear nothing (default: ${DEFAULT-VALUE})")
+    @Option(names = "--max-away", paramLabel = "S", defaultValue = "5", description =
+            "longest allowed interruption (default: ${DEFAULT-VALUE})")
     private int maxAway;
     @Option(names = "--channel-prefix", paramLabel = "TEXT", description = "channel ids are TEXT-0, TEXT-1, ... (default: a new one for each run)")
     private String channelPrefix = "stay" + Integer.toHexString(ThreadLocalRandom.current().nextInt());

@@ -24,9 +24,8 @@ import starling.load.run.ServerApi;
 
 /** The part of the load tool that shows a new node all that nodes do, for {@code scripts/starling train}. */
 @Command(name = "train", sortOptions = false, usageHelpWidth = 110, description = {
-        "Lets a node that has just started form a cluster of its own, and several calls through it at once: what they"
-                + " have in common with calls of browsers is what the node's JVM learns.",
-        "", "Exit code: 0 somebody was in each call; 1 otherwise; 2 wrong options."})
+        "Forms a one-node cluster on a new node and runs several calls through it, to train its JVM.",
+        "", "Exit code: 0 every call had a participant; 1 otherwise; 2 wrong options."})
 final class TrainCommand extends ToolCommand {
     /** Small rooms through TURN, as SDKs come; a conference with simulcast, messages and all signaling by data channel. */
     private static final List<String> CALLS = List.of("--senders 1 --receivers 10 --transport turn",
@@ -41,7 +40,8 @@ final class TrainCommand extends ToolCommand {
     private URI api;
     @Option(names = "--node", paramLabel = "NAME", required = true, description = "node_name")
     private String node;
-    @Option(names = "--seconds", paramLabel = "S", defaultValue = "8", description = "how long everybody is in the calls (default: ${DEFAULT-VALUE})")
+    @Option(names = "--seconds", paramLabel = "S", defaultValue = "8", description =
+            "duration of the calls (default: ${DEFAULT-VALUE})")
     private int seconds;
     @Option(names = "--help", usageHelp = true, description = "show this text")
     private boolean help;

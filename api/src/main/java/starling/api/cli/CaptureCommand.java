@@ -26,16 +26,15 @@ final class CaptureCommand {
     static final String USAGE = """
             usage: starling capture CONNECTION [--seconds SECONDS] [--output FILE] [--decrypted] [--config FILE] [--api URL]
 
-            Writes what a connection sends and gets (RTP, RTCP, ICE, DTLS) into a file for Wireshark. CONNECTION is its
-            connection_id, as ListConnections tells it, on whichever node of the cluster. Ctrl-C ends it early; the file is good
-            up to there.
+            Captures a connection's packets (RTP, RTCP, ICE, DTLS) in both directions, for Wireshark. CONNECTION is a
+            connection_id on any node of the cluster. Ctrl-C stops early and leaves a valid file.
 
-              --seconds SECONDS  how long, 1 to 600 (without it: 10)
-              --output FILE      a new file (without it: CONNECTION-TIME.pcapng in this directory)
-              --decrypted        RTP and RTCP as they are without SRTP: whoever has the file can see and hear the client. Needs
+              --seconds SECONDS  duration, 1 to 600 (default: 10)
+              --output FILE      a new file (default: CONNECTION-TIME.pcapng in this directory)
+              --decrypted        decrypt RTP and RTCP, so anyone with the file can play the media. Needs
                                  capture_decrypted = true on the connection's node
 
-            Exit code 0 done, 1 refused or broken off, 2 wrong arguments, 130 after Ctrl-C.
+            Exit codes: 0 done, 1 refused or failed, 2 wrong arguments, 130 after Ctrl-C.
             """;
 
     private static final String OPERATIONS = "Starling_20261222.";

@@ -31,18 +31,20 @@ public final class CheckAddressMain {
     static final String USAGE = """
             usage: starling check-address HOST|URL [options]
 
-            Run it on another machine than the node's. It asks the node as a client would, without a password, which ports
-            clients are told, tries each of them from here, and says what to do about those that do not answer.
+            Checks that clients can reach a node. Run it on another machine. It connects as a client without credentials,
+            tries each port that the node offers, and suggests a fix for those that do not respond.
 
-              HOST                      name or address of the node: signaling is sought at ws://HOST:5000/signaling, then
+              HOST                      name or address of the node; signaling is tried at ws://HOST:5000/signaling, then
                                         at wss://HOST/signaling
-              URL                       of signaling, as clients have it
+              URL                       the signaling URL that clients use
               --signaling-port PORT     signaling is at ws://HOST:PORT/signaling
-              --udp-port PORT[-PORT]    more ports to try, for a node whose auth webhook lets nobody in
-              --tcp-port PORT           without a password; the node names them when it starts (MEDIA in sora.jsonl)
-              --tls-port PORT
+              --udp-port PORT[-PORT]    additional UDP ports to try
+              --tcp-port PORT           an additional TCP port to try
+              --tls-port PORT           an additional TLS port to try
 
-            Exit codes: 0 all is open, 1 something is closed, 2 wrong arguments.
+            Name the ports if the node requires authentication. It logs them at startup (MEDIA in sora.jsonl).
+
+            Exit codes: 0 all ports are open, 1 a port is closed, 2 wrong arguments.
             """;
 
     private final PrintStream out;

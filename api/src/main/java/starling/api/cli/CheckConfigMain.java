@@ -34,15 +34,15 @@ public final class CheckConfigMain {
     static final String USAGE = """
             usage: starling check-config [--strict] [FILE]
 
-            Tells every problem of a configuration (sora.conf), and of the files it names: line, key, value and what was
-            expected. Told, too, is what a node starts with although you may not have meant it: warnings, and keys that it
-            ignores. Such a key looks like a typing error, is one that the service will miss, is not known, or harmless.
+            Checks a configuration (sora.conf) and the files that it names. Each error shows the line, key, value and
+            what was expected. Warnings and ignored keys are listed too. An ignored key is a likely typo, an unsupported
+            Sora feature, unknown, or harmless.
 
-            STARLING_* variables count as they do for a node. If all values are valid, those that are set are listed with the
+            STARLING_* variables apply as they do for a node. If all values are valid, those that are set are listed with the
             line or variable that they came from. Secrets are masked.
 
-              FILE      without it: the configuration a node would be started with
-              --strict  exit code 3 if anything but harmless keys is told
+              FILE      default: the configuration that a node would use
+              --strict  exit code 3 for warnings, and for ignored keys that are not harmless
 
             Exit codes: 0 no problem, 1 problems, 2 the file cannot be read or wrong arguments, 3 see --strict.
             """;

@@ -14,16 +14,18 @@ final class DrainCommand {
             usage: starling drain [--move] [--deadline SECONDS] [--close] [--calls-only] [--config FILE] [--api URL]
                    starling drain --cancel
 
-              --move              hand the calls to the other nodes while people talk; who cannot move is told to come back at once.
-                                  While no node takes calls, nobody is cut
-              --deadline SECONDS  give up after so long; the node goes on blocking newcomers
-              --close             close what is there, evenly over the deadline (without one: over 60 s). With --move: what
-                                  no node takes, and what is left at the end of that time
-              --calls-only        do not wait for uploads and webhooks: for a node that starts again with its disk
-              --cancel            end the draining: the mode of before is in force again
+            Blocks new connections and waits until the node is empty.
+
+              --move              migrate calls to other nodes; clients that cannot migrate are asked to reconnect.
+                                  No client is disconnected while no other node accepts calls
+              --deadline SECONDS  stop waiting after this time; new connections stay blocked
+              --close             close connections gradually until the deadline (default: 60 s). With --move, close
+                                  only those that no node accepts or that remain at the deadline
+              --calls-only        do not wait for uploads and webhooks; use it if the node will restart with its disk
+              --cancel            cancel the drain and restore the previous mode
 
             After the calls it waits for uploads and webhooks. Without a deadline it gives up when these fail for 60 s.
-            Exit code 0 nothing is left, 3 something is left, 1 failed or cancelled, 2 wrong arguments.
+            Exit codes: 0 drained, 3 not fully drained, 1 failed or cancelled, 2 wrong arguments.
             """;
     static final int AT_DEADLINE = 3;
 

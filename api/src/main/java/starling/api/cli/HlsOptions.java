@@ -28,18 +28,18 @@ record HlsOptions(String channel, Optional<String> connection, Optional<Path> ou
             usage: starling hls CHANNEL [CONNECTION] [--output DIR] [--listen ADDRESS:PORT] [--live-only] [--size WIDTHxHEIGHT]
                                 [--address ADDRESS] [--config FILE] [--api URL]
 
-            Makes HLS of what somebody sends, and tells the URL for players. They can go back to the beginning. It ends when the
-            sender leaves, or by Ctrl-C; players still get the end, and the files stay. CONNECTION is needed if several send.
-            Needs FFmpeg 5 or newer.
+            Serves a sender's audio and video as HLS, and prints the URL. Players can seek back to the start. The command
+            ends when the sender leaves, or on Ctrl-C; players still get the last segments, and the files are kept.
+            CONNECTION is needed if the channel has several senders. Needs FFmpeg 5 or newer.
 
               --output DIR           a new or empty directory, or that of a killed run, which is continued
-                                     (without it: hls-CONNECTION-TIME in this directory)
-              --listen ADDRESS:PORT  where players get it, without a password (without it: a free port of 127.0.0.1)
-              --live-only            keep only the last pieces, for what goes on for days
-              --size WIDTHxHEIGHT    of pictures that are encoded anew, all but H.264 (without it: 1280x720)
-              --address ADDRESS      of this machine, as the nodes reach it (without it: the one on the way to the node)
+                                     (default: hls-CONNECTION-TIME in this directory)
+              --listen ADDRESS:PORT  the HTTP address, without authentication (default: a free port of 127.0.0.1)
+              --live-only            keep only the latest segments, for long-running streams
+              --size WIDTHxHEIGHT    resolution of re-encoded video; H.264 is not re-encoded (default: 1280x720)
+              --address ADDRESS      this machine's address for RTP (default: the one on the route to the node)
 
-            Exit code 0 done, 1 refused or broken off, 2 wrong arguments, 130 after Ctrl-C. docs/forwarding.md tells more.
+            Exit codes: 0 done, 1 refused or failed, 2 wrong arguments, 130 after Ctrl-C. See docs/forwarding.md.
             """;
 
     static HlsOptions parse(List<String> arguments) throws CommandException {

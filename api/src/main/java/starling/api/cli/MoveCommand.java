@@ -16,10 +16,10 @@ import starling.core.id.ConnectionId;
 final class MoveCommand {
     static final String USAGE = """
             usage: starling move CHANNEL NODE [--connection CONNECTION] [--config FILE] [--api URL]
-            Moves the channel's connections to the node of this name while people talk, from wherever they are. Nobody is closed:
-            who cannot move stays. Any node of the cluster may be asked.
-              --connection CONNECTION  only the one with this connection_id
-            Exit code 0 all are there, 3 some have stayed, 1 refused, 2 wrong arguments. docs/cluster.md tells who can move.
+            Migrates the channel's live connections from all nodes to NODE. A connection that cannot migrate stays where
+            it is. You can call any node of the cluster.
+              --connection CONNECTION  migrate only this connection_id
+            Exit codes: 0 all are on NODE, 3 some stayed, 1 refused, 2 wrong arguments. See docs/cluster.md.
             """;
     static final int SOME_STAYED = 3;
 

@@ -17,16 +17,16 @@ final class RecordCommand {
                                            [--format webm|mp4] [--metadata JSON] [--config FILE] [--api URL]
                    starling record CHANNEL --stop
 
-            Records what everybody in the channel sends, until it is stopped or the channel's session ends.
+            Records all senders in the channel until the recording is stopped or the channel's session ends.
 
               --stop                    end the recording
-              --expire-time SECONDS     it ends by itself then
-              --split-duration SECONDS  a new file for each connection so often
-              --split-only              no file of the whole beside these
-              --format webm|mp4         of the files; without it the node's default_recording_format
-              --metadata JSON           comes back in the recording's report and in webhooks
+              --expire-time SECONDS     stop automatically after this time
+              --split-duration SECONDS  start a new file for each connection at this interval
+              --split-only              write only the split files
+              --format webm|mp4         the container (default: the node's default_recording_format)
+              --metadata JSON           included in the recording's report and in webhooks
 
-            Exit code 0 done, 1 refused, 2 wrong arguments. docs/recording.md tells what the files are.
+            Exit codes: 0 done, 1 refused, 2 wrong arguments. See docs/recording.md.
             """;
 
     private final ApiClient api;

@@ -18,12 +18,12 @@ final class RestreamCommand {
             Sends one sender's media as H.264 and AAC to an rtmp://, rtmps:// or srt:// URL. It ends when the sender leaves,
             or by Ctrl-C. CONNECTION is needed if the channel has several senders. Needs FFmpeg 5 or newer.
 
-              --size WIDTHxHEIGHT  of the video (default: 1280x720)
-              --bit-rate KBPS      of the video (default: 2500)
+              --size WIDTHxHEIGHT  video resolution (default: 1280x720)
+              --bit-rate KBPS      video bit rate (default: 2500)
               --copy               pass the sender's H.264 on without encoding it
-              --address ADDRESS    of this machine, as the nodes reach it (default: the one on the route to the node)
+              --address ADDRESS    this machine's address for RTP (default: the one on the route to the node)
 
-            Exit code 0 done, 1 refused or broken off, 2 wrong arguments, 130 after Ctrl-C. See docs/streams.md.
+            Exit codes: 0 done, 1 refused or failed, 2 wrong arguments, 130 after Ctrl-C. See docs/streams.md.
             """;
     private static final int STOP_SECONDS = 30;
     private static final long HINT_MILLIS = 100 * ChildProcess.POLL_MILLIS;

@@ -25,14 +25,14 @@ final class WhyCommand {
     static final String USAGE = """
             usage: starling why CHANNEL|CONNECTION [--at TIME] [--json] [--config FILE] [--api URL]
 
-            Says what is wrong in a call, the worst first: whose picture stands still or whose sound is missing, since when, and at whose end
-            the fault is. Any node of a cluster can be asked. Clients are asked, too, how it is for them, which takes two seconds.
+            Diagnoses a call. It lists frozen video, missing audio and other problems, worst first, with their start and
+            their cause. You can call any node of the cluster. Collecting the clients' statistics takes two seconds.
 
-              --at TIME  as it was then, by the clock here: 14:03, 14:03:10 or 2026-12-22T14:03; or 2026-12-22T14:03:10Z in UTC
-              --json     the node's answer as it is
+              --at TIME  diagnose a past local time: 14:03, 14:03:10 or 2026-12-22T14:03; or 2026-12-22T14:03:10Z in UTC
+              --json     print the API's JSON response
 
-            Exit code 0 nothing is wrong, 1 it could not be found out, 2 wrong arguments, 3 something is wrong.
-            docs/diagnosis.md tells what to do about each answer.
+            Exit codes: 0 no problems, 1 the diagnosis failed, 2 wrong arguments, 3 problems found.
+            docs/diagnosis.md has a remedy for each finding.
             """;
 
     /** Something is wrong in the call. */
