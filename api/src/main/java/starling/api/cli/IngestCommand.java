@@ -26,16 +26,16 @@ final class IngestCommand {
 
               --listen             wait at SOURCE for an encoder such as OBS, and again after each stream. RTMP and RTSP
                                    accept everybody, whatever the stream key; SRT checks ?passphrase=
-              --loop               repeat a file without end
+              --loop               repeat a file indefinitely
               --retry              start again 2 s after each end or failure, as for a camera; but not after a failure
                                    that would only repeat, such as a wrong password or token
               --size WIDTHxHEIGHT  larger video is scaled down to fit (default: 1280x720)
-              --bit-rate KBPS      of the video (default: 2500)
+              --bit-rate KBPS      video bit rate (default: 2500)
               --copy               do not encode the video; it must be H.264 without B-frames
               --url URL            the signaling URL, as wss://sfu.example.com/signaling (default: ask the node's API)
 
             If the node requires authentication, put an invitation or the auth webhook's token into STARLING_ACCESS_TOKEN.
-            Exit code 0 done, 1 refused, broken off or a pulled stream has ended, 2 wrong arguments, 130 after Ctrl-C.
+            Exit codes: 0 done, 1 refused, failed or a pulled stream has ended, 2 wrong arguments, 130 after Ctrl-C.
             See docs/streams.md.
             """;
     private static final long OPEN_SECONDS = 30;
