@@ -206,6 +206,8 @@ class RelayTreeTest extends SimulatedRegions {
     /** The digits are the two ends of the failed direction. */
     @ParameterizedTest
     @ValueSource(strings = {"01", "10", "12", "21", "02", "20"})
+    @Tag("trial")
+    @Tag("cluster")
     void shouldRouteAroundALinkThatFailsOneWay(String link) throws IOException {
         broadcast("abbb");
         cut = (from, to) -> link.equals("" + nodes.indexOf(from) + nodes.indexOf(to));
@@ -229,6 +231,8 @@ class RelayTreeTest extends SimulatedRegions {
     }
 
     @Test
+    @Tag("trial")
+    @Tag("cluster")
     void shouldServeANodeDirectlyThatHearsNoNeighbor() throws IOException {
         broadcast("abbbb");
         cut = (from, to) -> nodes.indexOf(to) == 4 && region(from).equals("b");
@@ -244,6 +248,8 @@ class RelayTreeTest extends SimulatedRegions {
     }
 
     @Test
+    @Tag("trial")
+    @Tag("cluster")
     void shouldResumeEachTimeAFlappingRegionReturns() throws IOException {
         broadcast("abbbcc");
         for (int outage : new int[]{300, 1_500, 2_500, 11_000}) {
@@ -309,12 +315,14 @@ class RelayTreeTest extends SimulatedRegions {
     }
 
     static IntStream seeds() {
-        return IntStream.range(0, Integer.getInteger("tree.runs", 1));
+        return IntStream.range(0, Integer.getInteger("tree.runs", 5));
     }
 
     /** Nodes pause, links fail and viewers come and go. */
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
+    @Tag("trial")
+    @Tag("cluster")
     void shouldHaveNoLoopAndRecoverFromRandomFailures(int seed) throws IOException {
         random.setSeed(seed);
         broadcast("aa" + "b".repeat(11) + "cc");

@@ -125,6 +125,8 @@ class RoutedMessagesTest extends SimulatedRegions {
     }
 
     @Test
+    @Tag("trial")
+    @Tag("cluster")
     void shouldContinueAfterMessagesWereDroppedForLackOfRoom() throws IOException {
         chat("aa");
         cut = (from, to) -> true;
