@@ -83,12 +83,17 @@ public final class Source {
         feedback = 0;
     }
 
-    /** It has another upstream than before, which has brought nothing yet. */
-    public void onMoved(long nowNanos) {
+    /** Its upstream has ended, and the next one may repeat packets. */
+    void onUpstreamEnded(long nowNanos) {
         batch.flush(nowNanos);
         if (keyFrames != null && highestSequence >= 0) {
             seam = new Seam(store, highestSequence);
         }
+    }
+
+    /** It has another upstream than before, which has brought nothing yet. */
+    public void onMoved(long nowNanos) {
+        onUpstreamEnded(nowNanos);
         if (keyFrames != null) {
             keyFrames.onTimer(nowNanos); // who waits is not asked for while there is no upstream
         }
@@ -113,6 +118,16 @@ public final class Source {
     /** Whether anybody receives it, here or elsewhere. */
     public boolean hasReceivers() {
         return !subscribers.isEmpty();
+    }
+
+    /** The array is replaced on each change, and must not be modified. */
+    public Sink[] sinks() {
+        return subscribers.sinks();
+    }
+
+    /** Whether a client of this loop receives it. */
+    public boolean hasClients() {
+        return subscribers.receivers().length > 0;
     }
 
     public void add(Receiver receiver) {
@@ -237,6 +252,11 @@ public final class Source {
     /** The highest number so far; -1 before the first and after a new start. */
     public long highestSequence() {
         return highestSequence;
+    }
+
+    /** After which number a new upstream should resume: repairs may have been under way when the sender migrated. */
+    public long resumeAfter() {
+        return seam == null ? highestSequence : seam.completeUpTo(highestSequence);
     }
 
     /** Changes each time the sender starts anew, modulo 65536. */
