@@ -21,7 +21,7 @@ async function drain(node) {
     [t('Close its connections within a minute'), { close_seconds: CLOSE_SECONDS }],
   ];
   const way = h('select', { id: 'way' }, ways.map(([text]) => h('option', {}, text)));
-  if (await confirmed(t('Drain {node}?', { node }), t('It takes no new connections until the drain is cancelled. A client that cannot move is told to connect again.'),
+  if (await confirmed(t('Drain {node}?', { node }), t('The node accepts no new connections until the drain is cancelled. Clients that cannot move are asked to reconnect.'),
     t('Drain'), h('label', {}, t('Its calls'), way))) {
     const { obstacle } = await call('Starling_20261123.StartDrain', ways[way.selectedIndex][1], on(node));
     say(obstacle ? t('{node} takes no new connections, but its calls cannot move: {obstacle}', { node, obstacle }) : t('{node} is being drained.', { node }),
@@ -48,7 +48,7 @@ export function moveButton(channel, nodes, parts, done) {
       throw new Error(t('No node takes connections at the moment.'));
     }
     const to = h('select', { id: 'to' }, names.map((name) => h('option', {}, name)));
-    if (await confirmed(t('Move {channel}?', { channel }), t('People go on talking, after a pause of less than a second. A client that cannot move stays where it is.'),
+    if (await confirmed(t('Move {channel}?', { channel }), t('The call continues after a pause of less than a second. A client that cannot move stays where it is.'),
       t('Move'), h('label', {}, t('To the node'), to))) {
       say(t('Moving…'), 'info');
       const answer = await call('Starling_20261225.MoveChannel', { channel_id: channel, node_name: to.value }, PATH);

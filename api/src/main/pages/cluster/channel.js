@@ -54,7 +54,7 @@ function follow() {
   byId('opened-actions').replaceChildren();
   if (opened !== null) {
     byId('opened-name').textContent = opened;
-    byId('opened-people').replaceChildren(h('p', { class: 'soft' }, t('Asking the nodes, and the clients how it is for them: two seconds…')));
+    byId('opened-people').replaceChildren(h('p', { class: 'soft' }, t('Collecting statistics from nodes and clients (two seconds)…')));
     byId('opened-name').focus();
   } else if (before !== null) {
     ([...document.querySelectorAll('#channels a')].find((link) => link.textContent === before) ?? byId('channels-head')).focus();

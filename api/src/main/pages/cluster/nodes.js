@@ -69,10 +69,10 @@ function card(node, self) {
     h('div', { class: 'row' }, h('h3', {}, node.node_name),
       node.region && h('span', { class: 'badge soft', title: t('Region') }, node.region), h('span', { class: `badge ${kind}` }, word)),
     told && load(node),
-    !node.connected && h('p', {}, t('Start it again, or take it out for good: starling cluster purge {node}', { node: node.node_name })),
+    !node.connected && h('p', {}, t('Restart it, or remove it permanently: starling cluster purge {node}', { node: node.node_name })),
     told && h('div', { class: 'shares', 'data-key': 'shares' }, node.largest_channels.slice(0, SHARES)
       .map(({ channel_id: id, connections }) => h('a', { href: linkTo(id), 'data-key': id }, id, ' ', h('b', {}, connections)))),
-    settings !== '' && h('p', { class: 'bad' }, t('Set otherwise than here: {settings}', { settings })),
+    settings !== '' && h('p', { class: 'bad' }, t('Settings that differ from this node: {settings}', { settings })),
     h('div', { class: 'row foot', 'data-key': 'foot' }, h('small', {}, facts(node, self)), told && drainButton(node)));
 }
 

@@ -20,7 +20,7 @@ const waiting = [];
 
 function wantToken(refused) {
   sessionStorage.removeItem(TOKEN);
-  status(refused ? t('This is not the api_token of this node.') : t('This node tells only who knows its api_token.'), refused);
+  status(refused ? t('This is not the api_token of this node.') : t('Enter the api_token of this node.'), refused);
   byId('content').hidden = true;
   form.hidden = false;
   field.focus();
@@ -74,7 +74,7 @@ export function watch(look, milliseconds) {
       }
     } catch (e) {
       const values = { seconds: Math.round((Date.now() - answered) / 1000), why: e.message };
-      status(answered ? t('No answer from this node for {seconds} s: what follows is old. ({why})', values) : t('No answer from this node. ({why})', values), true);
+      status(answered ? t('No answer from this node for {seconds} s: the data below is out of date. ({why})', values) : t('No answer from this node. ({why})', values), true);
     }
     setTimeout(again, milliseconds);
   };

@@ -11,7 +11,7 @@ const TOLD = 20;
 /** Of what one person gets; first what loses most. */
 const TRACKS = 6;
 const FULL_KBPS = 4000;
-const KINDS = { audio: t('sound'), video: t('picture') };
+const KINDS = { audio: t('audio'), video: t('video') };
 
 export const clock = (time) => new Date(time).toLocaleTimeString(locale);
 export const nameOf = (person) => person.name || person.connection_id;
@@ -38,7 +38,7 @@ function sentence(finding) {
 /** Of a time that is over nobody knows who was there without trouble. */
 function fine({ at, members }) {
   if (at) {
-    return t('Nothing wrong is known of then.');
+    return t('No problems were recorded at that time.');
   }
   return members ? t('Nothing is wrong here.') : t('Nobody is in this channel.');
 }
@@ -50,7 +50,7 @@ export function verdict(answer) {
     findings.every((finding) => finding.usual) && line(fine(answer), silent.length ? 'warn' : 'info'),
     findings.slice(0, TOLD).map((finding) => line(sentence(finding), finding.usual ? 'info' : 'error')),
     findings.length > TOLD && line(t('And {count} more.', { count: findings.length - TOLD }), 'warn'),
-    silent.map((node) => line(t('{node} did not answer: nothing is known of who is connected there.', { node }), 'warn')));
+    silent.map((node) => line(t('{node} did not answer, so its connections are not shown.', { node }), 'warn')));
 }
 
 /** Stretches of seconds that were alike, from the right to the left. */
@@ -72,7 +72,7 @@ function flows(history, direction, names, span) {
   const lost = (track) => track.stretches[0].lost_percent ?? 0;
   const drawn = (tracks.length > TRACKS ? tracks.sort((a, b) => lost(b) - lost(a)) : tracks).map(({ kind, sender_connection_id: sender, stretches }) => {
     const values = { kind: KINDS[kind], sender: names.get(sender) ?? `${sender?.slice(0, 6)}…`, figures: figures(stretches[0]) };
-    return h('div', {}, h('small', {}, direction === 'sent' ? t('sends {kind}: {figures}', values) : t('gets {kind} of {sender}: {figures}', values)),
+    return h('div', {}, h('small', {}, direction === 'sent' ? t('sends {kind}: {figures}', values) : t('receives {kind} from {sender}: {figures}', values)),
       graph(stretches, Date.parse(history.timestamp), span));
   });
   const more = drawn.splice(TRACKS);
@@ -95,8 +95,8 @@ export function people({ connections, histories, members }, actions = () => []) 
       history && ['sent', 'received'].map((direction) => flows(history, direction, names, minutes * 60)));
   });
   const legend = [
-    members > connections.length && t('{count} more are there.', { count: members - connections.length }),
-    histories.size > 0 && t('The bars show {minutes} min, with now at the right. Height: kbit/s; red: packets get lost.', { minutes }),
+    members > connections.length && t('{count} more connections are not shown.', { count: members - connections.length }),
+    histories.size > 0 && t('The bars show the last {minutes} min, newest on the right. Height: kbit/s; red: packet loss.', { minutes }),
   ];
   return [h('ul', { class: 'people', id: 'people' }, rows), h('small', {}, legend.filter(Boolean).join(' '))];
 }

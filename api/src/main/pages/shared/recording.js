@@ -8,12 +8,12 @@ import { t } from './words.js';
 /** @param done called afterwards; `path`: where the API is called */
 export function recordButton(channel, recorded, done, path) {
   const [text, target, question, consequence] = recorded
-    ? [t('Stop recording'), 'StopRecording', t('Stop recording {channel}?', { channel }), t('The files are finished. What is said from now on is in none.')]
-    : [t('Record'), 'StartRecording', t('Record {channel}?', { channel }), t('All that is said and shown there is written to files. Every client is told.')];
+    ? [t('Stop recording'), 'StopRecording', t('Stop recording {channel}?', { channel }), t('Recording ends now, and the files are finalized.')]
+    : [t('Record'), 'StartRecording', t('Record {channel}?', { channel }), t('All audio and video in the channel is saved to files. Every client is notified.')];
   return button(text, async () => {
     if (await confirmed(question, consequence, text)) {
       const { warning } = await call(`Sora_20231220.${target}`, { channel_id: channel }, path);
-      say(warning ?? (recorded ? t('{channel} is no longer recorded.', { channel }) : t('{channel} is recorded.', { channel })), warning ? 'warn' : 'info');
+      say(warning ?? (recorded ? t('{channel} is no longer recorded.', { channel }) : t('{channel} is being recorded.', { channel })), warning ? 'warn' : 'info');
       await done();
     }
   });

@@ -97,7 +97,7 @@ class PagesTest {
         reader.use("#channels button").confirm().reads("#newest td:nth-child(4)", "1");
         node.stop();
         node.awaitStopped();
-        reader.reads("#when.stale", "what follows is old");
+        reader.reads("#when.stale", "out of date");
 
         NodeAddress was = node.address();
         NodeProcess closed = NodeProcess

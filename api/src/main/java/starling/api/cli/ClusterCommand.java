@@ -20,12 +20,12 @@ import starling.core.text.Written;
 final class ClusterCommand {
     static final String USAGE = """
             usage: starling cluster init NODE...          forms a cluster of exactly these nodes
-                   starling cluster register CONTACT      takes the called node into CONTACT's cluster
-                   starling cluster purge NODE [--force]  removes a node for good; --force: even a living one
+                   starling cluster register CONTACT      adds the called node to CONTACT's cluster
+                   starling cluster purge NODE [--force]  removes a node permanently; --force: even if it is running
                    starling cluster list                  shows the nodes
-                   starling cluster mode [MODE]           shows or changes what the called node takes on:
+                   starling cluster mode [MODE]           shows or changes the called node's mode:
                                                           normal, block_new_session, block_new_connection
-            with [--config FILE] or [--api URL]: the node to be called. Exit code 0 done, 1 refused, 2 wrong arguments.
+            --config FILE or --api URL selects the node to call. Exit codes: 0 done, 1 refused, 2 wrong arguments.
             """;
 
     private final ApiClient api;

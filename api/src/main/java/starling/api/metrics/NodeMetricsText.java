@@ -52,13 +52,11 @@ public final class NodeMetricsText {
         uploads(text, uploads);
         cluster(text, node.cluster().listNodes(), node.cluster().ledger());
         text.single("starling_cluster_open",
-                "1 if there is no cluster_secret: whoever reaches the ports between nodes is"
-                        + " taken for a node.",
+                "1 if cluster_secret is unset, so that anyone who can reach the cluster ports is trusted as a node.",
                 node.cluster().open() ? 1 : 0);
-        text.single(PREFIX + "log_lines_lost_total", "Lines of log files lost because too many waited or the file could"
-                + " not be written.", logs.lost());
+        text.single(PREFIX + "log_lines_lost_total", "Log lines lost to a full queue or a write error.", logs.lost());
         text.single(PREFIX + "log_lines_suppressed_total",
-                "Lines of log files left out because clients caused too many.",
+                "Log lines suppressed because clients caused too many.",
                 logs.suppressed());
         text.single(PREFIX + "log_files_failing", "Log files that cannot be written.", logs.failing());
         disks(text, disks);
@@ -69,13 +67,13 @@ public final class NodeMetricsText {
     }
 
     private static void disks(PrometheusText text, List<DiskRoom> disks) {
-        text.metric("starling_disk_free_bytes", "What the node may still write on the disk of a directory.");
+        text.metric("starling_disk_free_bytes", "Space available to the node on the directory's disk.");
         disks.forEach(disk -> text.sample("starling_disk_free_bytes", "directory", disk.directory().key(),
                 disk.freeBytes()));
-        text.metric("starling_disk_size_bytes", "Size of that disk.");
+        text.metric("starling_disk_size_bytes", "Size of the directory's disk.");
         disks.forEach(disk -> text.sample("starling_disk_size_bytes", "directory", disk.directory().key(),
                 disk.sizeBytes()));
-        text.metric("starling_disk_scarce", "1 if it is time to make room there.");
+        text.metric("starling_disk_scarce", "1 if the directory's disk is low on space.");
         disks.forEach(disk -> text.sample("starling_disk_scarce", "directory", disk.directory().key(),
                 disk.scarce() ? 1 : 0));
     }
@@ -99,16 +97,13 @@ public final class NodeMetricsText {
 
     private static void entrance(PrometheusText text, EntranceCounts counts) {
         text.single(PREFIX + "client_held_bytes",
-                "Memory kept for what clients have not finished or have not read yet, and"
-                        + " for sockets of clients not authorized yet.",
+                "Memory held for incomplete client messages, unread output and unauthenticated sockets.",
                 counts.heldBytes());
         text.single(PREFIX + "clients_dropped_total",
-                "Clients cut off because they held most of that memory when it was"
-                        + " used up.",
+                "Clients disconnected because they held the most memory when the budget for clients ran out.",
                 counts.dropped());
         text.single(PREFIX + "unfinished_requests_total",
-                "Connections ended because an HTTP request head was not complete in"
-                        + " time, or too long.",
+                "Connections closed because the HTTP request headers timed out or were too long.",
                 counts.late());
     }
 
@@ -117,18 +112,18 @@ public final class NodeMetricsText {
                 .sample("starling_version_info", "version", version, 1);
         text.metric("starling_node_info", "The name of this node.")
                 .sample("starling_node_info", "node_name", status.nodeName(), 1);
-        text.single("starling_ready", "1 if the node takes newcomers.", status.ready() ? 1 : 0);
+        text.single("starling_ready", "1 if the node accepts new clients.", status.ready() ? 1 : 0);
         text.metric("starling_state", "1 for the state the node is in.");
         for (NodeStatus.State state : NodeStatus.State.values()) {
             text.sample("starling_state", "state", state.name().toLowerCase(Locale.ROOT),
                     status.state() == state ? 1 : 0);
         }
-        text.metric("starling_mode", "1 for the mode in force.");
+        text.metric("starling_mode", "1 for the node's current mode.");
         for (NodeMode mode : NodeMode.values()) {
             text.sample("starling_mode", "mode", mode.text(), status.mode() == mode ? 1 : 0);
         }
-        text.single("starling_max_connections", "Connections this node takes.", status.maxConnections());
-        text.single("starling_channels", "Channels with members on this node.", status.channels());
+        text.single("starling_max_connections", "Connection limit of this node.", status.maxConnections());
+        text.single("starling_channels", "Channels with participants on this node.", status.channels());
     }
 
     private static void connections(PrometheusText text, NodeStatistics statistics) {
@@ -156,8 +151,7 @@ public final class NodeMetricsText {
                     media.counters().getOrDefault(counter.text(), 0L));
         }
         text.metric("starling_media_picture_seconds_total",
-                "Media: seconds of video that receivers got or should have got,"
-                        + " of all pictures together, by why it was no larger.");
+                "Media: seconds of subscribed video over all receivers, by the reason that limited its quality.");
         for (PictureReason reason : PictureReason.values()) {
             text.sample("starling_media_picture_seconds_total", "reason", reason.text(),
                     media.pictureSeconds().getOrDefault(reason, 0L));
@@ -179,29 +173,29 @@ public final class NodeMetricsText {
     }
 
     private static void recordings(PrometheusText text, RecordingCounts counts) {
-        text.single(PREFIX + "recording_waiting_bytes", "Memory taken by what is recorded and not written yet.",
+        text.single(PREFIX + "recording_waiting_bytes", "Recorded media that is buffered in memory.",
                 counts.waitingBytes());
         text.single(PREFIX + "recording_lost_packets_total",
                 "Packets missing in recordings because the disk was too slow.", counts.lostPackets());
         text.single(PREFIX + "recording_lost_pictures_total",
-                "Pictures missing in recordings because such took too much memory.", counts.lostPictures());
+                "Frames missing in recordings because the frame buffers were full.", counts.lostPictures());
     }
 
     private static void uploads(PrometheusText text, UploadCounts counts) {
         text.single(PREFIX + "upload_waiting_files", "Finished files of recordings that are not in the bucket yet.",
                 counts.waitingFiles());
-        text.single(PREFIX + "upload_waiting_bytes", "Size of these files.", counts.waitingBytes());
+        text.single(PREFIX + "upload_waiting_bytes", "Size of the files waiting for upload.", counts.waitingBytes());
         text.single(PREFIX + "upload_files_total", "Files that have arrived in the bucket.", counts.files());
-        text.single(PREFIX + "upload_bytes_total", "Size of these files.", counts.bytes());
+        text.single(PREFIX + "upload_bytes_total", "Size of the uploaded files.", counts.bytes());
         text.single(PREFIX + "upload_failures_total", "Attempts to upload that have failed.", counts.failures());
     }
 
     private static void cluster(PrometheusText text, List<ClusterNode> nodes, LedgerStatus ledger) {
         text.single("starling_cluster_nodes", "Nodes of the cluster known here, this one included.", nodes.size());
-        text.single("starling_cluster_nodes_connected", "Those of them this node is in contact with.",
+        text.single("starling_cluster_nodes_connected", "Cluster nodes that this node is in contact with.",
                 nodes.stream().filter(ClusterNode::connected).count());
         text.single("starling_cluster_different_settings",
-                "Settings that all nodes must agree on and another node has other than this one.",
+                "Settings that must be the same on all nodes but differ on another node.",
                 nodes.stream().flatMap(node -> node.details().stream()).flatMap(node -> node.differing().stream())
                         .map(DifferentSetting::key).distinct().count());
         Map<String, Integer> regions = new TreeMap<>();
@@ -214,10 +208,10 @@ public final class NodeMetricsText {
         if (ledger.raftState() == RaftState.NONE) {
             return;
         }
-        text.metric("starling_raft_state", "The role of this node in keeping the list of registered nodes.")
+        text.metric("starling_raft_state", "This node's Raft role in the membership ledger.")
                 .sample("starling_raft_state", "state", ledger.raftState().text(), 1);
-        text.single("starling_raft_term", "Term of the list of registered nodes.", ledger.term());
-        text.single("starling_raft_commit_index", "Entries agreed on in the list of registered nodes.",
+        text.single("starling_raft_term", "Raft term of the membership ledger.", ledger.term());
+        text.single("starling_raft_commit_index", "Raft commit index of the membership ledger.",
                 Math.max(0, ledger.commitIndex()));
     }
 }

@@ -17,23 +17,23 @@ public enum RelayMetric {
     SENT_BYTES("total_sent_byte_size", "relay_sent_bytes_total", "Bytes of media sent to another node.", //
             peer -> peer.sent().bytes()), //
     RETRANSMITTED("total_retransmitted", "relay_retransmitted_packets_total", //
-            "Media packets sent to another node again on request.", //
+            "Media packets retransmitted to another node.", //
             peer -> peer.sent().retransmitted()), //
     RECOVERED("total_recovered", "relay_recovered_packets_total", //
-            "Missing media packets that came from another node on request.", //
+            "Media packets from another node recovered by retransmission.", //
             peer -> peer.received().recovered()), //
-    LOST("total_lost", "relay_lost_packets_total", "Media packets from another node that never came.", //
+    LOST("total_lost", "relay_lost_packets_total", "Media packets from another node that were lost.", //
             peer -> peer.received().lost()), //
     REJECTED("total_rejected", "relay_rejected_datagrams_total", //
-            "Datagrams under another node's name that were forged, damaged, repeated or malformed.", //
+            "Datagrams claiming to be from the node that were forged, damaged, replayed or malformed.", //
             peer -> peer.received().rejected()), //
-    STREAMS_SENT("streams_sent", "relay_streams_sent", "Sources handed to another node at this moment.", //
+    STREAMS_SENT("streams_sent", "relay_streams_sent", "Streams currently relayed to another node.", //
             peer -> peer.sent().streams()), //
     STREAMS_FORWARDED("streams_forwarded", "relay_streams_forwarded", //
             "Sources of a third node that are passed on to another node at this moment.", //
             peer -> peer.sent().forwarded()), //
     STREAMS_RECEIVED("streams_received", "relay_streams_received", //
-            "Sources fetched from another node at this moment.", //
+            "Streams currently received from another node.", //
             peer -> peer.received().streams());
 
     private final String member;
