@@ -72,6 +72,8 @@ class WholeNodeTest {
         assertEquals("close 4490 INVALID-JSON", conversation("no JSON").next());
         assertTrue(conversation("{\"type\":\"connect\",\"role\":\"recvonly\"}").next()
                 .startsWith("close 4490 INVALID-CONNECT channel_id"));
+        new TestAgent(CLIENT, "ws://127.0.0.1:" + signalingPort + "/signaling").send("{'type':'connect'}")
+                .next("close 4490 INVALID-CONNECT agents are turned off: set agents = true");
         Conversation binary = Conversation.open("127.0.0.1", signalingPort);
         binary.socket().sendBinary(ByteBuffer.wrap(new byte[10]), true);
         assertTrue(binary.next().startsWith("close 4490 "));

@@ -1,14 +1,22 @@
 package starling.api.http;
 
 import akka.util.ByteString;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
+import org.jspecify.annotations.Nullable;
 
 /** The network as TLS sees it: what has come and was not read, what was written and has not gone. */
 final class EncryptedBytes implements ByteChannel {
     private ByteBuffer received = ByteBuffer.allocate(0);
     private ByteString written = ByteString.emptyByteString();
     private boolean ended;
+    private @Nullable ByteChannel direct;
+
+    /** Reads and writes go straight to this socket from now on; null: through the stage again. */
+    void bypass(@Nullable ByteChannel socket) {
+        direct = socket;
+    }
 
     /** Only after the last ones were read. */
     void received(ByteString bytes) {
@@ -35,7 +43,10 @@ final class EncryptedBytes implements ByteChannel {
     }
 
     @Override
-    public int read(ByteBuffer into) {
+    public int read(ByteBuffer into) throws IOException {
+        if (direct != null) {
+            return direct.read(into);
+        }
         int length = Math.min(received.remaining(), into.remaining());
         if (length == 0) {
             return ended ? -1 : 0;
@@ -47,7 +58,10 @@ final class EncryptedBytes implements ByteChannel {
     }
 
     @Override
-    public int write(ByteBuffer from) {
+    public int write(ByteBuffer from) throws IOException {
+        if (direct != null) {
+            return direct.write(from);
+        }
         int length = from.remaining();
         written = written.concat(ByteString.fromByteBuffer(from));
         return length;

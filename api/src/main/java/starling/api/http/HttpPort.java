@@ -31,6 +31,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
+import starling.api.websocket.SocketLoan;
 
 /**
  * One listening port that speaks HTTP. Akka HTTP's own binding knows neither a deadline for request heads nor who holds its
@@ -91,22 +92,24 @@ final class HttpPort {
         return binding.address();
     }
 
-    private void accept(InetSocketAddress remote, Flow<ByteString, ByteString, NotUsed> tcp) {
+    private void accept(InetSocketAddress remote, Flow<ByteString, ByteString, NotUsed> tcp, SocketLoan socket) {
         Exchange exchange = new Exchange();
         ConnectionGuard guard = new ConnectionGuard(remote.getAddress(), exchange, limits,
                 entrance);
         connections.add(guard);
         guard.ended().thenRun(() -> connections.remove(guard));
         BidiFlow<ByteString, ByteString, ByteString, ByteString, NotUsed> bytes = BidiFlow.fromGraph(guard);
-        if (tls != null) {
-            bytes = bytes.atop(BidiFlow.fromGraph(new TlsStage(tls.get())))
+        TlsStage encryption = tls == null ? null : new TlsStage(tls.get(), socket);
+        SocketLoan loan = encryption == null ? socket : encryption;
+        if (encryption != null) {
+            bytes = bytes.atop(BidiFlow.fromGraph(encryption))
                     // TLS waits with its goodbye for who reads nothing, when the guard has long ended: only Akka's own timeout ends that.
                     .atop(BidiFlow.<ByteString, ByteString>bidirectionalIdleTimeout(limits.idle()));
         }
         RemoteAddress peer = RemoteAddress.create(remote);
         Flow<ByteString, ByteString, NotUsed> server = Flow.of(HttpRequest.class)
                 .mapAsync(1, request -> answer(request.addAttribute(AttributeKeys.remoteAddress, peer)
-                        .addAttribute(Exchange.ATTRIBUTE, exchange), exchange))
+                        .addAttribute(Exchange.ATTRIBUTE, exchange).addAttribute(SocketLoan.ATTRIBUTE, loan), exchange))
                 .join(http);
         tcp.join(server.join(bytes)).run(materializer);
         if (closing) {

@@ -13,6 +13,7 @@ import akka.io.Tcp;
 import akka.io.TcpExt;
 import akka.io.TcpIncomingConnection;
 import akka.io.TcpListener;
+import akka.io.TcpMessage;
 import akka.japi.Util;
 import akka.pattern.Patterns;
 import akka.stream.impl.io.IncomingConnectionStage;
@@ -27,25 +28,32 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BiConsumer;
 import scala.runtime.BoxedUnit;
+import starling.api.websocket.SocketLoan;
 
 /** Turns accepted sockets into flows of Akka Streams. It sends the internal messages that Akka's own listener sends (ADR 30). Thread safe. */
 final class SocketStreams {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
     private static final AtomicInteger NUMBER = new AtomicInteger();
 
+    interface Handler {
+        void accept(InetSocketAddress remote, Flow<ByteString, ByteString, NotUsed> bytes, SocketLoan loan);
+    }
+
+    private record Adopted(SocketChannel socket, ByteString first) {}
+
     private final TcpExt tcp;
     private final ActorRef selectors;
     private final Iterable<Inet.SocketOption> options;
     private final Executor signalingThreads;
-    private final BiConsumer<InetSocketAddress, Flow<ByteString, ByteString, NotUsed>> handler;
-    private final Map<Tcp.Connected, ByteString> alreadyRead = new ConcurrentHashMap<>();
+    private final Handler handler;
+    /** Until Akka reports the connection, which it does without the socket. */
+    private final Map<Tcp.Connected, Adopted> adopted = new ConcurrentHashMap<>();
     private final AtomicInteger pending = new AtomicInteger();
     private final ActorRef receiver;
 
     private SocketStreams(ActorSystem<?> system, ActorRef selectors, Iterable<Inet.SocketOption> options,
-            BiConsumer<InetSocketAddress, Flow<ByteString, ByteString, NotUsed>> handler) {
+            Handler handler) {
         this.tcp = Tcp.get(system.classicSystem());
         this.selectors = selectors;
         this.options = options;
@@ -58,7 +66,7 @@ final class SocketStreams {
 
     /** @param handler gets the peer and the bytes of each connection, and must run that flow at once */
     static CompletionStage<SocketStreams> start(ActorSystem<?> system, Iterable<Inet.SocketOption> options,
-            BiConsumer<InetSocketAddress, Flow<ByteString, ByteString, NotUsed>> handler) {
+            Handler handler) {
         ActorRef manager = Tcp.get(system.classicSystem()).manager();
         // The manager has created its selectors when it answers.
         return Patterns.ask(manager, new Identify(0), START_TIMEOUT)
@@ -75,9 +83,7 @@ final class SocketStreams {
     /** @param first what has been read from the socket; its flow begins with that */
     void adopt(SocketChannel socket, ByteString first) {
         pending.incrementAndGet();
-        if (first.nonEmpty()) {
-            alreadyRead.put(endpoints(socket), first);
-        }
+        adopted.put(endpoints(socket), new Adopted(socket, first));
         selectors.tell(new SelectionHandler.WorkerForCommand(new TcpListener.RegisterIncoming(socket), receiver,
                 registry -> Props.create(TcpIncomingConnection.class,
                         () -> new TcpIncomingConnection(tcp, socket, registry, receiver, Util.immutableSeq(options),
@@ -104,20 +110,25 @@ final class SocketStreams {
                     .match(Tcp.Connected.class, this::onConnected)
                     .matchEquals(Mark.ADOPTED, mark -> signalingThreads.execute(pending::decrementAndGet))
                     .match(TcpListener.FailedRegisterIncoming.class, full -> {
-                        alreadyRead.remove(endpoints(full.channel()));
+                        adopted.remove(endpoints(full.channel()));
                         full.channel().close();
                     })
                     .build();
         }
 
         private void onConnected(Tcp.Connected connected) {
-            ByteString first = alreadyRead.remove(connected);
+            Adopted one = adopted.remove(connected);
+            if (one == null) { // the client has reset a connection and used its port again before Akka reported the first
+                getSender().tell(TcpMessage.abort(), getSelf());
+                return;
+            }
             // The same stages as in Akka's own binding, without half-close.
             Flow<ByteString, ByteString, NotUsed> bytes = Flow
                     .fromGraph(new IncomingConnectionStage(getSender(), connected.remoteAddress(), false,
                             () -> BoxedUnit.UNIT))
                     .detach();
-            handler.accept(connected.remoteAddress(), first == null ? bytes : bytes.prepend(Source.single(first)));
+            handler.accept(connected.remoteAddress(), one.first().isEmpty() ? bytes : bytes.prepend(Source.single(one.first())),
+                    new TcpLoan(one.socket(), getSender()));
         }
     }
 }

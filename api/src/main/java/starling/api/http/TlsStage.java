@@ -11,14 +11,16 @@ import akka.stream.stage.GraphStageLogic;
 import akka.util.ByteString;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ByteChannel;
 import javax.net.ssl.SSLContext;
+import starling.api.websocket.SocketLoan;
 import starling.media.tls.TlsBytes;
 
 /**
  * Ends the TLS of one connection. Akka's own stage keeps 90 KiB of buffers for each, which for clients that are silent for most of the time
  * would be more than all the rest of them; this one keeps 7 KiB.
  */
-final class TlsStage extends GraphStage<BidiShape<ByteString, ByteString, ByteString, ByteString>> {
+final class TlsStage extends GraphStage<BidiShape<ByteString, ByteString, ByteString, ByteString>> implements SocketLoan {
     private static final int LEAST_BUFFER_BYTES = 512;
 
     private final Inlet<ByteString> fromHttp = Inlet.create("Tls.fromHttp");
@@ -27,11 +29,30 @@ final class TlsStage extends GraphStage<BidiShape<ByteString, ByteString, ByteSt
     private final Outlet<ByteString> toHttp = Outlet.create("Tls.toHttp");
     private final BidiShape<ByteString, ByteString, ByteString, ByteString> shape = new BidiShape<>(fromHttp, toNet,
             fromNet, toHttp);
-    private final SSLContext context;
+    private final EncryptedBytes encrypted = new EncryptedBytes();
+    private final TlsBytes tls;
+    private final SocketLoan socket;
+    /** While this is set, {@link #tls} belongs to another thread. */
+    private boolean lent;
 
     /** @param context has the node's certificate */
-    TlsStage(SSLContext context) {
-        this.context = context;
+    TlsStage(SSLContext context, SocketLoan socket) {
+        this.tls = new TlsBytes(encrypted, context);
+        this.socket = socket;
+    }
+
+    @Override
+    public ByteChannel begin() {
+        lent = true;
+        encrypted.bypass(socket.begin());
+        return tls;
+    }
+
+    @Override
+    public void end() {
+        lent = false;
+        encrypted.bypass(null);
+        socket.end();
     }
 
     @Override
@@ -45,14 +66,15 @@ final class TlsStage extends GraphStage<BidiShape<ByteString, ByteString, ByteSt
     }
 
     private final class Logic extends GraphStageLogic {
-        private final EncryptedBytes encrypted = new EncryptedBytes();
-        private final TlsBytes tls = new TlsBytes(encrypted, context);
-
         Logic() {
             super(shape);
             setHandler(fromNet, new AbstractInHandler() {
                 @Override
                 public void onPush() {
+                    if (lent) { // the other thread may have read what follows these bytes
+                        completeStage();
+                        return;
+                    }
                     encrypted.received(grab(fromNet));
                     listen();
                 }
@@ -114,7 +136,7 @@ final class TlsStage extends GraphStage<BidiShape<ByteString, ByteString, ByteSt
 
         /** Gives HTTP the next bytes; does the handshake before. Waits while the client does not take what TLS has to say. */
         private void listen() {
-            if (!isAvailable(toHttp) || encrypted.hasUnsent() && !isClosed(toNet)) {
+            if (lent || !isAvailable(toHttp) || encrypted.hasUnsent() && !isClosed(toNet)) {
                 return;
             }
             ByteBuffer plain = ByteBuffer.allocate(Math.max(encrypted.available(), LEAST_BUFFER_BYTES));
@@ -135,6 +157,10 @@ final class TlsStage extends GraphStage<BidiShape<ByteString, ByteString, ByteSt
         }
 
         private void say(ByteString bytes) {
+            if (lent || bytes.isEmpty()) { // the heartbeat of a loan, for the idle timeout
+                emit(toNet, ByteString.emptyByteString());
+                return;
+            }
             try {
                 tls.write(bytes.asByteBuffer());
                 send();
@@ -146,7 +172,9 @@ final class TlsStage extends GraphStage<BidiShape<ByteString, ByteString, ByteSt
 
         private void sayGoodbye() {
             try {
-                tls.close();
+                if (!lent) {
+                    tls.close();
+                }
             } catch (IOException e) {
                 // he is gone either way
             }

@@ -20,6 +20,9 @@ final class FrameDecoder {
         /** A binary message began. */
         void binary();
 
+        /** After {@link FrameDecoder#keepBinary}, in place of that: a whole binary message. The array is valid during the call. */
+        default void binary(byte[] message, int length) {}
+
         /** A text message is longer than the limit, or says that it will be; nothing of it is kept. */
         void oversized();
 
@@ -43,6 +46,8 @@ final class FrameDecoder {
 
     private static final int MAX_CONTROL_PAYLOAD = 125;
     private static final int KEPT_BUFFER = 128;
+    /** Any audio frame fits, so none allocates. */
+    private static final int KEPT_BINARY_BUFFER = 2_560;
     private static final byte[] EMPTY = {};
 
     private int maxMessageBytes;
@@ -63,6 +68,8 @@ final class FrameDecoder {
     private int messageLength;
     private boolean inMessage;
     private boolean skipping;
+    private boolean binary;
+    private boolean keepsBinary;
 
     FrameDecoder(int maxMessageBytes) {
         this.maxMessageBytes = maxMessageBytes;
@@ -71,6 +78,11 @@ final class FrameDecoder {
     /** Messages may be so long from now on. */
     void limit(int bytes) {
         maxMessageBytes = bytes;
+    }
+
+    /** Binary messages are delivered from now on. */
+    void keepBinary() {
+        keepsBinary = true;
     }
 
     /** What is kept of the message that is coming. */
@@ -137,7 +149,8 @@ final class FrameDecoder {
         if (opcode == TEXT || opcode == BINARY) {
             inMessage = true;
             messageLength = 0;
-            skipping = opcode == BINARY;
+            binary = opcode == BINARY;
+            skipping = binary && !keepsBinary;
             if (skipping) {
                 events.binary();
                 return false;
@@ -237,6 +250,11 @@ final class FrameDecoder {
         if (skipping) {
             skipping = false;
             return false;
+        }
+        if (binary) {
+            events.binary(message, messageLength);
+            message = message.length > KEPT_BINARY_BUFFER ? EMPTY : message;
+            return true;
         }
         String text = utf8(message, messageLength);
         if (message.length > KEPT_BUFFER) {

@@ -1,11 +1,15 @@
 package starling.api.websocket;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import starling.core.buffer.SharedEncoding;
 
 /** Writes the frames of the server's side (RFC 6455 section 5.2): not fragmented, not masked. */
 final class Frames {
+    static final int BINARY = 0x2;
+    static final int PING = 0x9;
+    static final int MAX_HEADER_BYTES = 10;
+
     private static final int FIN = 0x80;
     private static final int MAX_REASON_BYTES = 123;
     private static final SharedEncoding<byte[]> SHARED = new SharedEncoding<>();
@@ -42,24 +46,16 @@ final class Frames {
 
     private static byte[] frame(int opcode, byte[] payload) {
         int length = payload.length;
-        int headerSize = length < 126 ? 2 : length < 65_536 ? 4 : 10;
-        byte[] b = new byte[headerSize + length];
-        b[0] = (byte) (FIN | opcode);
-        if (headerSize == 2) {
-            b[1] = (byte) length;
-        } else if (headerSize == 4) {
-            b[1] = 126;
-            b[2] = (byte) (length >> 8);
-            b[3] = (byte) length;
-        } else {
-            b[1] = 127;
-            Arrays.fill(b, 2, 6, (byte) 0);
-            b[6] = (byte) (length >> 24);
-            b[7] = (byte) (length >> 16);
-            b[8] = (byte) (length >> 8);
-            b[9] = (byte) length;
+        int headerSize = length < 126 ? 2 : length < 65_536 ? 4 : MAX_HEADER_BYTES;
+        return header(ByteBuffer.allocate(headerSize + length), opcode, length).put(payload).array();
+    }
+
+    /** Begins a frame with so many bytes of payload. */
+    static ByteBuffer header(ByteBuffer out, int opcode, int length) {
+        out.put((byte) (FIN | opcode));
+        if (length < 126) {
+            return out.put((byte) length);
         }
-        System.arraycopy(payload, 0, b, headerSize, length);
-        return b;
+        return length < 65_536 ? out.put((byte) 126).putShort((short) length) : out.put((byte) 127).putLong(length);
     }
 }

@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import starling.core.agent.AgentLink;
 import starling.media.port.SignalingSocket;
 
 /**
@@ -28,6 +29,8 @@ final class WebSocketPeer implements SignalingSocket {
     private final HeldBytes held;
     private volatile boolean authorized;
     private volatile boolean closing;
+    /** Set before the handle is given away. */
+    private Optional<AgentLink> agent = Optional.empty();
 
     /** What the stage is to do. */
     sealed interface Command {}
@@ -56,6 +59,15 @@ final class WebSocketPeer implements SignalingSocket {
     @Override
     public Optional<String> forwardedFor() {
         return forwardedFor;
+    }
+
+    @Override
+    public Optional<AgentLink> agent() {
+        return agent;
+    }
+
+    void agent(AgentLink link) {
+        agent = Optional.of(link);
     }
 
     /** What is kept for this client. */
@@ -95,6 +107,23 @@ final class WebSocketPeer implements SignalingSocket {
         for (Command command = commands.poll(); command != null; command = commands.poll()) {
             order.accept(command);
         }
+    }
+
+    /** In place of {@link #obey} while the socket is lent: the next frame to send, or null. */
+    byte @Nullable [] pollFrame() {
+        if (!(commands.peek() instanceof Send send)) {
+            return null;
+        }
+        commands.poll();
+        unqueue(send.frame());
+        held.queued(-send.frame().length);
+        return send.frame();
+    }
+
+    /** Whether the next command is one that only the stage can obey. */
+    boolean isToEnd() {
+        Command next = commands.peek();
+        return next != null && !(next instanceof Send);
     }
 
     /** A frame is about to wait for the client; false if too much does. */

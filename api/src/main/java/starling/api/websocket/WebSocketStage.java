@@ -6,6 +6,7 @@ import akka.stream.Inlet;
 import akka.stream.Outlet;
 import akka.stream.stage.AbstractInHandler;
 import akka.stream.stage.AbstractOutHandler;
+import akka.stream.stage.AsyncCallback;
 import akka.stream.stage.GraphStage;
 import akka.stream.stage.GraphStageLogic;
 import akka.stream.stage.TimerGraphStageLogic;
@@ -13,7 +14,10 @@ import akka.util.ByteString;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import starling.core.datachannel.DataChannels;
 import starling.media.port.SignalingInput;
 import starling.media.port.SignalingSocket;
 
@@ -24,6 +28,9 @@ import starling.media.port.SignalingSocket;
 final class WebSocketStage extends GraphStage<FlowShape<ByteString, ByteString>> {
     private static final String CLOSE_TIMER = "close";
     private static final String RATE_TIMER = "rate";
+    private static final String LOAN_TIMER = "loan";
+    /** The idle timeouts of the stages below see nothing of a lent socket, so they get an empty element this often. */
+    private static final Duration LOAN_HEARTBEAT = Duration.ofSeconds(20);
     private static final int MAX_WRITE_BYTES = 64 << 10;
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -36,8 +43,12 @@ final class WebSocketStage extends GraphStage<FlowShape<ByteString, ByteString>>
     private final Visitor visitor;
     private final WebSocketLimits limits;
     private final Function<SignalingSocket, SignalingInput> acceptor;
+    /** Present if the client is an agent. */
+    private final Optional<SocketLoan> loan;
 
-    WebSocketStage(Visitor visitor, WebSocketLimits limits, Function<SignalingSocket, SignalingInput> acceptor) {
+    WebSocketStage(Visitor visitor, WebSocketLimits limits, Function<SignalingSocket, SignalingInput> acceptor,
+            Optional<SocketLoan> loan) {
+        this.loan = loan;
         this.visitor = visitor;
         this.limits = limits;
         this.acceptor = acceptor;
@@ -74,12 +85,18 @@ final class WebSocketStage extends GraphStage<FlowShape<ByteString, ByteString>>
         private boolean closeSent;
         private boolean closeReceived;
         private boolean told;
+        /** Whether the socket, the decoder and the commands belong to a media loop. */
+        private boolean lent;
 
         Logic() {
             super(shape);
             setHandler(in, new AbstractInHandler() {
                 @Override
                 public void onPush() {
+                    if (lent) { // the loop may have read what follows these bytes
+                        abort();
+                        return;
+                    }
                     pending = grab(in).asByteBuffer();
                     read();
                 }
@@ -113,6 +130,7 @@ final class WebSocketStage extends GraphStage<FlowShape<ByteString, ByteString>>
         @Override
         public void preStart() {
             peer = new WebSocketPeer(visitor, createAsyncCallback(this::onWoken), limits.maxQueuedBytes());
+            loan.ifPresent(socket -> peer.agent(new LentWebSocket(peer, new Lending(socket))));
             input = acceptor.apply(peer);
             pull(in);
         }
@@ -132,12 +150,63 @@ final class WebSocketStage extends GraphStage<FlowShape<ByteString, ByteString>>
                 abort();
                 return;
             }
-            read();
+            if (!lent) {
+                read();
+            } else if (isAvailable(out)) {
+                push(out, ByteString.emptyByteString());
+            }
         }
 
         private void onWoken(WebSocketPeer woken) {
-            woken.obey(this::onCommand);
-            flushIfAsked();
+            if (!lent) {
+                woken.obey(this::onCommand);
+                flushIfAsked();
+            }
+        }
+
+        /** An agent sends nothing between {@code connect} and {@code connected}, so no byte is under way when the loan begins. */
+        private final class Lending implements LentWebSocket.Lender {
+            private final SocketLoan socket;
+            private final AsyncCallback<Runnable> onStage = createAsyncCallback(Runnable::run);
+
+            Lending(SocketLoan socket) {
+                this.socket = socket;
+            }
+
+            @Override
+            public void lend(LentWebSocket to) {
+                onStage.invoke(() -> {
+                    if (closeSent || pending.hasRemaining() || !queue.isEmpty()) {
+                        input.protocolError();
+                        return;
+                    }
+                    lent = true;
+                    decoder.limit(DataChannels.MAX_MESSAGE_BYTES);
+                    decoder.keepBinary();
+                    scheduleWithFixedDelay(LOAN_TIMER, LOAN_HEARTBEAT, LOAN_HEARTBEAT);
+                    to.open(new LentWebSocket.Parts(socket.begin(), decoder, input));
+                });
+            }
+
+            @Override
+            public void takeBack(ByteBuffer unread, byte[] unsent, Consumer<FrameDecoder.Events> last) {
+                onStage.invoke(() -> {
+                    if (!lent) {
+                        return;
+                    }
+                    lent = false;
+                    cancelTimer(LOAN_TIMER);
+                    socket.end();
+                    peer.queue(unsent);
+                    queue.add(unsent);
+                    last.accept(Logic.this);
+                    // The earlier pull still stands, so these bytes must be used up before the next ones come.
+                    while (unread.hasRemaining()) {
+                        decoder.decode(unread, Logic.this);
+                    }
+                    onWoken(peer);
+                });
+            }
         }
 
         private void onCommand(WebSocketPeer.Command command) {

@@ -17,6 +17,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.StreamSupport;
 import starling.media.port.SignalingInput;
 import starling.media.port.SignalingSocket;
 
@@ -27,6 +28,7 @@ import starling.media.port.SignalingSocket;
  */
 public final class WebSocketUpgrade {
     private static final String ACCEPT_SUFFIX = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
+    private static final String AGENT_PROTOCOL = "starling-agent";
     private static final HttpHeader UPGRADE = HttpHeader.parse("Upgrade", "websocket");
     private static final HttpHeader CONNECTION = HttpHeader.parse("Connection", "upgrade");
 
@@ -39,15 +41,20 @@ public final class WebSocketUpgrade {
      */
     public static Optional<HttpResponse> answer(HttpRequest request, Visitor visitor, WebSocketLimits limits,
             Function<SignalingSocket, SignalingInput> acceptor) {
-        if (request.getAttribute(AttributeKeys.webSocketUpgrade).isEmpty()) {
+        var upgrade = request.getAttribute(AttributeKeys.webSocketUpgrade);
+        if (upgrade.isEmpty()) {
             return Optional.empty();
         }
+        boolean agent = StreamSupport.stream(upgrade.get().getRequestedProtocols().spliterator(), false)
+                .anyMatch(AGENT_PROTOCOL::equals);
+        Optional<SocketLoan> loan = agent ? request.getAttribute(SocketLoan.ATTRIBUTE) : Optional.empty();
         return request.getHeader("Sec-WebSocket-Key").map(key -> {
-            Flow<ByteString, ByteString, NotUsed> flow = Flow.fromGraph(new WebSocketStage(visitor, limits, acceptor));
-            return HttpResponse.create().withStatus(StatusCodes.SWITCHING_PROTOCOLS)
+            Flow<ByteString, ByteString, NotUsed> flow = Flow.fromGraph(new WebSocketStage(visitor, limits, acceptor, loan));
+            HttpResponse response = HttpResponse.create().withStatus(StatusCodes.SWITCHING_PROTOCOLS)
                     .withHeaders(List.of(UPGRADE,
                             CONNECTION,
                             RawHeader.create("Sec-WebSocket-Accept", accept(key.value())), upgradeTo(flow)));
+            return agent ? response.addHeader(RawHeader.create("Sec-WebSocket-Protocol", AGENT_PROTOCOL)) : response;
         });
     }
 

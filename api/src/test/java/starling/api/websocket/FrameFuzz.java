@@ -18,15 +18,18 @@ public final class FrameFuzz {
     }
 
     public static void fuzzerTestOneInput(byte[] input) {
-        String atOnce = read(input, input.length);
-        String byBytes = read(input, 1);
+        String atOnce = read(input, input.length, false) + read(input, input.length, true);
+        String byBytes = read(input, 1, false) + read(input, 1, true);
         if (!atOnce.equals(byBytes)) {
             throw new AssertionError("at once: " + atOnce + ", byte by byte: " + byBytes);
         }
     }
 
-    private static String read(byte[] input, int step) {
+    private static String read(byte[] input, int step, boolean agent) {
         FrameDecoder decoder = new FrameDecoder(MAX);
+        if (agent) {
+            decoder.keepBinary();
+        }
         Heard heard = new Heard();
         for (int at = 0; at < input.length; at += step) {
             ByteBuffer piece = ByteBuffer.wrap(input, at, Math.min(step, input.length - at));
@@ -57,6 +60,11 @@ public final class FrameFuzz {
         @Override
         public void binary() {
             all.append("binary\n");
+        }
+
+        @Override
+        public void binary(byte[] message, int length) {
+            all.append("binary ").append(HexFormat.of().formatHex(message, 0, length)).append('\n');
         }
 
         @Override

@@ -57,6 +57,8 @@ final class SettingKeys {
             "Enables publishing by WHIP, at /whip/ on the signaling ports.");
     static final SettingKey<Boolean> WHEP = key("whep", SettingTypes.bool(), "true",
             "Enables playback by WHEP, at /whep/ on the signaling ports.");
+    static final SettingKey<Boolean> AGENTS = key("agents", SettingTypes.bool(), "false",
+            "Whether programs may join calls as voice agents, with audio over the signaling WebSocket (docs/agents.md).");
     static final SettingKey<Integer> API_PORT = key("api_port", SettingTypes.port(0), "3000",
             "TCP port of the HTTP API, /health and /ready.");
     static final SettingKey<Boolean> API_LOOPBACK_ADDRESS_ONLY = key("api_loopback_address_only",

@@ -8,15 +8,16 @@ package starling.core.member;
  * @param vp9Params and the three that follow: its parameters for this codec
  * @param whip whether it may come by WHIP
  * @param whep whether it may come by WHEP
+ * @param agents whether it may come as an agent
  */
 public record ConnectRules(boolean bundleId, int maxMetadataBytes, boolean vp9Params, boolean av1Params,
-        boolean h264Params, boolean h265Params, boolean whip, boolean whep) {
+        boolean h264Params, boolean h265Params, boolean whip, boolean whep, boolean agents) {
     /** The defaults of {@code sora.conf}. */
     public static final ConnectRules STANDARD = new ConnectRules(false, 16_384, false, false, false, false);
 
-    /** For clients that come in every way. */
+    /** With WHIP and WHEP, without agents. */
     public ConnectRules(boolean bundleId, int maxMetadataBytes, boolean vp9Params, boolean av1Params,
             boolean h264Params, boolean h265Params) {
-        this(bundleId, maxMetadataBytes, vp9Params, av1Params, h264Params, h265Params, true, true);
+        this(bundleId, maxMetadataBytes, vp9Params, av1Params, h264Params, h265Params, true, true, false);
     }
 }

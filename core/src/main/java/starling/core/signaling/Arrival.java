@@ -53,6 +53,7 @@ final class Arrival {
     private boolean staying;
     /** Whether the node has ceased to serve between the placement and the offer. */
     private boolean interrupted;
+    private boolean agent;
     private Terms terms;
     private Member member;
     private long lifetimeEnd = Long.MAX_VALUE;
@@ -76,6 +77,12 @@ final class Arrival {
     List<Effect> connectByOffer(Fields connect, long nowNanos) {
         return connect(connect, new ConnectReader(connect, settings).read(id).map(ConnectRequest::inAnySession),
                 nowNanos);
+    }
+
+    /** The same for an agent. */
+    List<Effect> connectAgent(Fields connect, long nowNanos) {
+        agent = true;
+        return connect(connect, new ConnectReader(connect, settings).read(id).map(ConnectRequest::ofAgent), nowNanos);
     }
 
     private List<Effect> connect(Fields connect, Optional<ConnectRequest> valid, long nowNanos) {
@@ -121,7 +128,11 @@ final class Arrival {
     private List<Effect> authorize(ChannelCounts counts, long nowNanos) {
         askedNanos = nowNanos;
         enter(Step.AUTHORIZING, settings.limits().authorized(), nowNanos);
-        return List.of(new Effect.Authorize(AuthQuestion.of(request, id, counts)));
+        AuthQuestion question = AuthQuestion.of(request, id, counts);
+        if (agent) {
+            question.fields().put("starling_agent", true);
+        }
+        return List.of(new Effect.Authorize(question));
     }
 
     /** The answer to {@link Effect.Authorize}. */
@@ -138,6 +149,9 @@ final class Arrival {
             return List.of(Effect.Close.of(CloseReason.AUTH_WEBHOOK_ERROR));
         }
         terms = Terms.of(request, allowed.overrides());
+        if (agent) { // many backends give every client the same answer, with video
+            terms = new Terms(terms.request().ofAgent(), terms.overrides());
+        }
         request = terms.request();
         MediaTerms media = request.media();
         if (!media.audio() && !media.video() && !request.capabilities().dataChannelSignaling()) {

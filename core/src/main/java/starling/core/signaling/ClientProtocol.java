@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import starling.core.agent.AgentFault;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
 import starling.core.json.Fields;
@@ -82,6 +83,11 @@ public abstract class ClientProtocol {
      * @param label that the client has declared
      */
     public List<Effect> onMessagesUnread(String label, long nowNanos) {
+        return List.of();
+    }
+
+    /** The agent of {@link Effect.AttachAgent} has broken a rule of its binary messages. */
+    public List<Effect> onAgentFailed(AgentFault fault) {
         return List.of();
     }
 
@@ -252,6 +258,12 @@ public abstract class ClientProtocol {
             effects.add(new Effect.Lose(loss));
         }
         return effects;
+    }
+
+    /** Media begins without offer and answer, and needs no media port. */
+    final void attached(long nowNanos) {
+        setup.reached();
+        setup.answered(nowNanos);
     }
 
     /** The client has come in on another node, and its media is up. */

@@ -59,6 +59,9 @@ public sealed interface Effect {
         }
     }
 
+    /** In place of {@link Connect}: hand the agent's WebSocket to the media session. */
+    record AttachAgent(Optional<MessagingTerms> messaging) implements Effect {}
+
     /**
      * Let the client begin ICE anew.
      *

@@ -13,6 +13,7 @@ public enum Mobility {
     SWITCHED_OFF("its node moves no calls: cluster_move, cluster_relay and ice_host_candidate have to be true"), //
     OFFERS("it has come by WHIP or WHEP, and cannot be told of another node"), //
     NEEDS_WEBSOCKET("it needs its WebSocket: data_channel_signaling and ignore_disconnect_websocket are not both true"), //
+    AGENT("it is an agent, whose audio goes over its WebSocket"), //
     NEEDS_TURN("the auth webhook has confined it to this node's TURN server (turn_tcp_only, turn_tls_only)"), //
     RELAY_ONLY("its SDK (Sora iOS SDK) connects only through this node's TURN server");
 

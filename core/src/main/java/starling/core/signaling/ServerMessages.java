@@ -91,6 +91,14 @@ final class ServerMessages {
         return Json.write(offer);
     }
 
+    static String agentConnected(Terms terms, Member member, SessionId session) {
+        ObjectNode connected = message("connected").put("channel_id", member.channelId().value())
+                .put("session_id", session.value()).put("client_id", member.clientId().value())
+                .put("connection_id", member.connectionId().value());
+        terms.overrides().metadata().offer().putInto(connected, "metadata");
+        return Json.write(connected);
+    }
+
     /** To a client's own offer. */
     static String answer(Member member, SessionId session, LocalTransport transport, String sdp) {
         ObjectNode answer = message("answer").put("sdp", sdp).put("channel_id", member.channelId().value())

@@ -21,6 +21,7 @@ import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
 import starling.core.media.LocalTransport;
 import starling.core.member.CloseReason;
+import starling.core.signaling.AgentSession;
 import starling.core.signaling.ClientProtocol;
 import starling.core.signaling.SignalingSession;
 import starling.core.signaling.WhipSession;
@@ -158,7 +159,9 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
         SignalingSettings signaling = node.settings().signaling();
         ClientProtocol protocol = message.socket().offers()
                 ? new WhipSession(signaling, id, node.random(), node.clocks().nanos())
-                : new SignalingSession(signaling, id, node.random(), node.clocks().nanos());
+                : message.socket().agent().isPresent()
+                        ? new AgentSession(signaling, id, node.random(), node.clocks().nanos())
+                        : new SignalingSession(signaling, id, node.random(), node.clocks().nanos());
         ActorRef<ConnectionCommand> actor = startConnection(id, ConnectionActor.create(node, turnstile,
                 getContext().getSelf(), id, protocol, message.socket(), message.input()));
         registry.connectionStarted(id, actor, message.socket());

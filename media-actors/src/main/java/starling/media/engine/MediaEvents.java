@@ -2,6 +2,7 @@ package starling.media.engine;
 
 import java.util.List;
 import java.util.function.Supplier;
+import starling.core.agent.AgentFault;
 import starling.core.health.FlowHistory;
 import starling.core.id.ConnectionId;
 import starling.core.media.ReceiveTrack;
@@ -77,6 +78,9 @@ public interface MediaEvents {
      * @param history takes its time: to be called on another thread
      */
     default void flowed(Supplier<FlowHistory<TrackKey>> history) {}
+
+    /** The agent is no longer served: its connection is to end. */
+    default void agentFailed(AgentFault fault) {}
 
     /** The standby needs a new {@linkplain MediaMoves#checkpoint checkpoint}. */
     default void checkpointDue() {}

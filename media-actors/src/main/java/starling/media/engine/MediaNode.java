@@ -12,6 +12,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import starling.core.agent.AgentLink;
 import starling.core.datachannel.ChannelOffer;
 import starling.core.health.FlowHistory;
 import starling.core.ice.IceCredentials;
@@ -54,6 +55,11 @@ public interface MediaNode extends AutoCloseable {
      */
     boolean connect(ConnectionId connection, RemoteTransport remote, List<ChannelOffer> channels,
             Optional<MessagingTerms> messaging);
+
+    /** In place of {@link #connect}: the client is an agent, whose audio and messages go over this link. */
+    default boolean attach(ConnectionId connection, AgentLink link, Optional<MessagingTerms> messaging) {
+        return true;
+    }
 
     /** Without messages to others. */
     default boolean connect(ConnectionId connection, RemoteTransport remote, List<ChannelOffer> channels) {

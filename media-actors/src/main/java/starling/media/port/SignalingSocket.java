@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import starling.core.agent.AgentLink;
 
 /**
  * The way out to one client: its WebSocket, or what HTTP has instead. Called from actor threads, one call at a time; never blocks.
@@ -24,6 +25,11 @@ public interface SignalingSocket {
     /** Whether the client has made an offer, which comes with its first words, and takes one answer and nothing else. Never changes. */
     default boolean offers() {
         return false;
+    }
+
+    /** Present if the client is an agent, whose audio goes over this socket. Never changes. */
+    default Optional<AgentLink> agent() {
+        return Optional.empty();
     }
 
     /** A client that {@link #offers} asks something more; any thread may call. */

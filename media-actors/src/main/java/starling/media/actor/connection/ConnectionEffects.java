@@ -268,6 +268,8 @@ final class ConnectionEffects {
             open(open);
         } else if (effect instanceof Effect.Connect connect) {
             media.connect(connect);
+        } else if (effect instanceof Effect.AttachAgent attach) {
+            media.attach(socket.agent().orElseThrow(), attach.messaging());
         } else if (effect instanceof Effect.Restart restart) {
             media.restart(restart);
         } else if (effect instanceof Effect.Lose lose) {

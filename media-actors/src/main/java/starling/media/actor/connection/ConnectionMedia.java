@@ -9,9 +9,12 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import starling.core.agent.AgentFault;
+import starling.core.agent.AgentLink;
 import starling.core.datachannel.DataChannels;
 import starling.core.health.FlowHistory;
 import starling.core.id.ChannelId;
@@ -25,6 +28,7 @@ import starling.core.media.Sparing;
 import starling.core.media.TrackKey;
 import starling.core.media.TransportKind;
 import starling.core.media.WantedEncodings;
+import starling.core.messaging.MessagingTerms;
 import starling.core.rights.Sending;
 import starling.core.signaling.Effect;
 import starling.core.signaling.Label;
@@ -80,6 +84,8 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
 
     record Untaken(List<ReceiveTrack> tracks) implements ConnectionCommand {}
 
+    record AgentFailed(AgentFault fault) implements ConnectionCommand {}
+
     record LossyUplink(boolean lossy) implements ConnectionCommand {}
 
     record Ended(MediaCloseReason reason) implements ConnectionCommand {}
@@ -96,7 +102,8 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
     private boolean open;
     /** Null unless the session was opened by a standby. */
     private StandbyRequest.@Nullable Opening standby;
-    private Effect.@Nullable Connect connect;
+    /** The command that begins media; false if the loop did not take it. */
+    private @Nullable BooleanSupplier connect;
     private int maxMessageBytes;
     private final Queue<Message> messages = new ArrayDeque<>(1);
     private Effect.Restart restart;
@@ -127,8 +134,12 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
     }
 
     void connect(Effect.Connect answered) {
-        connect = answered;
+        connect = () -> media.connect(id, answered.remote(), answered.dataChannels(), answered.messaging());
         takes(answered.remote());
+    }
+
+    void attach(AgentLink link, Optional<MessagingTerms> messaging) {
+        connect = () -> media.attach(id, link, messaging);
     }
 
     private void takes(RemoteTransport client) {
@@ -296,7 +307,7 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
     boolean flush(long nowNanos) {
         if (open) {
             restrict = restrict != null && media.restrict(id, restrict) ? null : restrict;
-            connect = restrict == null && connect != null && begin(connect) ? null : connect;
+            connect = restrict == null && connect != null && connect.getAsBoolean() ? null : connect;
             restart = restart != null && media.restart(id, restart.own(), restart.client()) ? null : restart;
             lose = lose != null && media.lose(id, lose) ? null : lose;
             block = block != null && media.block(id, block) ? null : block;
@@ -325,10 +336,6 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
         return connect == null && restart == null && lose == null && block == null && want == null && limitVideo == null
                 && restrict == null && spare == null && negotiate == null && probe == null && messages.isEmpty()
                 && !close;
-    }
-
-    private boolean begin(Effect.Connect answered) {
-        return media.connect(id, answered.remote(), answered.dataChannels(), answered.messaging());
     }
 
     private boolean send(Message message) {
@@ -398,6 +405,11 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
     @Override
     public void untaken(List<ReceiveTrack> tracks) {
         owner.tell(new Untaken(tracks));
+    }
+
+    @Override
+    public void agentFailed(AgentFault fault) {
+        owner.tell(new AgentFailed(fault));
     }
 
     @Override

@@ -21,6 +21,7 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
+import starling.core.agent.AgentLink;
 import starling.core.cert.DtlsCertificate;
 import starling.core.datachannel.ChannelOffer;
 import starling.core.health.FlowHistory;
@@ -287,6 +288,11 @@ public final class EventLoopMediaNode implements MediaNode {
     }
 
     @Override
+    public boolean attach(ConnectionId connection, AgentLink link, Optional<MessagingTerms> messaging) {
+        return homes.command(connection, (loop, session) -> session.attach(link, messaging, loop.tools().nowNanos()));
+    }
+
+    @Override
     public boolean restart(ConnectionId connection, IceCredentials own, IceCredentials client) {
         return homes.command(connection, (loop, session) -> session.restart(own, client));
     }
@@ -299,7 +305,7 @@ public final class EventLoopMediaNode implements MediaNode {
 
     @Override
     public boolean negotiate(ConnectionId connection, NegotiatedMedia media) {
-        return homes.command(connection, (loop, session) -> session.orders().negotiate(media, loop.tools().nowNanos()));
+        return homes.command(connection, (loop, session) -> session.negotiate(media, loop.tools().nowNanos()));
     }
 
     @Override

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import starling.core.agent.AgentLink;
 import starling.core.buffer.PacketBuffer;
 import starling.core.cert.DtlsCertificate;
 import starling.core.datachannel.ChannelOffer;
@@ -15,13 +16,16 @@ import starling.core.ice.ServerIceAgent;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.load.VideoShedding;
+import starling.core.media.NegotiatedMedia;
 import starling.core.media.RemoteTransport;
 import starling.core.media.RtpLoss;
 import starling.core.media.TrackKey;
 import starling.core.messaging.MessagingTerms;
 import starling.core.rights.Sending;
+import starling.core.srtp.PacketTransform;
 import starling.core.srtp.SrtpMasterKeys;
 import starling.core.srtp.SrtpReceiver;
+import starling.core.srtp.SrtpSender;
 import starling.core.stun.StunHeader;
 import starling.media.engine.ConnectionCounter;
 import starling.media.engine.DatagramTap;
@@ -76,6 +80,8 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
     private SessionDataChannels dataChannels;
     /** Null unless it has come from another node, or was to go to one. */
     private @Nullable SessionMove move;
+    /** Null unless the client is an agent. */
+    private @Nullable AgentTransport agent;
     private boolean heard;
     private boolean closed;
 
@@ -158,6 +164,24 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
         }
         dtls.expect(transport);
         afterIce(nowNanos);
+    }
+
+    /** In place of {@link #connect}, and before {@link #negotiate}: the client is an agent, so ICE and DTLS never begin. */
+    public void attach(AgentLink link, Optional<MessagingTerms> messaging, long nowNanos) {
+        out.secure(SrtpSender.withTransform(AgentTransport.PROFILE, PacketTransform.NONE));
+        media = new SessionMedia(lent, orders, table.sources(), table.speech(),
+                SrtpReceiver.withTransform(AgentTransport.PROFILE, PacketTransform.NONE),
+                new FlowMemory<>(table.host().flows()), false);
+        agent = new AgentTransport(lent, table, media, link, messaging);
+        orders.begin(media, nowNanos);
+        reschedule();
+    }
+
+    public void negotiate(NegotiatedMedia tracks, long nowNanos) {
+        if (agent != null) {
+            agent.onTracks(tracks, nowNanos);
+        }
+        orders.negotiate(tracks, nowNanos);
     }
 
     private void openDataChannels(List<ChannelOffer> offers, Optional<MessagingTerms> messaging) {
@@ -463,6 +487,9 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
         }
         if (dataChannels != null) {
             dataChannels.close();
+        }
+        if (agent != null) {
+            agent.close();
         }
         dtls.close();
         out.path(null);

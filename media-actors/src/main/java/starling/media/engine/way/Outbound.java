@@ -2,6 +2,7 @@ package starling.media.engine.way;
 
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import starling.core.agent.AgentDownlink;
 import starling.core.buffer.PacketBuffer;
 import starling.core.rtp.RtpExtensions;
 import starling.core.rtp.TransportNumber;
@@ -27,7 +28,9 @@ public final class Outbound {
     private byte @Nullable [] extensionIds;
     /** Null: nobody looks. */
     private @Nullable ClientTap tap;
-    /** Whether RTP may be more than encrypted here: it gets those ids, or is shown before. */
+    /** Null unless the client is an agent. */
+    private @Nullable AgentDownlink agent;
+    /** Whether RTP may be more than encrypted here: it gets those ids, is shown before, or goes to an agent. */
     private boolean attended;
     /** Counted for every packet and receiver, so beside the path, which is fetched for them anyway. */
     private long sentPackets;
@@ -72,13 +75,19 @@ public final class Outbound {
     /** @param theirs as {@link RtpExtensions#renumber} takes them; null: ours */
     public void extensionIds(byte @Nullable [] theirs) {
         extensionIds = theirs;
-        attended = theirs != null || tap != null;
+        attended = theirs != null || tap != null || agent != null;
     }
 
     /** From now on what is sent is shown; null: no longer. */
     public void tap(@Nullable ClientTap who) {
         tap = who;
-        attended = who != null || extensionIds != null;
+        attended = who != null || extensionIds != null || agent != null;
+    }
+
+    /** The client is an agent: it never has a path, and gets its RTP this way. */
+    public void divert(AgentDownlink to) {
+        agent = to;
+        attended = true;
     }
 
     /** Null: nobody looks. */
@@ -136,6 +145,11 @@ public final class Outbound {
     private void attend(byte[] out, int off, int length) {
         if (!attended) {
             return;
+        }
+        if (agent != null) {
+            sentPackets++;
+            sentBytes += length;
+            agent.onRtp(out, off, length, tools.nowNanos());
         }
         if (extensionIds != null) {
             RtpExtensions.renumber(out, off, extensionIds);
