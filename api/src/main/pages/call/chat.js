@@ -66,7 +66,7 @@ byId('say').addEventListener('submit', async (event) => {
     }
     field.value = '';
   } catch {
-    toast(t('Not sent: there is no connection at the moment. Send it again in a moment.'));
+    toast(t('Your message was not sent because you are disconnected. Try again in a moment.'));
   }
 });
 mark();

@@ -26,7 +26,8 @@ export function show() {
   label(byId('screen'), 'screen', screen.track() ? t('Stop sharing') : t('Share screen'));
   byId('screen').toggleAttribute('data-on', screen.track() !== undefined);
   label(byId('record'), ...(moderation.isRecorded() ? ['stop', t('Stop recording')] : ['record', t('Record')]));
-  byId('record').hidden = !moderation.mayRecord(meeting.connection());
+  byId('record').hidden = room.encrypted || !moderation.mayRecord(meeting.connection());
+  byId('encrypted').hidden = !room.encrypted;
   byId('recording').hidden = !moderation.isRecorded();
   render(byId('count'), [icon('people', t('People')), new Text(people.count())]);
 }
@@ -39,12 +40,12 @@ async function invite() {
     } else {
       await navigator.clipboard.writeText(url);
       toast(room.isPersonal
-        ? t('The link is copied, without your own invitation. The server may ask others for theirs.')
-        : t('The link is copied. Send it to whoever is to join.'));
+        ? t('Link copied without your personal invitation. Others may need their own.')
+        : t('Link copied. Send it to the people you want to invite.'));
     }
   } catch (e) {
     if (e.name !== 'AbortError') {
-      toast(t('Send this link to whoever is to join: {url}', { url }), 30_000);
+      toast(t('Send this link to the people you want to invite: {url}', { url }), 30_000);
     }
   }
 }

@@ -1,5 +1,6 @@
 // A connection to the channel that comes back by itself, through any node, when its node or the network has changed.
 
+import { protect } from './encryption.js';
 import { room, setSpotlight } from './room.js';
 import * as endings from './shared/endings.js';
 import { OWN_URL } from './shared/nodes.js';
@@ -33,7 +34,7 @@ export class Link {
       urls: OWN_URL,
       // A proxy may pass on this page alone.
       nodesPath: 'call/nodes.json',
-      create: (urls) => Sora.connection(urls)[what.role](room.channel, room.token ? { access_token: room.token } : null, this.#options(stream())),
+      create: (urls) => protect(Sora.connection(urls)[what.role](room.channel, room.token ? { access_token: room.token } : null, this.#options(stream()))),
       stream,
       on: what.on,
       shouldRetry: ({ reason }) => (reason === 'SPOTLIGHT-CONFLICT' ? this.#switchSpotlight() : undefined),

@@ -2,11 +2,13 @@
 
 import * as controls from './controls.js';
 import * as devices from './devices.js';
+import * as encryption from './encryption.js';
 import * as meeting from './meeting.js';
 import { clearNotice, notice, toast } from './notices.js';
-import { room, setSpotlight } from './room.js';
+import { room, setEncrypted, setSpotlight } from './room.js';
 import * as screen from './screen.js';
 import { byId } from './shared/dom.js';
+import { isSupported as canEncrypt } from './shared/e2ee.js';
 import { keep, kept } from './shared/kept.js';
 import { offerOther, t } from './shared/words.js';
 import * as stage from './stage.js';
@@ -15,6 +17,8 @@ import { ofEnding } from './trouble.js';
 /** Between two looks at who speaks, in ms. */
 const TICK = 200;
 const watches = room.role === 'recvonly';
+/** Counts joins and leaves, so that a join which is still preparing notices that it is outdated. */
+let attempt = 0;
 
 const name = () => room.name ?? byId('name').value.trim();
 /** Of the call: 'connecting', 'connected' or 'lost'; undefined outside it. */
@@ -27,7 +31,7 @@ function show() {
     if (others > 0) {
       clearNotice();
     } else {
-      notice(t('Nobody is to be seen yet'), t('The picture comes as soon as somebody joins.'));
+      notice(t('Nobody is here yet'), t('Video will appear when someone joins.'));
     }
   }
 }
@@ -57,18 +61,28 @@ function up() {
   }
 }
 
-function join() {
+async function join() {
   keep('name', byId('name').value.trim());
   document.body.dataset.view = 'call';
   setState('connecting');
   clearNotice();
   toast(t('Joining…'), 30_000);
   byId(watches ? 'chat-button' : 'small').focus();
+  const mine = ++attempt;
+  const obstacle = await encryption.prepare();
+  if (mine !== attempt) {
+    return;
+  }
+  if (obstacle) {
+    toast('');
+    end(...obstacle, { again: t('Try again') });
+    return;
+  }
   meeting.join(name(), {
     up,
     lost: () => {
       setState('lost');
-      notice(t('Connecting again…'), t('The connection broke off. You come back by yourself as soon as the network allows it.'));
+      notice(t('Reconnecting…'), t('The connection was lost. You will rejoin automatically when the network is back.'));
     },
     over: (ending) => {
       toast('');
@@ -78,6 +92,7 @@ function join() {
 }
 
 function leave() {
+  attempt++;
   meeting.leave();
   toast('');
   end(t('You have left the call'), t('Camera and microphone are off.'), { again: t('Join again') });
@@ -89,6 +104,9 @@ Object.assign(byId('name'), { value: room.name ?? kept('name') ?? '', hidden: ro
 byId('large-meeting').hidden = !room.isNew;
 byId('spotlight').checked = room.spotlight;
 byId('spotlight').addEventListener('change', () => setSpotlight(byId('spotlight').checked));
+byId('encrypted-meeting').hidden = !room.isNew || !canEncrypt;
+byId('encrypt').checked = room.encrypted;
+byId('encrypt').addEventListener('change', () => setEncrypted(byId('encrypt').checked));
 byId('lobby').addEventListener('submit', (event) => {
   event.preventDefault();
   join();

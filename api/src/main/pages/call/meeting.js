@@ -62,8 +62,11 @@ function onNotify(event, { connectionId }) {
   }
 }
 
-function onMessage(event) {
-  const { from, chat: text, marks: said } = talk.read(event, people.count());
+async function onMessage(event) {
+  const { from, chat: text, marks: said, undecryptable } = await talk.read(event, people.count());
+  if (from) {
+    people.get(from).undecryptable.message = undecryptable;
+  }
   if (text) {
     chat.add(people.nameFor(from), text);
   }

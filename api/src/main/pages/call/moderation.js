@@ -68,8 +68,8 @@ export async function permits(kind, connection) {
 export async function toggleRecording(connection) {
   const [method, ...question] = recorded
     ? ['StopRecording', t('Stop the recording?'), t('What was recorded stays on the server.'), t('Stop recording')]
-    : ['StartRecording', t('Record this call?'), t('All that is said and shown is written to files on the server. Everybody is told.'), t('Record')];
+    : ['StartRecording', t('Record this call?'), t('Audio and video will be saved on the server. All participants will be notified.'), t('Record')];
   if (await confirmed(...question)) {
-    await connection.rpc(`starling/${method}`, {}).catch(() => toast(t('The server has not done it. Try again.')));
+    await connection.rpc(`starling/${method}`, {}).catch(() => toast(t('The request failed. Try again.')));
   }
 }

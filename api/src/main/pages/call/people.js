@@ -5,7 +5,8 @@ import { t } from './shared/words.js';
 
 /**
  * By connection id: `name`, `person` (the same for all connections of one page of ours), `screen`, `stream`; what its page has `said`, and what
- * moderators have `muted`; `focused`, `unplayable`; and from activity.js `speaking`, `stalled` and `silent`.
+ * moderators have `muted`; `focused`, `unplayable`; whether it says it is `encrypted`, and which kinds are `undecryptable`;
+ * and from activity.js `speaking`, `stalled` and `silent`.
  */
 const members = new Map();
 /** This page's connections, also those from before a change of network, which the server misses only later. */
@@ -19,7 +20,7 @@ export const clear = () => members.clear();
 
 export function get(id) {
   if (!members.has(id)) {
-    members.set(id, { id, name: '', said: {}, muted: {} });
+    members.set(id, { id, name: '', said: {}, muted: {}, undecryptable: {} });
   }
   return members.get(id);
 }
@@ -50,7 +51,7 @@ function describe(told) {
   const { person, screen } = told.metadata ?? {};
   // A page without a name gives its id as client_id, which is no name.
   const name = nameOf(told.client_id === person ? { ...told, client_id: '' } : told);
-  Object.assign(get(told.connection_id), { name, person, screen: screen === true, order: arrivals++ });
+  Object.assign(get(told.connection_id), { name, person, screen: screen === true, encrypted: Boolean((told.authn_metadata ?? told.metadata)?.starling_e2ee), order: arrivals++ });
 }
 
 export function onNotify(event) {

@@ -1,5 +1,7 @@
 // What the page's address says: /call/?channel=NAME, or /call/#token=INVITATION. With neither it makes up a channel that nobody can guess.
+// An encrypted meeting has ?e2ee=1, and #key=SECRET in the fragment, which browsers never send to a server.
 
+import { randomSecret } from './shared/e2ee.js';
 import './shared/words.js'; // it reads the address before that is written anew here
 
 /** Without the letters that people take for others. */
@@ -46,6 +48,9 @@ export const room = {
   /** Nobody else has its link yet. */
   isNew: !named && !token,
   spotlight: (address.searchParams.get('spotlight') ?? behind.get('spotlight')) === '1',
+  /** The query says so too, so that a link which has lost its fragment does not join in the clear. */
+  encrypted: behind.has('key') || address.searchParams.has('e2ee'),
+  secret: behind.get('key') ?? (named || token ? null : randomSecret()),
   token,
   /** As the invitation has it; then it cannot be changed. */
   name: typeof claims.name === 'string' ? claims.name : undefined,
@@ -60,13 +65,18 @@ export const room = {
 /** The address is the link for somebody else, too: people copy it from there, and a shared screen shows it. */
 export function link() {
   const shared = new URL(address);
-  shared.search = new URLSearchParams({ channel: room.channel, ...(room.spotlight && { spotlight: 1 }) });
-  shared.hash = token && isGuests ? new URLSearchParams({ token }) : '';
+  shared.search = new URLSearchParams({ channel: room.channel, ...(room.spotlight && { spotlight: 1 }), ...(room.encrypted && { e2ee: 1 }) });
+  shared.hash = new URLSearchParams({ ...(token && isGuests && { token }), ...(room.encrypted && room.secret && { key: room.secret }) });
   return shared.href;
 }
 
 export function setSpotlight(on) {
   room.spotlight = on;
+  history.replaceState(null, '', link());
+}
+
+export function setEncrypted(on) {
+  room.encrypted = on;
   history.replaceState(null, '', link());
 }
 

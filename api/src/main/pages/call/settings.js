@@ -30,7 +30,7 @@ async function fill() {
     // Browsers name none before they may be used.
     const options = all.filter((device) => device.kind === kind && device.deviceId !== '')
       .map(({ label, deviceId }, i) => new Option(label || t('Device {number}', { number: i + 1 }), deviceId, false, deviceId === chosen()));
-    byId(kind).replaceChildren(...(options.length > 0 ? options : [new Option(t('As the browser chooses'))]));
+    byId(kind).replaceChildren(...(options.length > 0 ? options : [new Option(t('Browser default'))]));
     byId(kind).disabled = options.length === 0;
   }
 }

@@ -1,6 +1,7 @@
 // What is to be seen and heard now, from all that is known.
 
 import * as devices from './devices.js';
+import { problemWith } from './encryption.js';
 import * as people from './people.js';
 import { room } from './room.js';
 import { t } from './shared/words.js';
@@ -25,7 +26,11 @@ function ownTiles({ name, marks, screen }) {
 
 function tileOf(member, screens) {
   const { id, screen, stream, said, muted } = member;
-  const [name, track] = [people.nameFor(id), stream.getVideoTracks()[0]];
+  const [name, problem] = [people.nameFor(id), problemWith(member)];
+  if (problem) {
+    return { id, name, title: name, marks: {}, problem };
+  }
+  const [track] = stream.getVideoTracks();
   const isMuted = said.muted || muted.audio || stream.getAudioTracks().length === 0;
   const noCamera = said.noCamera || muted.video || !track;
   // Pages of ours always send pictures, if only black ones; a whiteboard of another client may stand still.
@@ -38,13 +43,13 @@ function tileOf(member, screens) {
     screen,
     large: screens ? screen : member.focused,
     marks: screen ? {} : { speaking: member.speaking && !isMuted, muted: isMuted, noCamera, badLine },
-    problem: member.unplayable ? t('This browser cannot show this picture.') : undefined,
+    problem: member.unplayable ? t('This browser cannot play this video.') : undefined,
   };
 }
 
 /** @param own `name`, `marks`, and the track of one's `screen` */
 export function show(own) {
-  const senders = people.present().filter(({ stream, screen, muted }) => stream?.getTracks().length > 0 && !(screen && muted.video));
+  const senders = people.present().filter((one) => problemWith(one) || (one.stream?.getTracks().length > 0 && !(one.screen && one.muted.video)));
   const screens = senders.some(({ screen }) => screen);
   tiles.show([...(room.role === 'recvonly' ? [] : ownTiles(own)), ...senders.map((member) => tileOf(member, screens))]);
   sound.play(new Map(people.all().map(({ id, stream }) => [id, stream?.getAudioTracks()[0]]).filter(([, track]) => track)));

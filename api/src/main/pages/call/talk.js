@@ -1,5 +1,6 @@
 // What pages say to each other, as JSON on one label: { chat: TEXT }, or { marks: { muted, noCamera, badLine }, hello: true if it has just come }.
 
+import { decrypt, encrypt } from './encryption.js';
 import { LABEL } from './link.js';
 
 const ID_BYTES = 26;
@@ -13,7 +14,16 @@ let marks = {};
 let told = '';
 let timer = null;
 
-const send = async (message) => open.sendMessage(LABEL, new TextEncoder().encode(JSON.stringify(message)));
+/** WebCrypto may finish out of order. */
+let latest = Promise.resolve();
+
+function inOrder(task) {
+  const result = latest.then(task);
+  latest = result.catch(() => {});
+  return result;
+}
+
+const send = (message) => inOrder(async () => open.sendMessage(LABEL, await encrypt(open.connectionId, new TextEncoder().encode(JSON.stringify(message)))));
 
 /** Says the marks. @param hello asks the others for theirs */
 export function tell(hello) {
@@ -44,11 +54,19 @@ export function setMarks({ muted, noCamera, badLine }) {
 /** Fails if it was not sent. */
 export const chat = (text) => send({ chat: text });
 
-/** What a message says: `from`, and `chat` or `marks`. Other clients may send anything. */
-export function read({ label, data }, people) {
+/** What a message says: `from`, and `chat`, `marks` or that it is `undecryptable`. Other clients may send anything. */
+export async function read({ label, data }, people) {
+  if (label !== LABEL) {
+    return {};
+  }
+  const from = new TextDecoder().decode(data.slice(0, ID_BYTES));
+  const plaintext = await inOrder(() => decrypt(from, data.slice(ID_BYTES))).catch(() => null);
+  if (!plaintext) {
+    return { from, undecryptable: true };
+  }
   let message;
   try {
-    message = label === LABEL ? JSON.parse(new TextDecoder().decode(data.slice(ID_BYTES))) : null;
+    message = JSON.parse(new TextDecoder().decode(plaintext));
   } catch {
     return {};
   }
@@ -56,7 +74,7 @@ export function read({ label, data }, people) {
     timer ??= setTimeout(tell, ANSWER_WAIT * people);
   }
   return {
-    from: new TextDecoder().decode(data.slice(0, ID_BYTES)),
+    from,
     chat: typeof message?.chat === 'string' ? message.chat.slice(0, MAX_CHARS) : undefined,
     marks: message?.marks && { muted: message.marks.muted === true, noCamera: message.marks.noCamera === true, badLine: message.marks.badLine === true },
   };

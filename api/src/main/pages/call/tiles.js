@@ -5,7 +5,7 @@ import * as layout from './layout.js';
 import { byId, h, render } from './shared/dom.js';
 import { t } from './shared/words.js';
 
-const MARKS = { speaking: t('speaks'), muted: t('muted'), noCamera: t('no camera'), badLine: t('bad line') };
+const MARKS = { speaking: t('speaking'), muted: t('muted'), noCamera: t('no camera'), badLine: t('poor connection') };
 const COLOURS = 5;
 const CROWD = 12;
 const areas = [byId('large'), byId('small')];

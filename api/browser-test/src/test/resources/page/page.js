@@ -1,6 +1,7 @@
 // What the browser tests drive: one participant per page, through sora-js-sdk.
 
 import Sora from '/sora.js';
+import { invert, protect } from '/encrypted.mjs';
 import { takePauses, watchPauses } from '/pauses.mjs';
 
 let connection = null;
@@ -345,6 +346,11 @@ async function join(options) {
       offers.push(event.data);
     }
   });
+  if (options.e2ee) {
+    await protect(connection, options.e2ee);
+  } else if (options.inverted) {
+    invert(connection, (event) => show(event.streams[0]));
+  }
   if (options.losesAnswer) {
     // As it happens when an answer is ready while the data channels are there and not yet open. Later none is lost.
     connection.sendReAnswer = async () => {

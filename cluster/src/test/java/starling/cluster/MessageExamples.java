@@ -293,7 +293,7 @@ final class MessageExamples {
                         new HubNews.Change(5, 6, LIFE,
                                 List.of(new MemberFacts(MEMBER.connectionId(), MEMBER.clientId(), MEMBER.bundleId(),
                                         Role.RECVONLY, true, true, List.of(), "", "", "", TransportKind.TURN_UDP, 1, 0,
-                                        Optional.of(RIGHTS))),
+                                        Optional.of(RIGHTS), false)),
                                 List.of())),
                 new ChannelActor.ChangeModeration(new ModerationChange(ModerationChange.Kind.RULE,
                         Optional.of(MEMBER.clientId()),

@@ -46,9 +46,9 @@ class CallPageTest {
 
         Guest grace = Guest.at(browser, link(stage, 2, channel)).join("Grace").sees("Ada");
         grace.seesMarked("Ada", "muted", true);
-        ada.sees("Grace").seesMarked("Grace", "speaks", true).reader().reads("#count", "2")
+        ada.sees("Grace").seesMarked("Grace", "speaking", true).reader().reads("#count", "2")
                 .until("document.querySelector('#sounds audio').currentTime > 0.5").assertUsable().use("#audio");
-        grace.seesMarked("Ada", "speaks", true).seesMarked("Ada", "muted", false);
+        grace.seesMarked("Ada", "speaking", true).seesMarked("Ada", "muted", false);
         ada.reader().page().call("async () => { window.meeting = await import('/call/meeting.js'); }");
         ada.reader().until("meeting.connection().pc.getSenders().find(({ track }) => track?.kind === 'video')"
                 + ".getParameters().encodings.every(({ scalabilityMode }) => scalabilityMode === 'L1T3')");
@@ -89,7 +89,7 @@ class CallPageTest {
         reader.until(shown.formatted(1)).until("document.getElementById('level').value > 0");
         reader.page().call(
                 "() => { document.getElementById('preview').srcObject.getTracks()[0].dispatchEvent(new Event('ended')); }");
-        reader.reads("#video", "Start video").reads(".problem", "Your camera is gone").reach("#audiooutput")
+        reader.reads("#video", "Start video").reads(".problem", "Your camera was disconnected").reach("#audiooutput")
                 .page().press("ArrowDown");
         reader.until("localStorage.starling_speaker === document.getElementById('audiooutput').options[1].value").page()
                 .press("Escape");
@@ -104,7 +104,7 @@ class CallPageTest {
         Guest ada = Guest.at(Guest.browser(stage, dir), link(stage, 1, channel)).join("Ada");
         Guest fox = Guest.at(stage.launch(Browser.Kind.FIREFOX, "firefox"), link(stage, 2, channel)).join("Fox");
 
-        fox.sees("Ada").seesMarked("Ada", "speaks", true).reader().use("#audio");
+        fox.sees("Ada").seesMarked("Ada", "speaking", true).reader().use("#audio");
         ada.sees("Fox").seesMarked("Fox", "muted", true);
 
         assertEquals("[]", fox.reader().page().barriers().toString());
@@ -190,7 +190,7 @@ class CallPageTest {
         assertTrue(guest.reader().is("document.getElementById('record').hidden"));
         Reader viewer = Guest.at(browser, invite(node, "--role", "recvonly")).join("Late").sees("Grace").reader()
                 .sees("#recording");
-        viewer.use("#chat-button").reads("#chat", "This server has no chat").use("#leave");
+        viewer.use("#chat-button").reads("#chat", "Chat is disabled").use("#leave");
         host.reader().use("#record").confirm();
         guest.wasTold("The recording has ended.");
 
@@ -201,7 +201,7 @@ class CallPageTest {
         host.seesMarked("Grace", "muted", true);
         node.operation("Starling_20261226.Mute", grace.formatted(""));
         guest.reader().use("#audio");
-        host.seesMarked("Grace", "speaks", true);
+        host.seesMarked("Grace", "speaking", true);
         guest.reader().use("#screen");
         host.sees("Screen of Grace");
         node.operation("Starling_20261226.Mute", grace.formatted(", \"kind\": \"video\""));
@@ -210,7 +210,7 @@ class CallPageTest {
         guest.reader().reads("#notice", "You were removed from the call");
 
         Guest.at(browser, invite(node, "--from", "2020-01-01T00:00Z")).reader().use("#join")
-                .reads("#stage #notice", "The invitation has run out")
+                .reads("#stage #notice", "The invitation has expired")
                 .until("document.activeElement.id === 'again'").assertUsable();
         Guest.at(browser, node.address().callUrl() + "?channel=room&lang=ja").reader().use("#join").reads("#notice",
                 "この通話には招待が必要です");

@@ -22,6 +22,7 @@ final class PageServer implements AutoCloseable {
     private static final Map<String, String> FILES = Map.of("/", "/page/index.html", "/page.js", "/page/page.js",
             "/channels.mjs", "/page/channels.mjs", "/pauses.mjs", "/page/pauses.mjs", "/whip.html", "/page/whip.html",
             "/whip.mjs", "/page/whip.mjs", "/audio.html", "/page/audio.html", "/audio.mjs", "/page/audio.mjs",
+            "/encrypted.mjs", "/page/encrypted.mjs",
             SDK, "/devtools/vendor/sora.js");
 
     private final HttpServer server;

@@ -94,8 +94,8 @@ class RoamingTest {
         Guest other = Guest.at(stage.launch("other", trusting), page + "?channel=train").join("Other").sees("Phone");
 
         network.tell("tunnel");
-        other.seesMarked("Phone", "bad line", true);
-        phone.reader().reads("#notice", "Connecting again");
+        other.seesMarked("Phone", "poor connection", true);
+        phone.reader().reads("#notice", "Reconnecting");
         network.tell("move");
         long moved = System.nanoTime();
         network.tell("daylight");

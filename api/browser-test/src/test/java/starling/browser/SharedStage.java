@@ -13,6 +13,7 @@ final class SharedStage implements AutoCloseable {
     /** Clients bring the auth webhook's answer with them. */
     private static final String SPREAD = PATIENT + """
             cluster_affinity = false
+            capture_decrypted = true
             data_channel_messaging = true
             signaling_notify_metadata_ext = true
             default_spotlight_number = 2

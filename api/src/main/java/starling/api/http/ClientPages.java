@@ -9,16 +9,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import starling.cluster.ClusterNode;
 
 /**
  * The pages on {@code signaling_port} that are switched on, each with {@value #NODES}, where it learns which nodes it can go to when its own
- * ends. Applications of any origin always get {@value #RECONNECT} and {@value #NODES} at the root. Any thread may call.
+ * ends. Applications of any origin always get {@link #MODULES} and {@value #NODES} at the root. Any thread may call.
  */
 final class ClientPages {
     private static final String NODES = "nodes.json";
-    private static final String RECONNECT = "reconnect.js";
+    private static final Set<String> MODULES = Set.of("/reconnect.js", "/e2ee.js", "/e2ee-worker.js", "/e2ee-codecs.js",
+            "/sframe.js");
     private static final RawHeader ANY_ORIGIN = RawHeader.create("Access-Control-Allow-Origin", "*");
 
     private final PageFiles shared = PageFiles.shared();
@@ -39,8 +41,8 @@ final class ClientPages {
 
     /** Empty if there is nothing at this address. */
     Optional<HttpResponse> answer(Uri address) {
-        if (address.path().equals("/" + RECONNECT)) {
-            return shared.answer(RECONNECT).map(response -> response.addHeader(ANY_ORIGIN));
+        if (MODULES.contains(address.path())) {
+            return shared.answer(address.path().substring(1)).map(response -> response.addHeader(ANY_ORIGIN));
         }
         if (address.path().equals("/" + NODES)) {
             return Optional.of(nodes());

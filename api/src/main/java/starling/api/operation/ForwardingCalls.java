@@ -57,6 +57,8 @@ record ForwardingCalls(Owner owner, RtpForwardingPort forwarding) {
             case NO_CONNECTION -> Ids.noConnection(parameters);
             case NOTHING_SENT -> new OperationException(OperationError.INVALID_RTP_FORWARDING,
                     connection + " (expected: one that sends audio or video)");
+            case ENCRYPTED -> new OperationException(OperationError.INVALID_RTP_FORWARDING,
+                    connection + " is end-to-end encrypted (expected: one whose media the node can read)");
             case FORWARDED -> new OperationException(OperationError.RTP_FORWARDING_ALREADY_STARTED,
                     connection + " is forwarded (expected: one that is not, or StopForwardingRtp first); it goes to "
                             + refused.cause());

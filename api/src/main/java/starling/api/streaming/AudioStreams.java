@@ -79,6 +79,10 @@ public final class AudioStreams implements AudioStreamingPort {
         if (gateway.isEmpty() || code.isEmpty() || !member.sends(MediaKind.AUDIO)) {
             return;
         }
+        if (member.encrypted()) {
+            listener.onFailed("the audio is end-to-end encrypted", false);
+            return;
+        }
         end(member.connectionId());
         SoundQueue queue = new SoundQueue();
         taps.apply(member.connectionId(), queue).ifPresent(tapping -> {

@@ -1,7 +1,6 @@
 package starling.core.audio;
 
 import starling.core.buffer.PacketBuffer;
-import starling.core.codec.OpusLength;
 import starling.core.rtp.RtpHeader;
 import starling.core.stream.ReceiveStream;
 
@@ -9,11 +8,14 @@ import starling.core.stream.ReceiveStream;
 public final class AudioGaps {
     /** Sequence numbers that are looked at before a packet. */
     private static final int REACH = 64;
+    /** 120 ms, the longest Opus packet. */
+    private static final int MAX_SAMPLES = 5760;
 
     private final ReceiveStream stream;
     private long newestSequence = -1;
-    /** The RTP timestamp at which the newest packet's audio ends. */
-    private int end;
+    private int newestTimestamp;
+    /** The duration of a packet, 20 ms at first. It is taken from timestamps, because the payload may be encrypted. */
+    private int samples = 960;
     private long lostPadding;
 
     public AudioGaps(ReceiveStream stream) {
@@ -28,12 +30,14 @@ public final class AudioGaps {
             missing += stream.lacksBefore(packet, back) ? 1 : 0;
         }
         int timestamp = (int) RtpHeader.timestamp(b, packet.offset);
-        int samples = OpusLength.samples(b, RtpHeader.payloadOffset(b, packet.offset),
-                RtpHeader.payloadLength(b, packet.offset, packet.length));
-        int audio = samples == 0 ? missing : Math.max(0, Math.min(missing, (timestamp - end) / samples));
+        int step = timestamp - newestTimestamp;
+        if (missing == 0 && newestSequence >= 0 && step > 0 && step <= MAX_SAMPLES) {
+            samples = step;
+        }
+        int audio = Math.max(0, Math.min(missing, step / samples - 1));
         lostPadding += missing - audio;
         newestSequence = packet.sequence;
-        end = timestamp + samples;
+        newestTimestamp = timestamp;
         return audio;
     }
 

@@ -43,6 +43,16 @@ final class DependencyDescriptor {
                 : before >>> TEMPLATE_SHIFT << TEMPLATE_SHIFT | number;
     }
 
+    static boolean isIn(byte[] b, int off) {
+        return RtpExtensions.find(b, off, HeaderExtension.DEPENDENCY_DESCRIPTOR.id()) >= 0;
+    }
+
+    /** Only the first packet of a key frame carries the structure. */
+    static boolean beginsKeyFrame(byte[] b, int off) {
+        int found = RtpExtensions.find(b, off, HeaderExtension.DEPENDENCY_DESCRIPTOR.id());
+        return found >= 0 && hasStructure(b, found) && b[RtpExtensions.position(found)] < 0;
+    }
+
     /** The same structure keeps its template ids, another one has others than the one before. */
     static int step(int last, int first) {
         int templates = (last >>> TEMPLATE_SHIFT) - (first >>> TEMPLATE_SHIFT)

@@ -1,10 +1,27 @@
 package starling.core.codec;
 
 import starling.core.media.Codec;
+import starling.core.media.HeaderExtension;
+import starling.core.rtp.RtpHeader;
 
 /** Where a decoder can start: finds the first packet of a key frame without decoding. */
 public final class KeyFrames {
     private KeyFrames() {}
+
+    /**
+     * Whether a track is VP8 with the dependency descriptor, which only encrypted connections negotiate. Packetizers of the other codecs
+     * mark key frames in headers that cannot be encrypted.
+     */
+    public static boolean isVp8WithDescriptor(Codec codec, int extensionBits) {
+        return codec == Codec.VP8 && (extensionBits & HeaderExtension.DEPENDENCY_DESCRIPTOR.bit()) != 0;
+    }
+
+    /** {@link #isKeyFrame} for a valid RTP packet of such a track. The payload counts only if the packet has no descriptor. */
+    public static boolean isKeyFrameByDescriptor(byte[] packet, int offset, int payloadLength) {
+        return DependencyDescriptor.isIn(packet, offset)
+                ? DependencyDescriptor.beginsKeyFrame(packet, offset)
+                : isKeyFrame(Codec.VP8, packet, RtpHeader.payloadOffset(packet, offset), payloadLength);
+    }
 
     /**
      * Whether a decoder that has seen nothing can start with this packet. Only the packet that begins the key frame (for

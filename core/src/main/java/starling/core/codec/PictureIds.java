@@ -35,6 +35,11 @@ public final class PictureIds {
                 || codec != Codec.OPUS && (extensionBits & HeaderExtension.DEPENDENCY_DESCRIPTOR.bit()) != 0;
     }
 
+    /** The codec whose numbering applies to a VP8 packet: a receiver that gets a dependency descriptor ignores the picture ids, as with AV1. */
+    public static Codec numberingOfVp8(byte[] packet, int offset) {
+        return DependencyDescriptor.isIn(packet, offset) ? Codec.AV1 : Codec.VP8;
+    }
+
     /** Whether each spatial layer of a frame has a number of its own. */
     public static boolean countLayers(Codec codec) {
         return codec == Codec.AV1;

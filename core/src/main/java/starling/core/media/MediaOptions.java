@@ -23,4 +23,8 @@ public record MediaOptions(boolean audioNack, boolean redToReceiver, SenderRed r
     public MediaOptions with(Optional<PlayoutDelay> delay) {
         return new MediaOptions(audioNack, redToReceiver, redFromSender, absCaptureTime, delay);
     }
+
+    public MediaOptions withoutRed() {
+        return new MediaOptions(audioNack, false, SenderRed.NEVER, absCaptureTime, playoutDelay);
+    }
 }

@@ -55,6 +55,12 @@ public record Capabilities(boolean simulcast, boolean simulcastMulticodec, boole
                 ignoreDisconnectWebSocket, on, e2ee, speech);
     }
 
+    /** The same with or without end-to-end encryption. */
+    public Capabilities withE2ee(boolean on) {
+        return new Capabilities(simulcast, simulcastMulticodec, spotlight, dataChannelSignaling,
+                ignoreDisconnectWebSocket, recordingBlock, on, speech);
+    }
+
     /** The same with or without simulcast. */
     public Capabilities withSimulcast(boolean on) {
         return new Capabilities(on, simulcastMulticodec, spotlight, dataChannelSignaling, ignoreDisconnectWebSocket,

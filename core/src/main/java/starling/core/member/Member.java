@@ -29,10 +29,12 @@ import starling.core.sdp.CodecFormat;
  * @param details what only its own node knows; empty for a member of another one
  * @param names how operators are told its name
  * @param given the rights that it has entered with; empty: its application knows of none
+ * @param encrypted whether it uses end-to-end encryption; unlike {@code details}, all nodes know this
  */
 public record Member(Ids ids, Role role, boolean audio, boolean video, List<CodecFormat> formats, Metadata metadata,
         String soraClient, Optional<Details> details, MemberNames names,
-        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Rights> given) {
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Rights> given,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean encrypted) {
     /** Who it is, and where. */
     public record Ids(ConnectionId connection, ClientId client, BundleId bundle, ChannelId channel) {
         public Ids {
@@ -109,6 +111,13 @@ public record Member(Ids ids, Role role, boolean audio, boolean video, List<Code
         requireNonNull(details, "details");
         requireNonNull(names, "names");
         given = given == null ? Optional.empty() : given; // from a node that knows no rights yet
+        encrypted |= details.isPresent() && details.get().capabilities().e2ee();
+    }
+
+    /** Encrypted if its details say so. */
+    public Member(Ids ids, Role role, boolean audio, boolean video, List<CodecFormat> formats, Metadata metadata,
+            String soraClient, Optional<Details> details, MemberNames names, Optional<Rights> given) {
+        this(ids, role, audio, video, formats, metadata, soraClient, details, names, given, false);
     }
 
     /** With the usual names and rights. */
@@ -191,16 +200,16 @@ public record Member(Ids ids, Role role, boolean audio, boolean video, List<Code
         return new Member(ids, role, audio, video, formats, metadata, soraClient,
                 details.map(now -> new Details(now.media(), now.capabilities(), now.simulcast(), now.spotlight(),
                         now.eventMetadata(), now.notified(), filters)),
-                names, given);
+                names, given, encrypted);
     }
 
     /** The same member on a node whose operators are told names like this. */
     public Member named(MemberNames how) {
-        return new Member(ids, role, audio, video, formats, metadata, soraClient, details, how, given);
+        return new Member(ids, role, audio, video, formats, metadata, soraClient, details, how, given, encrypted);
     }
 
     private Member with(Metadata other) {
-        return new Member(ids, role, audio, video, formats, other, soraClient, details, names, given);
+        return new Member(ids, role, audio, video, formats, other, soraClient, details, names, given, encrypted);
     }
 
     /** What the connection has; of one on another node nothing is known. */

@@ -25,11 +25,13 @@ import starling.core.sdp.CodecFormat;
  * @param ageMillis how long ago it was announced when this was written; clocks of nodes need not agree
  * @param moves how often it had gone on to another node when it came to this one: of two nodes that list it, that with the higher number has it
  * @param rights {@link Member#given()}
+ * @param encrypted {@link Member#encrypted()}
  */
 public record MemberFacts(ConnectionId connectionId, ClientId clientId, BundleId bundleId, Role role, boolean audio,
         boolean video, List<CodecFormat> formats, String metadata, String authzMetadata, String metadataExt,
         TransportKind transport, long ageMillis, @JsonInclude(JsonInclude.Include.NON_DEFAULT) int moves,
-        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Rights> rights) {
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Rights> rights,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean encrypted) {
     /** Roughly what a member takes between nodes, in bytes, without its metadata. */
     private static final int BASE_WEIGHT = 1_000;
     /** Of metadata that is told again and again. */
@@ -53,7 +55,7 @@ public record MemberFacts(ConnectionId connectionId, ClientId clientId, BundleId
             boolean video, List<CodecFormat> formats, String metadata, String authzMetadata, String metadataExt,
             TransportKind transport, long ageMillis) {
         this(connectionId, clientId, bundleId, role, audio, video, formats, metadata, authzMetadata, metadataExt,
-                transport, ageMillis, 0, Optional.empty());
+                transport, ageMillis, 0, Optional.empty(), false);
     }
 
     /** @param ageNanos since its announcement */
@@ -61,7 +63,7 @@ public record MemberFacts(ConnectionId connectionId, ClientId clientId, BundleId
         return new MemberFacts(member.connectionId(), member.clientId(), member.bundleId(), member.role(),
                 member.audio(), member.video(), member.formats(), text(member.metadata().signalingNotify()),
                 text(member.metadata().authz()), text(member.metadata().ext()), transport,
-                TimeUnit.NANOSECONDS.toMillis(ageNanos), 0, member.given());
+                TimeUnit.NANOSECONDS.toMillis(ageNanos), 0, member.given(), member.encrypted());
     }
 
     /**
@@ -72,25 +74,25 @@ public record MemberFacts(ConnectionId connectionId, ClientId clientId, BundleId
     public Member member(ChannelId channel, MemberNames names) {
         return new Member(new Member.Ids(connectionId, clientId, bundleId, channel), role, audio, video, formats,
                 new Member.Metadata(json(metadata), json(authzMetadata), json(metadataExt)), "", Optional.empty(),
-                names, rights);
+                names, rights, encrypted);
     }
 
     /** The same member at another time. */
     public MemberFacts aged(long newAgeMillis) {
         return new MemberFacts(connectionId, clientId, bundleId, role, audio, video, formats, metadata, authzMetadata,
-                metadataExt, transport, newAgeMillis, moves, rights);
+                metadataExt, transport, newAgeMillis, moves, rights, encrypted);
     }
 
     /** The same member after the application has put this, JSON text. */
     public MemberFacts withMetadataExt(String newMetadata) {
         return new MemberFacts(connectionId, clientId, bundleId, role, audio, video, formats, metadata, authzMetadata,
-                newMetadata, transport, ageMillis, moves, rights);
+                newMetadata, transport, ageMillis, moves, rights, encrypted);
     }
 
     /** The same member after so many moves. */
     public MemberFacts moved(int newMoves) {
         return new MemberFacts(connectionId, clientId, bundleId, role, audio, video, formats, metadata, authzMetadata,
-                metadataExt, transport, ageMillis, newMoves, rights);
+                metadataExt, transport, ageMillis, newMoves, rights, encrypted);
     }
 
     /** The same, without metadata if that is long: for what is told often. */
@@ -98,7 +100,7 @@ public record MemberFacts(ConnectionId connectionId, ClientId clientId, BundleId
         return weight() - BASE_WEIGHT <= MAX_BRIEF_WEIGHT
                 ? this
                 : new MemberFacts(connectionId, clientId, bundleId, role, audio, video, formats, "", "", "", transport,
-                        ageMillis, moves, rights);
+                        ageMillis, moves, rights, encrypted);
     }
 
     /** An upper estimate of its size between nodes, bytes. */

@@ -48,7 +48,7 @@ public final class Negotiation {
         this.transport = transport.showing(state.fingerprint());
         this.own = state.own();
         this.payloadTypes = PayloadTypes.resume(state.payloadTypes());
-        this.plan = new SectionPlan(state.plan(), payloadTypes);
+        this.plan = new SectionPlan(state.plan(), own, payloadTypes);
         this.sessionId = state.sessionId();
         this.version = state.version();
         this.standbys = state.standbys();

@@ -284,6 +284,9 @@ final class OfferBuilder {
 
     /** It costs some bytes in each packet. VP8 and VP9 have their layers in the payload, and receivers of H.264 do without. */
     private boolean needsDependencyDescriptor(Section section, Codec codec) {
+        if (codec == Codec.VP8) {
+            return own.encrypted(); // the only codec whose key frame flag is in the frame itself
+        }
         // A connection that has moved here from an older node has its layers only in its encodings.
         boolean layered = own.layered() || own.encodings().stream().anyMatch(OfferedEncoding::spatialLayers);
         return codec == Codec.AV1

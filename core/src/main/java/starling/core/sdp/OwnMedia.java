@@ -1,5 +1,6 @@
 package starling.core.sdp;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import starling.core.media.MediaKind;
 import starling.core.media.MediaOptions;
@@ -15,13 +16,24 @@ import starling.core.media.MediaOptions;
  * @param encodings in which it sends its video, the smallest first; empty without simulcast
  * @param options further features that it is offered
  * @param layered whether it is asked to send its video in temporal or spatial layers
+ * @param encrypted whether it uses end-to-end encryption
+ * @param browser whether it is a web page, which may set encoded transforms
  */
 public record OwnMedia(List<CodecFormat> formats, boolean receivesAudio, boolean receivesVideo, int videoBitRateKbps,
-        boolean dataChannels, List<OfferedEncoding> encodings, MediaOptions options, boolean layered) {
+        boolean dataChannels, List<OfferedEncoding> encodings, MediaOptions options, boolean layered,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean encrypted,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean browser) {
     public OwnMedia {
         formats = List.copyOf(formats);
         encodings = List.copyOf(encodings);
         options = options == null ? MediaOptions.NONE : options; // from an older node, which has offered none
+    }
+
+    /** Of a native client without encryption. */
+    public OwnMedia(List<CodecFormat> formats, boolean receivesAudio, boolean receivesVideo, int videoBitRateKbps,
+            boolean dataChannels, List<OfferedEncoding> encodings, MediaOptions options, boolean layered) {
+        this(formats, receivesAudio, receivesVideo, videoBitRateKbps, dataChannels, encodings, options, layered, false,
+                false);
     }
 
     /** Without optional features. */
@@ -55,7 +67,6 @@ public record OwnMedia(List<CodecFormat> formats, boolean receivesAudio, boolean
                 ? this
                 : new OwnMedia(formats.stream()
                         .map(format -> format.codec().kind() == MediaKind.VIDEO ? format.startingAt(start) : format)
-                        .toList(), receivesAudio, receivesVideo, videoBitRateKbps, dataChannels, encodings, options,
-                        layered);
+                        .toList(), receivesAudio, receivesVideo, videoBitRateKbps, dataChannels, encodings, options, layered, encrypted, browser);
     }
 }

@@ -30,7 +30,7 @@ final class Section {
     /** Own and remote: exactly one. Inactive: what it might carry. */
     List<CodecFormat> formats;
     /** In the first offer, of which the first section holds the BUNDLE's transport: never stopped by us. */
-    private final boolean permanent;
+    final boolean permanent;
     /** Whether the client has answered the section's present use. */
     boolean settled;
     /** Remote only. */

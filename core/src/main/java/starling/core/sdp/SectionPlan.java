@@ -20,6 +20,9 @@ import starling.core.media.TrackKey;
  * own or, for a client that only receives, inactive until the first remote tracks take them over; then one section per remote
  * track. A section whose track has gone is used again, but not within the same offer: a client notices a new track only when the
  * section carried none before.
+ *
+ * <p>A browser gets no remote track in an inactive section of its first offer. Such a section creates a receiver without a {@code track} event,
+ * and Chromium ignores an encoded transform that is set later than in the task that created the receiver.
  */
 final class SectionPlan {
     /** Bound for what a channel can make of one client's SDP; a browser's answer to it is half of {@link SdpParser#MAX_LENGTH}. */
@@ -30,6 +33,7 @@ final class SectionPlan {
             .of(Codec.VP8, Codec.VP9, Codec.H264, Codec.AV1, Codec.H265).map(CodecFormat::standard).toList();
 
     private final PayloadTypes payloadTypes;
+    private final boolean browser;
     private final List<Section> sections = new ArrayList<>();
     private final Map<TrackKey, CodecFormat> refused = new HashMap<>();
     /** Odd, so that all numbers come before one comes again. */
@@ -38,6 +42,7 @@ final class SectionPlan {
     private int nextMid;
 
     SectionPlan(OwnMedia own, PayloadTypes payloadTypes, RandomGenerator random) {
+        this.browser = own.browser();
         this.latestSsrc = random.nextInt();
         this.ssrcStep = random.nextInt() | 1;
         this.payloadTypes = payloadTypes;
@@ -49,7 +54,7 @@ final class SectionPlan {
         for (CodecFormat format : own.formats()) {
             append(format.codec().kind(), Section.Use.OWN, List.of(format), true);
         }
-        if (own.formats().isEmpty() && own.receivesVideo()) {
+        if (own.formats().isEmpty() && own.receivesVideo() && !browser) {
             append(MediaKind.VIDEO, Section.Use.INACTIVE, ANY_VIDEO, true);
         }
         if (own.dataChannels()) {
@@ -57,7 +62,8 @@ final class SectionPlan {
         }
     }
 
-    SectionPlan(NegotiationState.Plan state, PayloadTypes payloadTypes) {
+    SectionPlan(NegotiationState.Plan state, OwnMedia own, PayloadTypes payloadTypes) {
+        this.browser = own.browser();
         this.payloadTypes = payloadTypes;
         this.ssrcStep = state.ssrcStep();
         this.latestSsrc = state.latestSsrc();
@@ -181,7 +187,7 @@ final class SectionPlan {
     private Section free(MediaKind kind) {
         Section stopped = null;
         for (Section section : sections) {
-            if (section.kind == kind && section.isFree()) {
+            if (section.kind == kind && section.isFree() && !(browser && section.permanent)) {
                 if (section.use == Section.Use.INACTIVE) {
                     return section;
                 }

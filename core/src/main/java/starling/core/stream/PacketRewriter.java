@@ -1,6 +1,7 @@
 package starling.core.stream;
 
 import starling.core.buffer.PacketBuffer;
+import starling.core.codec.KeyFrames;
 import starling.core.codec.PictureIds;
 import starling.core.layer.PacketEdits;
 import starling.core.media.Codec;
@@ -14,7 +15,9 @@ import starling.core.rtp.RtpHeader;
  */
 final class PacketRewriter {
     private final long ssrc;
+    /** Whose numbering applies, see {@link PictureIds#numberingOfVp8}. */
     private Codec codec;
+    private boolean vp8WithDescriptor;
     private boolean hasPictureIds;
     private int payloadType;
     private int extensionBits;
@@ -35,6 +38,7 @@ final class PacketRewriter {
         payloadType = track.media().payloadType();
         extensionBits = track.extensionBits();
         hasPictureIds = PictureIds.areIn(codec, extensionBits);
+        vp8WithDescriptor = KeyFrames.isVp8WithDescriptor(codec, extensionBits);
         pictureIdStep = 0;
     }
 
@@ -56,11 +60,19 @@ final class PacketRewriter {
         if (PacketEdits.setsMarker(edits)) {
             RtpHeader.setMarker(out, outOff, true);
         }
+        chooseNumbering(in);
         int step = step(edits);
         if (step != 0) {
             PictureIds.add(codec, out, outOff, length, step);
         }
         return length;
+    }
+
+    /** The receiver has negotiated the descriptor, but only packets show whether the sender writes it. */
+    private void chooseNumbering(PacketBuffer in) {
+        if (vp8WithDescriptor) {
+            codec = PictureIds.numberingOfVp8(in.bytes, in.offset);
+        }
     }
 
     /** VP9 and the dependency descriptor name references by distance, so there the gaps of dropped frames must stay. */
@@ -90,6 +102,7 @@ final class PacketRewriter {
 
     /** This is the first packet of another source; its picture ids are to follow those sent last. */
     void continueWith(PacketBuffer first) {
+        chooseNumbering(first);
         if (hasPictureIds) {
             pictureIdStep = PictureIds.step(codec, pictureIds,
                     PictureIds.read(codec, first.bytes, first.offset, first.length, pictureIds));

@@ -41,6 +41,7 @@ public final class ReceiveStream {
 
     private final ReceiveTrack track;
     private final long ssrc;
+    private final boolean keyFramesByDescriptor;
     private final SeqUnwrapper unwrapper = new SeqUnwrapper(FIRST_CYCLE);
     private final SequenceWindow window = new SequenceWindow();
     private final Jitter jitter;
@@ -63,6 +64,7 @@ public final class ReceiveStream {
     public ReceiveStream(ReceiveTrack track, long ssrc) {
         this.track = track;
         this.ssrc = ssrc;
+        this.keyFramesByDescriptor = KeyFrames.isVp8WithDescriptor(track.codec(), track.extensionBits());
         this.nacks = new NackTracker(track.rtx().exists(), track.kind() == MediaKind.AUDIO);
         this.jitter = new Jitter(track.codec().clockRate());
         this.frameOrder = track.codec() == Codec.H264 || track.codec() == Codec.H265 ? new FrameOrder() : null;
@@ -190,7 +192,9 @@ public final class ReceiveStream {
             p.length = 0;
             return seq;
         }
-        p.keyFrame = track.kind() == MediaKind.VIDEO
+        p.keyFrame = keyFramesByDescriptor
+                ? KeyFrames.isKeyFrameByDescriptor(p.bytes, p.offset, payload)
+                : track.kind() == MediaKind.VIDEO
                 && KeyFrames.isKeyFrame(track.codec(), p.bytes, RtpHeader.payloadOffset(p.bytes, p.offset), payload);
         if (p.keyFrame) {
             counters.keyFrames++;

@@ -5,6 +5,7 @@ import starling.core.buffer.PacketBuffer;
 import starling.core.codec.KeyFrames;
 import starling.core.codec.PictureIds;
 import starling.core.layer.PacketEdits;
+import starling.core.media.Codec;
 import starling.core.media.MediaKind;
 import starling.core.media.SendTrack;
 import starling.core.rtcp.ReportBlock;
@@ -151,8 +152,9 @@ public final class SendStream {
     public boolean canSwitchTo(PacketBuffer packet) {
         byte[] b = packet.bytes;
         int off = packet.offset;
-        return packet.keyFrame && KeyFrames.isSwitchPoint(track.codec(), b, RtpHeader.payloadOffset(b, off),
-                RtpHeader.payloadLength(b, off, packet.length));
+        // Each VP8 key frame will do, and its payload may be encrypted.
+        return packet.keyFrame && (track.codec() == Codec.VP8 || KeyFrames.isSwitchPoint(track.codec(), b,
+                RtpHeader.payloadOffset(b, off), RtpHeader.payloadLength(b, off, packet.length)));
     }
 
     /**

@@ -46,7 +46,7 @@ public record AuthAnswer(AuthVerdict verdict, String problem, List<String> ignor
             "signaling_notify_ice_connection_state", "simulcast", "simulcast_encodings", "simulcast_rid",
             "simulcast_request_rid", "simulcast_rpc_rids", "spotlight", SpotlightTerms.NUMBER, SpotlightTerms.FOCUS_RID,
             SpotlightTerms.UNFOCUS_RID, "spotlight_encodings", INCOMING_LOSS, OUTGOING_LOSS,
-            "recording_block", "audio_streaming", SpeechTerms.LANGUAGE, Rights.KEY, SCALABILITY_MODE);
+            "recording_block", "audio_streaming", SpeechTerms.LANGUAGE, Rights.KEY, SCALABILITY_MODE, EncryptionMark.KEY);
     /** Switches of what this version does not have: to switch it off is no news. */
     private static final Set<String> OFF_ANYWAY = Set.of("simulcast_multicodec", "stats_exporter");
 
@@ -112,7 +112,8 @@ public record AuthAnswer(AuthVerdict verdict, String problem, List<String> ignor
                         answer.flag("signaling_notify_ice_connection_state"), answer.flag("rtc_stats"),
                         answer.flag("cluster_affinity"), seconds(answer), percent(answer, INCOMING_LOSS),
                         percent(answer, OUTGOING_LOSS), answer.flag("recording_block"),
-                        streaming(answer), Optional.ofNullable(answer.any(SpeechTerms.LANGUAGE).textValue())),
+                        streaming(answer), Optional.ofNullable(answer.any(SpeechTerms.LANGUAGE).textValue()),
+                        answer.flag(EncryptionMark.KEY)),
                 FilterReader.read(answer), Rights.read(answer));
     }
 

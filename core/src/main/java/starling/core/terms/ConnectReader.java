@@ -99,7 +99,8 @@ public final class ConnectReader {
             return Optional.empty();
         }
         return Optional.of(new ConnectRequest(role.orElseThrow(), new ChannelId(channelId.orElseThrow()),
-                new ClientId(clientId), new BundleId(bundleId), redirected, media, capabilities, simulcast, spotlight,
+                new ClientId(clientId), new BundleId(bundleId), redirected, media,
+                capabilities.withE2ee(EncryptionMark.of(notifyMetadata) != EncryptionMark.NONE), simulcast, spotlight,
                 metadata,
                 notifyMetadata, soraClient, filters, messaging));
     }

@@ -18,25 +18,28 @@ import starling.core.member.Capabilities;
  * @param recordingBlock whether it is left out of recordings
  * @param audioStreaming whether its sound may go to the speech gateway
  * @param language in which it speaks
+ * @param e2ee whether it uses end-to-end encryption
  */
 public record ServiceOverrides(Optional<Boolean> notifies, Optional<Boolean> notifiesIceState,
         Optional<Boolean> rtcStats, Optional<Boolean> affinity, Optional<Integer> lifetimeSeconds,
         Optional<Integer> incomingLoss, Optional<Integer> outgoingLoss, Optional<Boolean> recordingBlock,
         @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> audioStreaming,
-        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> language) {
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> language,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> e2ee) {
     static final ServiceOverrides NONE = new ServiceOverrides(Optional.empty(), Optional.empty(), Optional.empty(),
             Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
-            Optional.empty(), Optional.empty());
+            Optional.empty(), Optional.empty(), Optional.empty());
 
     public ServiceOverrides {
         audioStreaming = audioStreaming == null ? Optional.empty() : audioStreaming; // from a node that streams nothing yet
         language = language == null ? Optional.empty() : language; // likewise
+        e2ee = e2ee == null ? Optional.empty() : e2ee; // from an older node
     }
 
     /** What becomes of what the client asked for. */
     Capabilities applyTo(Capabilities asked) {
         return asked.withRecordingBlock(recordingBlock.orElse(asked.recordingBlock())).withSpeech(language,
-                audioStreaming);
+                audioStreaming).withE2ee(e2ee.orElse(asked.e2ee()));
     }
 
     public RtpLoss loss() {

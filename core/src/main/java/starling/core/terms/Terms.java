@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import starling.core.json.JsonText;
+import starling.core.media.MediaOptions;
 import starling.core.media.SourceKey;
 import starling.core.member.Capabilities;
 import starling.core.member.Member;
@@ -46,9 +47,16 @@ public record Terms(ConnectRequest request, Overrides overrides) {
         return new OwnMedia(member.formats(), receives && member.audio(), receives && member.video(),
                 request.media().videoBitRate(), member.capabilities().dataChannelSignaling(),
                 encodings.map(SimulcastEncodings::offered).orElse(List.of()),
-                settings.defaults().options()
-                        .with(overrides.playoutDelay().filter(delay -> settings.defaults().playoutDelay())),
-                layered);
+                options(settings), layered, member.encrypted(),
+                SoraClientType.of(member.soraClient()) == SoraClientType.SORA_JS_SDK);
+    }
+
+    private MediaOptions options(SignalingSettings settings) {
+        MediaOptions options = settings.defaults().options()
+                .with(overrides.playoutDelay().filter(delay -> settings.defaults().playoutDelay()));
+        boolean handlesRed = !request.capabilities().e2ee()
+                || EncryptionMark.of(request.signalingNotifyMetadata()) == EncryptionMark.SFRAME;
+        return handlesRed ? options : options.withoutRed();
     }
 
     /** The layers that the member is asked to send; {@code L1T1} if it sends no video. */

@@ -60,6 +60,9 @@ public final class RtpForwardings implements RtpForwardingPort, NodeEvents, Auto
             return new Refused(Refusal.NO_CONNECTION, "");
         }
         ListedConnection.Media sent = found.get().media();
+        if (sent.encrypted()) {
+            return new Refused(Refusal.ENCRYPTED, "");
+        }
         List<Codec> codecs = Stream.of(sent.audioCodec(), sent.videoCodec()).flatMap(Optional::stream).toList();
         return start(connection, codecs, target, List.of());
     }

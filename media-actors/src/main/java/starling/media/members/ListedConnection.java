@@ -42,10 +42,12 @@ public record ListedConnection(ChannelId channel, SessionId session, ClientId cl
     /**
      * @param audioCodec what it sends, and {@code videoCodec}; empty if it sends none
      * @param simulcast and {@code spotlight}: whether it has them
+     * @param encrypted whether it uses end-to-end encryption
      */
     public record Media(boolean audio, boolean video, Optional<Codec> audioCodec, Optional<Codec> videoCodec,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean simulcast,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean spotlight) {
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean spotlight,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean encrypted) {
         /** Nobody has written it down. */
         public static final Media UNKNOWN = new Media(false, false, Optional.empty(), Optional.empty(), false, false);
 
@@ -53,12 +55,18 @@ public record ListedConnection(ChannelId channel, SessionId session, ClientId cl
             requireNonNull(audioCodec, "audioCodec");
             requireNonNull(videoCodec, "videoCodec");
         }
+
+        /** Not encrypted. */
+        public Media(boolean audio, boolean video, Optional<Codec> audioCodec, Optional<Codec> videoCodec,
+                boolean simulcast, boolean spotlight) {
+            this(audio, video, audioCodec, videoCodec, simulcast, spotlight, false);
+        }
     }
 
     /** @param name of the member, which is not made anew for each list */
     public static ListedConnection of(Member member, String name, SessionId session, Instant created) {
         Media media = new Media(member.audio(), member.video(), codec(member, MediaKind.AUDIO),
-                codec(member, MediaKind.VIDEO), member.capabilities().simulcast(), member.capabilities().spotlight());
+                codec(member, MediaKind.VIDEO), member.capabilities().simulcast(), member.capabilities().spotlight(), member.encrypted());
         return new ListedConnection(member.channelId(), session, member.clientId(), member.bundleId(),
                 member.connectionId(), member.role(), media, created, name);
     }

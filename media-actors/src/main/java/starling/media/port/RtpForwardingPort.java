@@ -29,6 +29,8 @@ public interface RtpForwardingPort {
         NO_CONNECTION,
         /** It sends neither audio nor video. */
         NOTHING_SENT,
+        /** Its media is end-to-end encrypted. */
+        ENCRYPTED,
         /** Its RTP is forwarded already. */
         FORWARDED,
         /** This node cannot send to that address. */

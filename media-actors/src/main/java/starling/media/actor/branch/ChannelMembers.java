@@ -129,6 +129,8 @@ final class ChannelMembers implements Participants {
     /** How many announced senders each bundle has: who is alone in a bundle shares the list of all tracks. */
     private final Map<BundleId, Integer> sendersByBundle = new HashMap<>();
     private WantedTracks sent = new WantedTracks(List.of());
+    /** For receivers that cannot decrypt. They would play noise, and a sender with a false mark could reach them without being recorded. */
+    private WantedTracks unencrypted = sent;
     private final int[] roleCounts = new int[Role.values().length];
     private final int[] roleCountsHere = new int[Role.values().length];
     private long announcements;
@@ -340,13 +342,12 @@ final class ChannelMembers implements Participants {
      */
     List<Entry> takeChanged(boolean tracksChanged) {
         if (tracksChanged) {
-            List<RemoteTrack> tracks = new ArrayList<>();
-            senders.values().forEach(known -> tracks.addAll(known.member.tracks()));
-            sent = new WantedTracks(tracks);
+            sent = tracks(true);
+            unencrypted = senders.values().stream().anyMatch(known -> known.member.encrypted()) ? tracks(false) : sent;
         }
         List<Entry> changed = new ArrayList<>();
         for (Entry entry : tracksChanged ? entries.values() : newcomers) {
-            List<RemoteTrack> list = inItsOrder(wanted(sent, entry), entry);
+            List<RemoteTrack> list = inItsOrder(wanted(entry.member.encrypted() ? sent : unencrypted, entry), entry);
             if (!list.equals(entry.wanted)) {
                 entry.wanted = list;
                 changed.add(entry);
@@ -354,6 +355,11 @@ final class ChannelMembers implements Participants {
         }
         newcomers.clear();
         return changed;
+    }
+
+    private WantedTracks tracks(boolean withEncrypted) {
+        return new WantedTracks(senders.values().stream().filter(known -> withEncrypted || !known.member.encrypted())
+                .flatMap(known -> known.member.tracks().stream()).toList());
     }
 
     /** Branches may have heard of the same senders in another order. */

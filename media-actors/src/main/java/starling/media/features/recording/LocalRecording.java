@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import starling.core.id.ConnectionId;
 import starling.core.id.RecordingId;
 import starling.core.json.Json;
@@ -36,6 +38,8 @@ public final class LocalRecording implements LocalPart {
     static final StateKey<String> STATE = new StateKey<>(StateMessages.RECORDING, "", Function.identity(),
             Optional::of);
     public static final ChannelFeature FEATURE = ChannelFeature.of(LocalRecording::new, STATE);
+
+    private static final Logger LOG = LoggerFactory.getLogger(LocalRecording.class);
 
     private final LocalChannel channel;
     private final NodeContext node;
@@ -139,6 +143,11 @@ public final class LocalRecording implements LocalPart {
     public void arrived(Participant.Local participant) {
         Member member = participant.member();
         if (running.isPresent() && !member.formats().isEmpty() && !member.capabilities().recordingBlock()) {
+            if (member.encrypted()) {
+                LOG.warn("RECORDING-SKIPPED | channel_id={} connection_id={} is end-to-end encrypted, so the node cannot record it",
+                        channel.id(), member.connectionId());
+                return;
+            }
             node.recorder().begin(running.get(), member, participant.moves());
             markShared();
         }
@@ -147,7 +156,8 @@ public final class LocalRecording implements LocalPart {
     @Override
     public void locatedElsewhere(Participant participant) {
         NodeLife other = participant.node();
-        if (running.isPresent() && other != null && !participant.member().formats().isEmpty()) {
+        if (running.isPresent() && other != null && !participant.member().formats().isEmpty()
+                && !participant.member().encrypted()) {
             node.recorder().elsewhere(running.get(),
                     new RecordedElsewhere(participant.member(), other, participant.moves()));
             markShared();

@@ -1,0 +1,46 @@
+// End-to-end encryption of the meeting. In a meeting without it, everything passes unchanged.
+
+import * as people from './people.js';
+import { room } from './room.js';
+import { Encryption, isSupported } from './shared/e2ee.js';
+import { t } from './shared/words.js';
+
+let encryption = null;
+
+function onStatus({ connectionId, kind, sending, error }) {
+  if (!sending) {
+    people.get(connectionId).undecryptable[kind] = error !== null;
+  }
+}
+
+/** Returns the heading and text of the reason why the page must not join, if there is one. */
+export async function prepare() {
+  if (!room.encrypted || encryption) {
+    return undefined;
+  }
+  if (!isSupported) {
+    return [t('This browser cannot join encrypted calls'), t('Open the link in a current Chrome, Edge or Firefox. Its address must begin with https.')];
+  }
+  if (!/^[0-9a-f]{32}$/.test(room.secret)) {
+    return [t('The encryption key is missing or incomplete'), t('Part of the link may be missing. Copy the whole link, or ask for a new one.')];
+  }
+  try {
+    encryption = await Encryption.create(room.secret, { onStatus });
+    return undefined;
+  } catch {
+    return [t('Encryption could not be started'), t('Check that you are online, and try again.')];
+  }
+}
+
+export const protect = (connection) => (room.encrypted ? encryption.protect(connection) : connection);
+export const encrypt = async (from, data) => (room.encrypted ? encryption.encryptMessage(from, data) : data);
+export const decrypt = async (from, data) => (room.encrypted ? encryption.decryptMessage(from, data) : data);
+
+/** Why this page and another participant cannot understand each other; undefined if they can. */
+export function problemWith({ id, encrypted, undecryptable }) {
+  const name = people.nameFor(id);
+  if (!room.encrypted) {
+    return encrypted ? t('{name} is in an encrypted call, and your link has no key. Ask for the whole link.', { name }) : undefined;
+  }
+  return Object.values(undecryptable).includes(true) ? t('{name} does not have the same encryption key as you. Make sure you both use the same link.', { name }) : undefined;
+}
