@@ -68,8 +68,8 @@ class ClientPagesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"/reconnect.js", "/nodes.json"})
-    void shouldServeTheReconnectModuleToAnyOriginWithoutPages(String path) {
+    @CsvSource({"/reconnect.js", "/nodes.json", "/e2ee.js", "/e2ee-worker.js", "/e2ee-codecs.js", "/sframe.js"})
+    void shouldServeTheModulesToAnyOriginWithoutPages(String path) {
         HttpResponse response = new ClientPages(false, false, List::of).answer(Uri.create(path)).orElseThrow();
 
         assertEquals("*", response.getHeader("Access-Control-Allow-Origin").orElseThrow().value());

@@ -22,6 +22,7 @@ import starling.api.tls.ClientTls;
 import starling.api.tls.TestPki;
 import starling.core.conf.SettingsReader;
 import starling.core.id.SessionId;
+import starling.core.member.Member;
 import starling.core.settings.AudioStreamingSettings;
 import starling.partition.FreePorts;
 
@@ -187,5 +188,18 @@ class AudioStreamsTest {
 
     private void signal(String name) throws Exception {
         assertEquals(0, new ProcessBuilder("sh", "-c", "kill -" + name + " " + gateway.pid()).start().waitFor());
+    }
+
+    @Test
+    void shouldRefuseAnEncryptedSpeaker() throws Exception {
+        begin("ja-JP", gateway(OURS));
+        speaker = new TestSpeaker("ja-JP");
+        Member plain = speaker.member;
+
+        streams.begin(new Member(plain.ids(), plain.role(), true, true, plain.formats(), plain.metadata(), "",
+                plain.details(), plain.names(), plain.given(), true), SESSION, speaker);
+
+        assertEquals(List.of("given up: the audio is end-to-end encrypted"), speaker.failures);
+        assertFalse(speaker.isTapped());
     }
 }

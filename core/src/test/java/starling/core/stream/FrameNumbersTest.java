@@ -1,6 +1,7 @@
 package starling.core.stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.HexFormat;
@@ -62,6 +63,26 @@ class FrameNumbersTest {
 
         stream.onEncodingChanged();
         assertEquals("34 1005 34", send(keyFrame(0, 7, 0, STRUCTURE)), "the same structure under the same ids");
+    }
+
+    @Test
+    void shouldFindKeyFramesOfEncryptedVp8AndContinueItsNumbers() {
+        ReceiveStream incoming = new ReceiveStream(Tracks.receive(Codec.VP8), 7);
+        stream = new SendStream(Tracks.send(Codec.VP8), 100, 200);
+        sendFirst();
+        PacketBuffer key = keyFrame(0, 40_000, 0, OTHER_STRUCTURE);
+        PacketBuffer delta = frame(1, 40_001);
+        key.bytes[key.offset + key.length - 1] |= 1; // now each payload claims the opposite
+        for (PacketBuffer p : new PacketBuffer[]{key, delta}) {
+            RtpHeader.setPayloadType(p.bytes, p.offset, Tracks.VIDEO_PT);
+            incoming.onRtp(p, nowNanos);
+        }
+
+        assertTrue(stream.canSwitchTo(key));
+        assertFalse(delta.keyFrame);
+        stream.onEncodingChanged();
+        assertEquals("32 1002 32", send(key));
+        assertEquals("33 1003", send(delta));
     }
 
     @Test

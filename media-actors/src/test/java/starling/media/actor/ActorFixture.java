@@ -206,4 +206,9 @@ public final class ActorFixture {
                         new ChannelId(channel)),
                 role, audio, video, formats, Member.Metadata.NONE, "", Optional.empty());
     }
+
+    public static Member encrypted(Member plain) {
+        return new Member(plain.ids(), plain.role(), plain.audio(), plain.video(), plain.formats(), plain.metadata(),
+                plain.soraClient(), plain.details(), plain.names(), plain.given(), true);
+    }
 }

@@ -87,6 +87,15 @@ class BranchRecordingTest {
     }
 
     @Test
+    void shouldNotRecordAnEncryptedSender() throws Exception {
+        order(1, 0);
+        branch.enter(ActorFixture.encrypted(fixture.member(TestBranch.ROOM, Role.SENDONLY, true, true, "")));
+        Member plain = enter(Role.SENDONLY);
+
+        assertEquals("begin " + plain.connectionId(), fixture.recorder.next());
+    }
+
+    @Test
     void shouldEndByItself() throws Exception {
         Member member = enter(Role.SENDRECV);
         order(1, 60);

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import starling.core.id.BundleId;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
@@ -106,6 +108,19 @@ class RemoteBranchTest {
 
         assertEquals(List.of(), branch.inbox.expectMessageClass(ConnectionCommand.PeersChanged.class).wanted());
         assertEquals(0, notified("connection.destroyed").path("channel_sendonly_connections").asInt());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 4", "false, 2"})
+    void shouldOfferEncryptedTracksOnlyToAnEncryptedReceiver(boolean encrypted, int tracks) throws Exception {
+        attached();
+        Member sender = ActorFixture.encrypted(elsewhere(Role.SENDONLY, new BundleId("other")));
+        branch.hears(new HubNews.Listing(STREAM, 1, OTHER, NewsPage.ONLY,
+                List.of(MemberFacts.of(sender, TransportKind.TURN_UDP, 0).aged(1).moved(1), facts(Role.SENDONLY))));
+
+        branch.enter(encrypted ? ActorFixture.encrypted(viewer) : viewer);
+
+        assertEquals(tracks, branch.inbox.expectMessageClass(ConnectionCommand.PeersChanged.class).wanted().size());
     }
 
     /** Two tabs of one person, through different nodes. */

@@ -48,7 +48,7 @@ final class LossyAudio {
     private static byte[] frame(int number) {
         byte[] frame = new byte[FRAME_BYTES];
         Arrays.fill(frame, (byte) number);
-        ByteBuffer.wrap(frame).put((byte) 0x78).putInt(number); // one frame of 20 ms
+        ByteBuffer.wrap(frame).put((byte) 0x19).putInt(number); // claims 120 ms, as an encrypted frame of 20 ms may
         return frame;
     }
 

@@ -6,14 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the tests of {@code reconnect.js} in Node.js. */
-class ReconnectModuleTest {
-    @Test
-    void shouldPassItsTestsInVirtualTime(@TempDir Path dir) throws Exception {
-        Path tests = Path.of(System.getProperty("basedir", "."), "src/test/resources/reconnect.test.mjs");
+/** Runs the tests of {@code reconnect.js} and {@code e2ee.js} in Node.js. */
+class BrowserModulesTest {
+    @ParameterizedTest
+    @ValueSource(strings = {"reconnect.test.mjs", "e2ee.test.mjs"})
+    void shouldPassItsTests(String file, @TempDir Path dir) throws Exception {
+        Path tests = Path.of(System.getProperty("basedir", "."), "src/test/resources", file);
         Path output = dir.resolve("output");
         Process node = new ProcessBuilder("node", tests.toString()).redirectErrorStream(true)
                 .redirectOutput(output.toFile()).start();
