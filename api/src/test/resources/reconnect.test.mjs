@@ -1,4 +1,4 @@
-// Tests reconnect.js with a fake clock, SDK and network. ReconnectModuleTest runs this file.
+// Tests reconnect.js with a fake clock, SDK and network. BrowserModulesTest runs this file.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';

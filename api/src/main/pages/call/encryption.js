@@ -1,5 +1,6 @@
 // End-to-end encryption of the meeting. In a meeting without it, everything passes unchanged.
 
+import { toast } from './notices.js';
 import * as people from './people.js';
 import { room } from './room.js';
 import { Encryption, isSupported } from './shared/e2ee.js';
@@ -10,6 +11,8 @@ let encryption = null;
 function onStatus({ connectionId, kind, sending, error }) {
   if (!sending) {
     people.get(connectionId).undecryptable[kind] = error !== null;
+  } else if (error) {
+    toast(t('This browser cannot encrypt your audio or video, so it is not sent. Update the browser.'), 30_000);
   }
 }
 

@@ -97,9 +97,11 @@ export class Encryption {
     return new Decryptor({ connectionId, kind: 'message' }).decrypt(this.#secrets, new Uint8Array(data));
   }
 
-  /** Ends the worker. Protected connections carry no media afterwards. */
+  /** Ends the worker. Its connections end too, so that nothing depends on what a browser does with an orphaned transform. */
   close() {
-    this.#worker.terminate();
+    this.#transforms.forEach(({ pc }) => pc.close());
+    this.#worker?.terminate();
+    this.#worker = null;
   }
 
   /** Chromium silently bypasses a transform that is set after the task that created its transceiver, so each one gets both at once. */
