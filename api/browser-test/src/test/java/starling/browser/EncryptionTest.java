@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** End-to-end encryption in real browsers. Senders and receivers are on different nodes, so their media crosses the relay. */
 @ExtendWith(Stage.Extension.class)
@@ -50,8 +52,9 @@ class EncryptionTest {
         return join;
     }
 
-    private static Participant.Join simulcast(Participant.Join join, String codec) {
-        return join.codec(codec).bitRate(1_500).board(960, 540, 10).simulcast();
+    /** The auth webhook sets the layers, because the SDK refuses to request simulcast in Firefox. */
+    private static Participant.Join layered(Participant.Join join, String codec, String items) {
+        return join.codec(codec).bitRate(1_500).board(960, 540, 10).authMetadata("{\"allowed\":true," + items + "}");
     }
 
     private static ObjectNode ids(String channel, Participant participant) {
@@ -133,11 +136,10 @@ class EncryptionTest {
     @Tag("media")
     void shouldSwitchVp8WithoutAnyClearByte(Stage stage) throws Exception {
         String channel = stage.channel();
-        String mark = "{\"allowed\":true,\"starling_e2ee\":true}";
         Participant sender = stage.participant()
-                .join(simulcast(inverted(plain(stage, "sendonly", channel, 1)), "VP8").authMetadata(mark));
+                .join(layered(inverted(plain(stage, "sendonly", channel, 1)), "VP8", "\"simulcast\":true,\"starling_e2ee\":true"));
         Participant receiver = stage.participant()
-                .join(inverted(plain(stage, "recvonly", channel, 2)).rid("r0").authMetadata(mark));
+                .join(inverted(plain(stage, "recvonly", channel, 2)).rid("r0").authMetadata("{\"allowed\":true,\"starling_e2ee\":true}"));
         for (int encoding : List.of(0, 1, 0)) {
             switchTo(stage, channel, receiver, sender, encoding);
         }
@@ -147,6 +149,22 @@ class EncryptionTest {
         assertEquals(keyFrames, Participant.inbound(receiver.report(), sender, "video").get("keyFramesDecoded"));
         moveToThirdNode(stage, channel);
         seesMore(receiver, sender);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"VP9, L3T3_KEY, 0", "AV1, L3T3_KEY, 0", "VP8, L1T3, 2"})
+    @Tag("trial")
+    @Tag("media")
+    void shouldSelectLayers(String codec, String mode, int smallest, Stage stage) throws Exception {
+        String channel = stage.channel();
+        Participant sender = stage.participant().join(layered(encrypted(stage, "sendonly", channel, 1), codec,
+                "\"starling_scalability_mode\":\"" + mode + "\""));
+        Participant receiver = stage.participant().join(encrypted(stage, "recvonly", channel, 2).rid("r0"));
+
+        receiver.untilShows(sender, 240 << smallest, 135 << smallest, LIMIT);
+        seesMore(receiver, sender);
+        switchTo(stage, channel, receiver, sender, 2);
+        receiver.until("statuses.every((s) => !s.error)", LIMIT);
     }
 
     @Test
@@ -195,7 +213,7 @@ class EncryptionTest {
     private static void joinLateSwitchAndMove(Stage stage, String codec, Participant sender, Participant receiver)
             throws Exception {
         String channel = stage.channel();
-        sender.join(simulcast(withMarker(encrypted(stage, "sendonly", channel, 1)), codec));
+        sender.join(layered(withMarker(encrypted(stage, "sendonly", channel, 1)), codec, "\"simulcast\":true"));
         sender.until("r.outbound.some((s) => s.framesSent > 5)", LIMIT);
         receiver.join(withMarker(encrypted(stage, "recvonly", channel, 2)).rid("r0"));
         receiver.untilSees(sender, 5, LIMIT);

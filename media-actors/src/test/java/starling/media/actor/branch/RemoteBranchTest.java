@@ -119,6 +119,7 @@ class RemoteBranchTest {
                 List.of(MemberFacts.of(sender, TransportKind.TURN_UDP, 0).aged(1).moved(1), facts(Role.SENDONLY))));
 
         branch.enter(encrypted ? ActorFixture.encrypted(viewer) : viewer);
+        branch.inbox.expectMessageClass(ConnectionCommand.Joined.class);
 
         assertEquals(tracks, branch.inbox.expectMessageClass(ConnectionCommand.PeersChanged.class).wanted().size());
     }
