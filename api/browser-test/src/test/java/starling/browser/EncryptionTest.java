@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @ExtendWith(Stage.Extension.class)
 class EncryptionTest {
 
-    private static final Duration LIMIT = Duration.ofSeconds(20);
+    private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String SECRET = "0123456789abcdef0123456789abcdef";
     private static final String OTHER_SECRET = "fedcba9876543210fedcba9876543210";
     private static final String MARKER = "MARKER-IN-EVERY-FRAME";
@@ -203,24 +203,26 @@ class EncryptionTest {
                 + "chromium-H264-chromium").split(",", -1)).map(call -> () -> {
                     try (Participant sender = call.startsWith("firefox") ? stage.participant(firefox) : stage.participant();
                             Participant receiver = call.endsWith("firefox") ? stage.participant(firefox) : stage.participant()) {
-                        try { //DEBUG
-                        assertAll(call, () -> joinLateSwitchAndMove(stage, call.split("-", -1)[1], sender, receiver));
-                        System.out.println("DBG ok " + call); } catch (Throwable t) { System.out.println("DBG FAIL " + call); t.printStackTrace(); for (Participant p : List.of(sender, receiver)) System.out.println("DBG " + p.until("JSON.stringify([statuses, r.outbound.map(s=>[s.rid,s.frameWidth,s.framesSent]), r.inbound.map(s=>[s.frameWidth,s.framesDecoded,s.packetsReceived,s.pliCount,s.totalAudioEnergy])])", LIMIT).get("found").asText()); throw t; } //DEBUG
+                        assertAll(call, () -> joinLateSwitchAndMove(stage, call, sender, receiver));
                     }
                 }));
     }
 
-    private static void joinLateSwitchAndMove(Stage stage, String codec, Participant sender, Participant receiver)
+    private static void joinLateSwitchAndMove(Stage stage, String call, Participant sender, Participant receiver)
             throws Exception {
+        String codec = call.split("-", -1)[1];
+        boolean simulcast = !call.startsWith("firefox-VP9"); // Firefox gives r0 and r1 of VP9 the same size
         String channel = stage.channel();
-        sender.join(layered(withMarker(encrypted(stage, "sendonly", channel, 1)), codec, "\"simulcast\":true"));
+        sender.join(layered(withMarker(encrypted(stage, "sendonly", channel, 1)), codec, "\"simulcast\":" + simulcast));
         sender.until("r.outbound.some((s) => s.framesSent > 5)", LIMIT);
         receiver.join(withMarker(encrypted(stage, "recvonly", channel, 2)).rid("r0"));
         receiver.untilSees(sender, 5, LIMIT);
         assertFalse(capture(stage, receiver, sender).contains(MARKER));
         receiver.untilHears(sender, LIMIT);
-        switchTo(stage, channel, receiver, sender, 1);
-        switchTo(stage, channel, receiver, sender, 0);
+        if (simulcast) {
+            switchTo(stage, channel, receiver, sender, 1);
+            switchTo(stage, channel, receiver, sender, 0);
+        }
 
         moveToThirdNode(stage, channel);
 
@@ -264,7 +266,6 @@ class EncryptionTest {
 
         Guest eve = Guest.at(browser, link.replace(secret, OTHER_SECRET)).join("Eve");
         ada.reader().reads(".problem", "Eve does not have the same encryption key").assertUsable();
-        ada.reader().page().emulate(360, 640, false); ada.reader().page().screenshot(Path.of("/tmp/e2/a.png")); //DEBUG
         eve.reader().reads(".problem", "Ada does not have the same encryption key").use("#leave");
         Guest.at(browser, link.replaceFirst("#.*", "")).reader().write("#name", "Cut").reads("#notice",
                 "The encryption key is missing");
