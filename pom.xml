@@ -24,10 +24,11 @@
     <module>api</module>
     <module>api/load</module>
     <module>api/partition-test</module>
-    <module>api/browser-test</module>
     <module>core/bench</module>
     <module>core/lint</module>
     <module>api/fuzz</module>
+    <!-- Last: scripts/test starts the linter once this is compiled. -->
+    <module>api/browser-test</module>
   </modules>
 
   <properties>
@@ -199,7 +200,8 @@
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.5.6</version>
           <configuration>
             <forkCount>${test.forks}</forkCount>
-            <argLine>-Xmx1g ${test.compiler} -XX:+UseSerialGC -XX:+EnableDynamicAgentLoading --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-opens=java.base/com.sun.crypto.provider=ALL-UNNAMED --enable-native-access=ALL-UNNAMED</argLine>
+            <!-- Each process loads tens of thousands of classes. The nodes of the browser tests still verify them. -->
+            <argLine>-Xmx1g -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ${test.compiler} -XX:+UseSerialGC -XX:+EnableDynamicAgentLoading --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-opens=java.base/com.sun.crypto.provider=ALL-UNNAMED --enable-native-access=ALL-UNNAMED</argLine>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>

@@ -12,9 +12,11 @@ const { chromium, firefox } = load('playwright-core');
 
 // For each page Chromium makes two more, for what pops up below an address bar, which take more processor time to begin than the page itself.
 const POP_UPS = 'WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIOmniboxFullPopup';
+// Each page has a context of its own, so the renderer that is started ahead for that context's next page is never used.
+const SPARE = 'SpareRendererForSitePerProcess';
 // Chromium takes the last of several lists, so this one has Playwright's own, too.
 const { chromiumSwitches } = load(`${dirname(load.resolve('playwright-core'))}/lib/server/chromium/chromiumSwitches.js`);
-const DISABLED_FEATURES = `${chromiumSwitches().find((one) => one.startsWith('--disable-features='))},${POP_UPS}`;
+const DISABLED_FEATURES = `${chromiumSwitches().find((one) => one.startsWith('--disable-features='))},${POP_UPS},${SPARE}`;
 
 const CHROMIUM_ARGUMENTS = [
   DISABLED_FEATURES,

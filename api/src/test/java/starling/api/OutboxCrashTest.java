@@ -89,8 +89,9 @@ class OutboxCrashTest {
 
     private Process start(Path conf) throws Exception {
         String classPath = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
-        Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
-                classPath, "starling.api.Main", "--config", conf.toString()).redirectErrorStream(true).start();
+        Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", classPath, "starling.api.Main", "--config",
+                conf.toString()).redirectErrorStream(true).start();
         started.add(process);
         BufferedReader printed = new BufferedReader(
                 new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));

@@ -33,21 +33,38 @@ class SecretChangeTest {
         ThreeNodes.stop(nodes);
     }
 
+    /** Each two neighbouring stages of the change meet, with a third of the restarts. */
     @Test
+    void shouldGoOnWithNodesInDifferentRounds() throws Exception {
+        formWithClients(List.of(OLD, NEW));
+
+        restart(1, List.of(NEW, OLD));
+        restart(2, List.of(NEW, OLD));
+        restart(3, List.of(NEW));
+    }
+
+    @Test
+    @Tag("trial")
+    @Tag("cluster")
     void shouldGoOnWhileTheSecretIsChangedInThreeRounds() throws Exception {
-        ThreeNodes.form(nodes, (number, free) -> {
-            port = free;
-            return start(number, List.of(OLD));
-        });
-        for (StarlingNode node : nodes) {
-            clients.add(new SignalingClient(node).connect(CHANNEL, false));
-            clients.get(clients.size() - 1).await("offer");
-        }
+        formWithClients(List.of(OLD));
 
         for (List<String> secrets : List.of(List.of(OLD, NEW), List.of(NEW, OLD), List.of(NEW))) {
             for (int number = 1; number <= 3; number++) {
                 restart(number, secrets);
             }
+        }
+    }
+
+    /** The first node has only the old secret. */
+    private void formWithClients(List<String> ofOthers) throws Exception {
+        ThreeNodes.form(nodes, (number, free) -> {
+            port = free;
+            return start(number, number == 1 ? List.of(OLD) : ofOthers);
+        });
+        for (StarlingNode node : nodes) {
+            clients.add(new SignalingClient(node).connect(CHANNEL, false));
+            clients.get(clients.size() - 1).await("offer");
         }
     }
 

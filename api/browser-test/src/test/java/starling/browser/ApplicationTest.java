@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** An application: a page, and a backend that is asked who may enter and uses the API. */
 @Tag("slow")
+@Order(2)
 @ExtendWith(Stage.Extension.class)
 class ApplicationTest {
     private static final Duration LIMIT = Duration.ofMinutes(1);

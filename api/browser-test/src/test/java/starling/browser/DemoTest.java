@@ -23,6 +23,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -31,6 +32,7 @@ import starling.testing.Timing;
 
 /** The README's commands on the ports they really use; skipped where those are taken. */
 @Tag("slow")
+@Order(4)
 @Tag("cluster")
 @ExtendWith(Stage.Extension.class)
 class DemoTest {

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -17,6 +18,7 @@ import starling.partition.FreePorts;
 
 /** {@code starling demo}, as somebody runs it who has only unpacked the archive. */
 @Tag("slow")
+@Order(2)
 @ExtendWith(Stage.Extension.class)
 class FirstCallTest {
     @Test

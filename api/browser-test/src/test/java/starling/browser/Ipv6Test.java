@@ -4,12 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** People whose browsers reach a node's TURN server over IPv6 alone. */
 @Tag("slow")
+@Order(2)
 @ExtendWith(Stage.Extension.class)
 class Ipv6Test {
     private static final Duration LIMIT = Duration.ofMinutes(1);

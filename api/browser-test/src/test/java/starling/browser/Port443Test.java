@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -24,6 +25,7 @@ import starling.testing.Timing;
 
 /** People whose network lets only TCP port 443 through: nginx has signaling and TURN there. */
 @Tag("slow")
+@Order(2)
 @Tag("network")
 @ExtendWith(Stage.Extension.class)
 @EnabledIf(value = "starling.browser.Nginx#isInstalled", disabledReason = "needs Debian's nginx and libnginx-mod-stream")

@@ -14,12 +14,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 
 /** What nodes of earlier releases left on their disks is opened whole by three nodes of today: {@code released/README.md}. */
 @Tag("slow")
+@Order(1)
 class ReleasedDataTest {
     /** In the names of the nodes, which stay. */
     private static final String HOSTS = "127.0.0.";

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -28,6 +29,7 @@ import starling.partition.S3Server;
 
 /** A node's process between Chromium and a real S3 server. */
 @Tag("slow")
+@Order(2)
 @ExtendWith(Stage.Extension.class)
 class UploadTest {
     private static final int PART = 8 << 20;

@@ -32,8 +32,6 @@ import starling.core.text.SavedText;
  */
 public final class ClusterTrust {
     private static final String PROTOCOL = "TLSv1.3";
-    /** Made with the key that everybody can make. */
-    private static final String NO_SECRET = "";
 
     private final SSLContext context;
 
@@ -79,7 +77,8 @@ public final class ClusterTrust {
 
     /** @param secrets the first is shown to others, each of them is accepted; none: everybody is */
     public static ClusterTrust of(List<String> secrets, SecureRandom random) {
-        return accepting((secrets.isEmpty() ? List.of(NO_SECRET) : secrets).stream().map(ClusterAuthority::of).toList(),
+        return accepting(
+                secrets.isEmpty() ? List.of(NoSecret.AUTHORITY) : secrets.stream().map(ClusterAuthority::of).toList(),
                 random);
     }
 
@@ -120,6 +119,11 @@ public final class ClusterTrust {
         engine.setUseClientMode(client);
         engine.setEnabledProtocols(new String[]{PROTOCOL});
         return engine;
+    }
+
+    /** The key that everybody can make. Derived on first use and only once, because that is slow on purpose. */
+    private static final class NoSecret {
+        static final ClusterAuthority AUTHORITY = ClusterAuthority.of("");
     }
 
     /** The one certificate there is, whoever asks. */
