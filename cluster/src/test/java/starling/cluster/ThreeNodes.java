@@ -151,7 +151,7 @@ final class ThreeNodes {
                         failure,
                         List.of(new SharedSetting("cluster_relay", String.valueOf(relay.enabled()), false),
                                 new SharedSetting("api_token", "token-of-relay-" + relay.enabled(), true)),
-                        List.of()),
+                        List.of(), ""),
                 new JournalSettings(Optional.empty(), "starling", Optional.empty()), WebhookSettings.NONE,
                 EventWebhookSettings.STANDARD);
     }

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import starling.core.Allocated;
+import starling.core.Repetitions;
 
 /** Nothing is allocated per packet, by our code never, by what stands behind it wherever the JDK lets us. */
 class SrtpAllocationTest {
@@ -44,15 +45,16 @@ class SrtpAllocationTest {
         SrtpReceiver receiver = Packets.receiver(profile, 1);
         byte[] rtp = Packets.rtp(SSRC, 0, 1_100);
         byte[] rtcp = Packets.rtcp(SSRC);
-        run(sender, receiver, rtp, rtcp, 0, 20_000);
+        int packets = Repetitions.of(100_000);
+        run(sender, receiver, rtp, rtcp, 0, packets / 5);
 
-        int[] next = {20_000};
+        int[] next = {packets / 5};
         long allocated = Allocated.leastBytes(LIMIT, () -> {
-            run(sender, receiver, rtp, rtcp, next[0], 100_000);
-            next[0] += 100_000;
+            run(sender, receiver, rtp, rtcp, next[0], packets);
+            next[0] += packets;
         });
 
-        assertTrue(allocated < LIMIT, allocated + " bytes for 100,000 packets");
+        assertTrue(allocated < LIMIT, allocated + " bytes for " + packets + " packets");
     }
 
     private static long run(SrtpSender sender, SrtpReceiver receiver, byte[] rtp, byte[] rtcp, int first, int count) {
