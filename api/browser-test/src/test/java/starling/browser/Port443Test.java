@@ -82,6 +82,7 @@ class Port443Test {
     /** The node's JDK has TLS 1.2 switched off, since a page cannot see the version. */
     @Test
     @Tag("trial")
+    @Tag("network")
     void shouldCarryACallOverTls13WithoutAProxy(Stage stage, @TempDir Path dir) throws Exception {
         DtlsCertificate certificate = DtlsCertificate.generate(new SecureRandom(), Instant.now());
         Nginx.writePemFiles(dir, certificate);
