@@ -66,7 +66,8 @@ function card(node, self) {
   const settings = Object.entries(node.different_settings ?? {}).map(([key, value]) => `${key} = ${value}`).join(', ');
   const told = node.max_connections !== undefined;
   return h('li', { class: kind === 'bad' ? 'card broken' : 'card', 'data-key': node.node_name },
-    h('div', { class: 'row' }, h('h3', {}, node.node_name), h('span', { class: `badge ${kind}` }, word)),
+    h('div', { class: 'row' }, h('h3', {}, node.node_name),
+      node.region && h('span', { class: 'badge soft', title: t('Region') }, node.region), h('span', { class: `badge ${kind}` }, word)),
     told && load(node),
     !node.connected && h('p', {}, t('Start it again, or take it out for good: starling cluster purge {node}', { node: node.node_name })),
     told && h('div', { class: 'shares', 'data-key': 'shares' }, node.largest_channels.slice(0, SHARES)
@@ -77,5 +78,5 @@ function card(node, self) {
 
 export function cards({ nodes, node_name: self }) {
   silent = new Map(nodes.map(({ node_name: name, state }) => [name, state === 'unknown' ? (silent.get(name) ?? 0) + 1 : 0]));
-  return nodes.map((node) => card(node, self));
+  return [...nodes].sort((a, b) => (a.region ?? '').localeCompare(b.region ?? '')).map((node) => card(node, self));
 }

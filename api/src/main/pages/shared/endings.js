@@ -11,6 +11,7 @@ const SERVER = {
   'BLOCKED-NEW-SESSION': [t('No node begins new sessions at the moment: starling cluster mode normal lets them in.'), true],
   'BLOCKED-NEW-CONNECTION': [t('No node takes new connections at the moment: starling cluster mode normal lets them in.'), true],
   'NODE-OVERLOADED': [t('The node has no CPU left for another client: try again in a moment, or add a node.'), true],
+  'REGION-UNAVAILABLE': [t('No node of the regions that this connection may use takes it. Compare them with starling cluster list'), true],
   'MEDIA-NOT-REACHED': [t('Nothing of this browser has come to these ports of the server'), true],
   'SIGNALING-TIMEOUT': [t('The server has waited in vain for an answer of this browser, or for its media.'), true],
   'ICE-CONNECTION-STATE-FAILED': [t('Nothing came from this browser any more.'), true],

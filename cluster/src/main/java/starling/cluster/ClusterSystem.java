@@ -181,9 +181,13 @@ final class ClusterSystem {
 
     /** @param serves whether this node still takes newcomers; else the question fails */
     CompletionStage<ChannelActor.PlaceReply> place(ChannelId channel, boolean redirected, boolean gathered,
-            BooleanSupplier serves) {
-        return PlaceRequest.send(system, channels, view, replyTo -> new ShardingEnvelope<>(channel.value(),
-                new ChannelActor.Place(view.self(), redirected, gathered, replyTo)), serves, nanoClock);
+            List<String> regions, BooleanSupplier serves) {
+        return new RestrictedPlacement(view, regions,
+                (contacted, stays) -> PlaceRequest.send(system, channels, view,
+                        replyTo -> new ShardingEnvelope<>(channel.value(),
+                                new ChannelActor.Place(contacted, stays, gathered, replyTo)),
+                        serves, nanoClock))
+                .place(redirected);
     }
 
     /** Where a stranger would be placed; {@code serves} as for {@link #place}. */

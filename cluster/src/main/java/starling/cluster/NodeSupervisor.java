@@ -189,8 +189,8 @@ final class NodeSupervisor implements ClusterPort, ClusterOperations {
     }
 
     @Override
-    public CompletionStage<Placement> place(ChannelId channel, boolean redirected, boolean gathered) {
-        return ask(system -> system.place(channel, redirected, gathered, this::serves));
+    public CompletionStage<Placement> place(ChannelId channel, boolean redirected, boolean gathered, List<String> regions) {
+        return ask(system -> system.place(channel, redirected, gathered, regions, this::serves));
     }
 
     @Override
@@ -202,7 +202,7 @@ final class NodeSupervisor implements ClusterPort, ClusterOperations {
         return newcomers.place(() -> lives.current()
                 .map(system -> question.apply(system)
                         .thenApply(reply -> unlessOverloaded(
-                                PlaceRequest.placement(reply, system.view().self(), local.mode()))))
+                                PlaceRequest.placement(reply, system.view().self(), local.mode(), local.region()))))
                 .orElseGet(() -> CompletableFuture
                         .failedFuture(new IllegalStateException("the clustered half has ended"))));
     }

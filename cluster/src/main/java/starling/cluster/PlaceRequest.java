@@ -74,14 +74,14 @@ final class PlaceRequest {
      *
      * @throws IllegalStateException if who answered has not heard yet that this node takes nobody: asked again, it knows another
      */
-    static Placement placement(ChannelActor.PlaceReply reply, NodeRef self, NodeMode mode) {
+    static Placement placement(ChannelActor.PlaceReply reply, NodeRef self, NodeMode mode, String region) {
         if (reply instanceof ChannelActor.Placed placed) {
             boolean here = placed.node().equals(self);
             if (here && mode == NodeMode.BLOCK_NEW_CONNECTION) {
                 throw new IllegalStateException("this node takes nobody, and the others do not know it yet");
             }
             return here
-                    ? new Placement.Here(placed.session(), placed.counts())
+                    ? new Placement.Here(placed.session(), placed.counts(), region)
                     : new Placement.RedirectTo(placed.signalingUrl());
         }
         return new Placement.Refused(

@@ -367,7 +367,7 @@ final class ClusterFixture implements AutoCloseable {
     }
 
     Placement place(int node, String channel, boolean redirected) throws Exception {
-        return get(node(node).place(new ChannelId(channel), redirected, false));
+        return get(node(node).place(new ChannelId(channel), redirected, false, List.of()));
     }
 
     /** While nodes come and go a channel may be unavailable for a moment: as a client, ask again. */

@@ -110,7 +110,7 @@ class CutNetworkTest {
                 .allMatch(number -> nodes.node(number).state() == NodeStatus.State.NO_MAJORITY));
         // All at once: each node holds its client for a while, in case the majority returns.
         List<CompletionStage<Placement>> placements = IntStream.rangeClosed(1, 4)
-                .mapToObj(number -> nodes.node(number).place(new ChannelId("new"), false, false)).toList();
+                .mapToObj(number -> nodes.node(number).place(new ChannelId("new"), false, false, List.of())).toList();
         for (int i = 1; i <= 4; i++) {
             assertEquals(REFUSED, ClusterFixture.get(placements.get(i - 1)));
             assertEquals(ClusterError.NO_MAJORITY, nodes.error(nodes.node(i).purgeNode(ThreeNodes.name(i), true)));

@@ -170,7 +170,7 @@ final class ManyBranches {
             }
 
             @Override
-            public CompletionStage<Placement> place(ChannelId channel, boolean redirected, boolean gathered) {
+            public CompletionStage<Placement> place(ChannelId channel, boolean redirected, boolean gathered, List<String> regions) {
                 return new CompletableFuture<>();
             }
 

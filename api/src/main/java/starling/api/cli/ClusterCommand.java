@@ -8,7 +8,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import starling.cluster.node.ClusterError;
 import starling.cluster.node.NodeMode;
 import starling.core.text.Written;
@@ -112,7 +115,43 @@ final class ClusterCommand {
             out.println("This node is in no cluster yet");
             return;
         }
+        if (nodes.findValue("region") != null) {
+            for (int i = 0; i < rows.size(); i++) {
+                List<String> row = new ArrayList<>(rows.get(i));
+                row.add(1, i == 0 ? "REGION" : nodes.get(i - 1).path("region").asText("-"));
+                rows.set(i, row);
+            }
+        }
         table(rows);
+        regionNotes(nodes).forEach(out::println);
+    }
+
+    /** Weak spots of the layout. There are none to report while a node is away, because its region is unknown then. */
+    static List<String> regionNotes(JsonNode nodes) {
+        Map<String, Integer> sizes = new TreeMap<>();
+        List<String> votes = new ArrayList<>();
+        for (JsonNode node : nodes) {
+            if (!node.path("connected").asBoolean()) {
+                return List.of();
+            }
+            String region = node.path("region").asText("-");
+            sizes.merge(region, 1, Integer::sum);
+            if (!node.path("temporary_node").asBoolean()) {
+                votes.add(region);
+            }
+        }
+        List<String> notes = new ArrayList<>();
+        sizes.forEach((region, size) -> {
+            if (size == 1) {
+                notes.add("Region " + region + " has one node, so its drains and standbys use other regions."
+                        + " Add a node, or check the spelling.");
+            }
+            if (2 * Collections.frequency(votes, region) >= votes.size()) {
+                notes.add("Region " + region + " has half of the regular nodes or more, so the others have no majority"
+                        + " without it. Spread them over three regions.");
+            }
+        });
+        return sizes.size() > 1 ? notes : List.of();
     }
 
     /** Connections and how many there may be; nodes of earlier releases tell only the limit. */

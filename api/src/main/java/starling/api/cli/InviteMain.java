@@ -28,7 +28,7 @@ import starling.core.settings.NodeSettings;
 record InviteMain(Path root, PrintStream out, PrintStream err, Instant now) {
     static final String USAGE = """
             usage: starling invite CHANNEL [--client-id ID] [--name NAME] [--role ROLES] [--rights RIGHTS] [--valid TIME]
-                                           [--from MOMENT] [--lifetime TIME] [--url URL]
+                                           [--from MOMENT] [--lifetime TIME] [--regions LIST] [--url URL]
                    starling invite --new-key
                    both: [--key NAME] [--private-key FILE] [--keys FILE] [--config FILE]
 
@@ -43,6 +43,7 @@ record InviteMain(Path root, PrintStream out, PrintStream err, Instant now) {
               --valid TIME        how long one can come in with it, as in 90s, 15m, 2h, 7d (default: 1h)
               --from MOMENT       from when, as in 2027-01-31T09:00Z (default: now)
               --lifetime TIME     a connection is ended after so long (default: never)
+              --regions LIST      the regions that may serve it, as in eu-west,eu-north (default: all)
               --url URL           where people reach the node, for the link (default: as configured)
               --new-key           adds a key to the file of keys; running nodes take it within 10 s
               --key NAME          the key's name (default: the last key signs; a new one is named by the time)

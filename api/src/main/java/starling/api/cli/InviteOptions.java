@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import starling.core.json.Json;
+import starling.core.terms.AuthAnswer;
 
 /**
  * The arguments of {@code invite}.
@@ -24,7 +25,7 @@ import starling.core.json.Json;
 record InviteOptions(Optional<String> channel, Map<String, String> values) {
     private static final List<String> OF_KEYS = List.of("--key", "--private-key", "--keys", "--config");
     private static final List<String> OF_TOKENS = List.of("--client-id", "--name", "--role", "--rights", "--valid",
-            "--from", "--lifetime", "--url");
+            "--from", "--lifetime", "--regions", "--url");
     private static final Pattern TIME = Pattern.compile("([1-9][0-9]{0,7}) ?(s|m|min|h|d|)");
 
     static InviteOptions parse(List<String> arguments) throws CommandException {
@@ -76,6 +77,7 @@ record InviteOptions(Optional<String> channel, Map<String, String> values) {
         if (text("--lifetime").isPresent()) {
             claims.put("connection_lifetime", seconds("--lifetime"));
         }
+        text("--regions").ifPresent(all -> List.of(all.split(",", -1)).forEach(claims.putArray(AuthAnswer.REGIONS)::add));
         long from = now.getEpochSecond();
         if (text("--from").isPresent()) {
             from = from(text("--from").get());

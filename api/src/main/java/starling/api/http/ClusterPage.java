@@ -56,6 +56,9 @@ final class ClusterPage {
                             .put("member_since", details.membership().memberSince().toString())
                             .put("cluster_signaling_url", details.urls().clusterSignalingUrl())
                             .put("cluster_api_url", details.urls().clusterApiUrl());
+                    if (!details.membership().region().isEmpty()) {
+                        json.put("region", details.membership().region());
+                    }
                     ObjectNode different = json.putObject("different_settings");
                     details.differing().forEach(setting -> different.put(setting.key(), setting.there()));
                 });

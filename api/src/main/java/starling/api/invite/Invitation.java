@@ -59,6 +59,10 @@ record Invitation(ObjectNode claims, ObjectNode items, List<String> roles, Claim
             items.set(AuthAnswer.SCALABILITY_MODE, claims.get(MODE));
             expect(isAnswer(items), MODE + ": expected L1T1 L1T2 L1T3 L2T3 L3T3 L2T3_KEY or L3T3_KEY");
         }
+        if (said.has(AuthAnswer.REGIONS)) {
+            items.set(AuthAnswer.REGIONS, claims.get(AuthAnswer.REGIONS));
+            expect(isAnswer(items), AuthAnswer.REGIONS + ": " + AuthAnswer.REGIONS_EXPECTED);
+        }
         PlayoutDelayReader.KEYS.stream().filter(said::has).forEach(name -> items.set(name, claims.get(name)));
         said.text("sub", ClientId::isValid).ifPresent(sub -> items.put("client_id", sub));
         expect(said.blamed().isEmpty(), "sub: expected a text of 1 to 255 bytes");

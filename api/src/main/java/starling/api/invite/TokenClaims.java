@@ -7,13 +7,15 @@ import java.util.stream.Stream;
 import starling.core.json.Json;
 import starling.core.rights.Rights;
 import starling.core.settings.InvitationSettings.ClaimRules;
+import starling.core.terms.AuthAnswer;
 import starling.core.terms.PlayoutDelayReader;
 
 /** Applies the operator's {@link ClaimRules} to the claims of a token whose signature is valid. */
 final class TokenClaims {
     private static final List<String> OWN = Stream
             .concat(Stream.of("channel_id", "role", "rights", "connection_lifetime", "scalability_mode",
-                    Rights.KEY), PlayoutDelayReader.KEYS.stream())
+                    Rights.KEY,
+                    AuthAnswer.REGIONS), PlayoutDelayReader.KEYS.stream())
             .toList();
 
     private TokenClaims() {}

@@ -204,6 +204,13 @@ public final class NodeMetricsText {
                 "Settings that all nodes must agree on and another node has other than this one.",
                 nodes.stream().flatMap(node -> node.details().stream()).flatMap(node -> node.differing().stream())
                         .map(DifferentSetting::key).distinct().count());
+        Map<String, Integer> regions = new TreeMap<>();
+        nodes.stream().flatMap(node -> node.details().stream()).map(node -> node.membership().region())
+                .filter(region -> !region.isEmpty()).forEach(region -> regions.merge(region, 1, Integer::sum));
+        if (!regions.isEmpty()) {
+            text.metric("starling_cluster_region_nodes", "Connected nodes in each region.");
+            regions.forEach((region, count) -> text.sample("starling_cluster_region_nodes", "region", region, count));
+        }
         if (ledger.raftState() == RaftState.NONE) {
             return;
         }

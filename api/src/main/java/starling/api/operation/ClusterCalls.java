@@ -124,6 +124,9 @@ record ClusterCalls(ClusterOperations cluster, NodeControl node) {
                             .put("license_type", TYPE)
                             .put("connections", details.places().connections())
                             .put("ledger_leader", leads);
+                    if (!details.membership().region().isEmpty()) {
+                        json.put("region", details.membership().region());
+                    }
                     if (!details.differing().isEmpty()) {
                         ObjectNode different = json.putObject("different_settings");
                         details.differing().forEach(setting -> different.put(setting.key(), setting.there()));

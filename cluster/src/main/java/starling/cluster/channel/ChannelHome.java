@@ -2,13 +2,18 @@ package starling.cluster.channel;
 
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import starling.cluster.membership.ClusterView;
 import starling.cluster.membership.NodeRef;
 import starling.cluster.placement.ChannelPlacement;
 import starling.cluster.placement.NodeLoad;
+import starling.cluster.placement.RegionalPlacement;
 import starling.core.id.SessionId;
 
 /**
@@ -24,6 +29,8 @@ final class ChannelHome {
     private final ChannelBook book;
     private final ClusterView view;
     private final LongSupplier nanoClock;
+    /** The nodes that clients may be on their way to. */
+    private final Set<NodeRef> claimed = new LinkedHashSet<>();
     private NodeRef node;
     private Optional<SessionId> session = Optional.empty();
     private long claimEndNanos;
@@ -67,8 +74,14 @@ final class ChannelHome {
         if (!stranger) { // he has a place where he is
             loads.replaceAll(load -> load.node().equals(contacted.name()) ? load.withoutOne() : load);
         }
-        return ChannelPlacement.choose(loads, new ChannelPlacement.Question(contacted.name(), redirected,
-                Optional.ofNullable(node).map(NodeRef::name), gathered));
+        if (claimNanos() <= 0) {
+            claimed.clear();
+        }
+        Stream<NodeRef> occupied = book.branches().stream().filter(held -> held.connections() > 0)
+                .sorted(Comparator.comparingInt(held -> -held.connections())).map(ChannelBook.Held::node);
+        return RegionalPlacement.choose(loads, new ChannelPlacement.Question(contacted.name(), redirected,
+                Optional.ofNullable(node).map(NodeRef::name), gathered),
+                Stream.concat(occupied, claimed.stream()).map(NodeRef::name));
     }
 
     /**
@@ -78,6 +91,7 @@ final class ChannelHome {
      */
     Optional<SessionId> claim(NodeRef chosen, boolean stranger) {
         node = node == null ? chosen : node;
+        claimed.add(chosen);
         view.placed(chosen.name());
         if (stranger && book.isEmpty()) {
             return Optional.empty();
@@ -137,6 +151,7 @@ final class ChannelHome {
 
     /** Nodes may be gone, and their branches are out of the book. */
     void removeGone() {
+        claimed.removeIf(each -> view.table().byRef(each).isEmpty());
         if (node != null && view.table().byRef(node).isEmpty()) {
             node = book.largest().map(ChannelBook.Held::node).orElse(null);
             session = book.isEmpty() ? Optional.empty() : session;

@@ -8,14 +8,17 @@ import akka.actor.typed.javadsl.Receive;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import starling.cluster.membership.ClusterView;
 import starling.cluster.membership.NodeRef;
 import starling.cluster.placement.ChannelPlacement;
 import starling.cluster.placement.ChannelPlacement.Verdict;
+import starling.cluster.placement.RegionalPlacement;
 import starling.core.id.ChannelId;
 import starling.core.member.ChannelCounts;
 import starling.core.member.CloseReason;
@@ -33,7 +36,8 @@ public final class SlotGuide extends AbstractBehavior<ChannelActor.Command> {
     /** Branches that are alone tell a new bookkeeping of themselves within a minute: until then it has to ask. */
     private static final long UNSETTLED_NANOS = Duration.ofSeconds(65).toNanos();
 
-    private record Answer(NodeRef node, long endNanos) {}
+    /** @param hosts all nodes that clients were sent to, as each region gathers its own */
+    private record Answer(NodeRef node, Set<String> hosts, long endNanos) {}
 
     private final ClusterView view;
     private final ChannelsHere here;
@@ -70,9 +74,11 @@ public final class SlotGuide extends AbstractBehavior<ChannelActor.Command> {
             bookkeeping.accept(message);
             return this;
         }
-        Optional<NodeRef> known = remembered(message.channel()).filter(node -> view.table().byRef(node).isPresent());
-        ChannelPlacement.Choice choice = ChannelPlacement.choose(view.loads(), new ChannelPlacement.Question(
-                message.contacted().name(), message.redirected(), known.map(NodeRef::name), false));
+        Optional<Answer> last = remembered(message.channel());
+        Optional<NodeRef> known = last.map(Answer::node).filter(node -> view.table().byRef(node).isPresent());
+        ChannelPlacement.Choice choice = RegionalPlacement.choose(view.loads(), new ChannelPlacement.Question(
+                message.contacted().name(), message.redirected(), known.map(NodeRef::name), false),
+                last.stream().flatMap(answer -> answer.hosts().stream()));
         if (choice.verdict() == Verdict.UNREACHABLE) {
             bookkeeping.accept(message);
             return this;
@@ -86,21 +92,24 @@ public final class SlotGuide extends AbstractBehavior<ChannelActor.Command> {
         if (!node.equals(message.contacted()) || !message.redirected()) {
             view.placed(node.name()); // who was redirected here is counted when it enters
         }
-        answers.remove(message.channel());
-        answers.put(message.channel(), new Answer(node, now() + ChannelHome.CLAIM.toNanos()));
+        Answer last = answers.remove(message.channel());
+        Set<String> hosts = last == null ? new LinkedHashSet<>() : last.hosts();
+        hosts.removeIf(host -> view.table().byName(host).isEmpty());
+        hosts.add(node.name());
+        answers.put(message.channel(), new Answer(node, hosts, now() + ChannelHome.CLAIM.toNanos()));
         if (answers.size() > MAX_ANSWERS) {
             answers.remove(answers.keySet().iterator().next());
         }
         return new ChannelActor.Placed(node, url, Optional.empty(), ChannelCounts.NONE);
     }
 
-    private Optional<NodeRef> remembered(ChannelId channel) {
+    private Optional<Answer> remembered(ChannelId channel) {
         long now = now();
         Iterator<Answer> oldest = answers.values().iterator();
         while (oldest.hasNext() && oldest.next().endNanos() - now <= 0) {
             oldest.remove();
         }
-        return Optional.ofNullable(answers.get(channel)).map(Answer::node);
+        return Optional.ofNullable(answers.get(channel));
     }
 
     private long now() {

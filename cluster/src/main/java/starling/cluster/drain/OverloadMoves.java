@@ -25,7 +25,7 @@ import starling.core.load.LoadLevel;
 import starling.media.members.ListedConnection;
 
 /**
- * Moves channels from a node that stays busy to the node with the least load. It leaves that node well below busy, so that the
+ * Moves channels from a node that stays busy to the least loaded node of its region. It leaves that node well below busy, so that the
  * channels do not come back, and closes nobody. Does something only in {@link #step}; not thread safe.
  */
 final class OverloadMoves implements MoveRound.Results {
@@ -96,6 +96,7 @@ final class OverloadMoves implements MoveRound.Results {
     /** A node of an older release reports no load, and may be as busy as this one. */
     private static Optional<NodeLoad> idlest(Destinations others) {
         return others.others().stream()
+                .filter(node -> node.region().equals(others.region()))
                 .filter(node -> node.takesNewChannel() && node.places().cpu() != null)
                 .filter(node -> node.cpu().level() == LoadLevel.NORMAL && node.cpu().percent() < AIM_PERCENT)
                 .min(Comparator.comparingInt(node -> node.cpu().percent()));
@@ -103,7 +104,8 @@ final class OverloadMoves implements MoveRound.Results {
 
     /** All busy nodes choose the same target at about the same time, so each takes only its share of the room there. */
     private static int roomPercent(Destinations others, NodeLoad target) {
-        long busy = 1 + others.others().stream().filter(node -> node.cpu().level() != LoadLevel.NORMAL).count();
+        long busy = 1 + others.others().stream().filter(node -> node.region().equals(others.region()))
+                .filter(node -> node.cpu().level() != LoadLevel.NORMAL).count();
         return (int) ((AIM_PERCENT - target.cpu().percent()) / busy);
     }
 

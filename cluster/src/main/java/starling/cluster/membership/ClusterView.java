@@ -94,6 +94,13 @@ public final class ClusterView {
         return node.ref().equals(self) ? Optional.of(ownFacts()) : node.facts();
     }
 
+    /** Empty if the node has none, or has not reported yet. */
+    public String regionOf(String node) {
+        return node.equals(self.name())
+                ? local.region()
+                : table.byName(node).flatMap(MemberNode::facts).map(facts -> facts.membership().region()).orElse("");
+    }
+
     /** Whether a node exchanges media with others. One that has not reported yet is taken to do as this one. */
     public boolean relays(NodeRef node) {
         Optional<NodeFacts> reported = node.equals(self)
@@ -196,7 +203,8 @@ public final class ClusterView {
         NodePlaces places = new NodePlaces(known.connections(), known.displaceable(), limit, known.cpu());
         synchronized (pending) {
             return new NodeLoad(facts.nodeName(), places, pending.count(facts.nodeName(), now),
-                    pending.unsettled(facts.nodeName(), now), facts.mode(), node.reachable(), facts.sharing().rule());
+                    pending.unsettled(facts.nodeName(), now), facts.mode(), node.reachable(), facts.sharing().rule(),
+                    facts.membership().region());
         }
     }
 }

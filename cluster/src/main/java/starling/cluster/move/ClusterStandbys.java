@@ -20,6 +20,7 @@ import starling.cluster.membership.NodeRef;
 import starling.cluster.node.NodeMode;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
+import starling.core.id.RegionName;
 import starling.media.channel.NodeLife;
 import starling.media.members.MemberPort;
 import starling.media.move.MoveAnswer;
@@ -53,16 +54,21 @@ public record ClusterStandbys(ClusterView view, MemberCalls calls, MemberPort he
     }
 
     @Override
-    public List<NodeLife> candidates(ChannelId channel) {
+    public List<NodeLife> candidates(ChannelId channel, List<String> allowedRegions) {
         if (MoveObstacle.in(view).isPresent()
                 || here.service(StandbyPort.class).filter(StandbyPort::hasBacklog).isPresent()) {
             return List.of();
         }
-        return calls.others().stream()
+        List<MemberNode> able = calls.others().stream()
+                .filter(node -> RegionName.isAllowed(view.regionOf(node.name().value()), allowedRegions))
                 .filter(node -> node.reachable()
                         && node.facts().filter(facts -> hasStandbys(facts) && facts.mode() == NodeMode.NORMAL)
                                 .isPresent())
-                .map(node -> life(node.ref()))
+                .toList();
+        List<MemberNode> near = able.stream()
+                .filter(node -> view.regionOf(node.name().value()).equals(view.local().region())).toList();
+        boolean hasRoom = near.stream().flatMap(node -> node.facts().stream()).anyMatch(facts -> !facts.places().full());
+        return (hasRoom ? near : able).stream().map(node -> life(node.ref()))
                 .sorted(Comparator.comparingLong(
                         node -> new SplittableRandom(Objects.hash(channel.value(), node.node())).nextLong()))
                 .toList();

@@ -16,6 +16,9 @@ public interface Destinations {
     /** Why nothing can move to any of them at this moment, for operators; empty: it can. */
     Optional<String> obstacle();
 
+    /** The region of this node; empty if it has none. */
+    String region();
+
     /** How busy they are. */
     List<NodeLoad> others();
 

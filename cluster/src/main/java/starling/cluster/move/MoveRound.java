@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -66,6 +67,11 @@ public final class MoveRound {
         private final Map<ConnectionId, Long> busySinceNanos = new HashMap<>();
         private final Map<ConnectionId, Integer> notFollowed = new HashMap<>();
         private final Map<String, String> refusals = new TreeMap<>();
+        /** Regions that these connections may not use. */
+        private final Set<String> forbidden = new HashSet<>();
+        /** By region, those that may not follow the rest there. */
+        private final Map<String, Group> splitOff = new HashMap<>();
+        private String noRoom = NO_ROOM;
         private @Nullable CompletableFuture<Map<String, Integer>> company;
         /** Where the first have gone; empty before. */
         private String node = "";
@@ -167,10 +173,11 @@ public final class MoveRound {
             return Math.min(PORTION, group.waiting.size());
         }
         List<NodeLoad> nodes = destinations.others().stream().filter(node -> !group.refusals.containsKey(node.node()))
+                .filter(node -> !group.forbidden.contains(node.region()))
                 .toList();
-        return choice.choose(nodes, group.preferences(group.company.join()), group.waiting.size(), nowNanos)
+        return choice.choose(nodes, destinations.region(), group.preferences(group.company.join()), group.waiting.size(), nowNanos)
                 .map(chosen -> send(group, chosen.node(), Math.min(PORTION, chosen.room()), nowNanos))
-                .orElseGet(() -> giveUp(group, group.refusals.isEmpty() ? NO_ROOM : refusals(group)));
+                .orElseGet(() -> giveUp(group, group.refusals.isEmpty() ? group.noRoom : refusals(group)));
     }
 
     private int send(Group group, String node, int most, long nowNanos) {
@@ -223,6 +230,13 @@ public final class MoveRound {
                 }
             }
             case REFUSED -> refused(attempt, outcome.why(), nowNanos);
+            case REGION_FORBIDDEN -> {
+                if (wanted.isPresent()) {
+                    results.stays(connection, outcome.why());
+                } else {
+                    splitOff(attempt, outcome.why(), nowNanos);
+                }
+            }
             case UNANSWERED -> {
                 group.silences = Math.max(group.silences, attempt.silences() + 1);
                 if (wanted.isPresent() && group.silences < ATTEMPTS) {
@@ -242,6 +256,17 @@ public final class MoveRound {
                 }
             }
         }
+    }
+
+    /** The connection looks for another region, and does not keep the rest of its channel from this one. */
+    private void splitOff(Attempt attempt, String why, long nowNanos) {
+        Group rest = attempt.group();
+        String region = destinations.target(attempt.node()).region();
+        Group apart = rest.splitOff.computeIfAbsent(region, any -> new Group(new Party(rest.channel, List.of()), nowNanos));
+        apart.forbidden.addAll(rest.forbidden);
+        apart.forbidden.add(region);
+        apart.noRoom = why + ", where " + NO_ROOM;
+        again(apart, attempt.connection());
     }
 
     /** Its channel is not sent to that node again. */

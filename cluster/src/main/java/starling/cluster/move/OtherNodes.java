@@ -31,6 +31,11 @@ record OtherNodes(ClusterView view, MemberCalls calls) implements Destinations {
     }
 
     @Override
+    public String region() {
+        return view.local().region();
+    }
+
+    @Override
     public List<NodeLoad> others() {
         return view.loads().stream().filter(load -> !load.node().equals(view.self().name())).toList();
     }
@@ -58,6 +63,11 @@ record OtherNodes(ClusterView view, MemberCalls calls) implements Destinations {
             @Override
             public String node() {
                 return name;
+            }
+
+            @Override
+            public String region() {
+                return view.regionOf(name);
             }
 
             @Override

@@ -27,14 +27,19 @@ final class TargetChoice {
     /**
      * One with room for all before one without; of these the one that has most of the channel, then the least loaded.
      *
+     * @param region the others are considered only if it has no room
      * @param company members of the channel by node
      * @param connections that are to move
      */
-    Optional<Chosen> choose(List<NodeLoad> nodes, Map<String, Integer> company, int connections, long nowNanos) {
+    Optional<Chosen> choose(List<NodeLoad> nodes, String region, Map<String, Integer> company, int connections, long nowNanos) {
         nodes.forEach(node -> before.putIfAbsent(node.node(), node.places().connections()));
-        return nodes.stream()
+        List<NodeLoad> open = nodes.stream()
                 .filter(node -> room(node) > 0
                         && (company.containsKey(node.node()) ? node.takesConnection() : node.takesNewChannel()))
+                .toList();
+        boolean staysNear = open.stream()
+                .anyMatch(node -> node.region().equals(region) && node.cpu().level() != LoadLevel.OVERLOADED);
+        return open.stream().filter(node -> !staysNear || node.region().equals(region))
                 .min(Comparator.comparing((NodeLoad node) -> isWary(node.node(), nowNanos))
                         .thenComparing(node -> room(node) < connections)
                         .thenComparing(node -> node.cpu().level() == LoadLevel.OVERLOADED)

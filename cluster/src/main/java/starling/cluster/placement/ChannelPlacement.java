@@ -78,7 +78,7 @@ public final class ChannelPlacement {
     }
 
     /** That of the channel's node; a new channel has none yet, and the node contacted decides. */
-    private static PlacementRule rule(Collection<NodeLoad> nodes, Question question) {
+    static PlacementRule rule(Collection<NodeLoad> nodes, Question question) {
         PlacementRule rule = question.home().flatMap(home -> find(nodes, home))
                 .or(() -> find(nodes, question.contacted())).map(NodeLoad::rule).orElse(PlacementRule.GATHER);
         return question.gathered() ? rule.gathering() : rule;
@@ -162,7 +162,7 @@ public final class ChannelPlacement {
         return known ? Verdict.CONNECTION_BLOCKED : Verdict.SESSION_BLOCKED;
     }
 
-    private static Optional<NodeLoad> find(Collection<NodeLoad> nodes, String name) {
+    static Optional<NodeLoad> find(Collection<NodeLoad> nodes, String name) {
         for (NodeLoad node : nodes) { // a thousand clients may wait for one home, each asked about again and again
             if (node.node().equals(name)) {
                 return Optional.of(node);

@@ -17,9 +17,10 @@ import starling.core.load.LoadLevel;
  * @param unsettled those of them that no report contains yet
  * @param reachable whether it can be talked to and serves newcomers
  * @param rule how far the channels that live there may spread
+ * @param region empty if it has none
  */
 public record NodeLoad(String node, NodePlaces places, int pending, int unsettled, NodeMode mode, boolean reachable,
-        PlacementRule rule) {
+        PlacementRule rule, String region) {
     /**
      * So much more what a decider has sent lately counts than what nodes report: reports are of different moments, and in a burst
      * what came between these seems a difference of load.
@@ -37,7 +38,7 @@ public record NodeLoad(String node, NodePlaces places, int pending, int unsettle
     public NodeLoad withoutOne() {
         NodePlaces fewer = new NodePlaces(Math.max(0, places.connections() - 1), places.displaceable(),
                 places.maxConnections(), places.cpu());
-        return new NodeLoad(node, fewer, pending, unsettled, mode, reachable, rule);
+        return new NodeLoad(node, fewer, pending, unsettled, mode, reachable, rule, region);
     }
 
     /** A node that does not report its load counts as idle. */

@@ -1,12 +1,5 @@
 package starling.cluster.channel;
 
-import starling.core.terms.ClientDefaults;
-import starling.media.features.Features;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
@@ -47,12 +40,14 @@ import starling.core.member.Role;
 import starling.core.member.SessionSpotlight;
 import starling.core.member.SessionTerms;
 import starling.core.spotlight.SpotlightChange;
+import starling.core.terms.ClientDefaults;
 import starling.media.actor.LocalRegistry;
 import starling.media.channel.Audience;
 import starling.media.channel.BranchNews;
 import starling.media.channel.HubNews;
 import starling.media.channel.NewsPage;
 import starling.media.channel.NodeLife;
+import starling.media.features.Features;
 import starling.media.port.Branch;
 import starling.testing.VirtualTime;
 
@@ -372,6 +367,24 @@ class ChannelActorTest {
         cluster.node(B, 0, NodeMode.BLOCK_NEW_CONNECTION, true);
         place(B, false);
         expectHome(A);
+    }
+
+    @Test
+    void shouldGatherAChannelInEachRegion() throws Exception {
+        NodeRef first = new NodeRef("us_1@127.0.0.4", 4);
+        NodeRef second = new NodeRef("us_2@127.0.0.5", 5);
+        planCluster(PlacementRule.GATHER);
+        startKnown();
+        cluster.node(first, 0, NodeMode.NORMAL, true).node(second, 0, NodeMode.NORMAL, true);
+        place(B, false);
+        expectHome(B);
+
+        place(second, false);
+        expectHome(second);
+        place(first, false);
+        expectHome(second);
+        place(C, false);
+        expectHome(B);
     }
 
     @Test

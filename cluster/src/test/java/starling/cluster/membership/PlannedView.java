@@ -29,7 +29,7 @@ public final class PlannedView {
         this.rule = rule;
         this.address = address;
         LocalNode local = new LocalNode(new NodeName(self.name()), urls(self), "2026.1.0",
-                new ConnectionLimit(10), Optional.empty(), false, "",
+                new ConnectionLimit(10), Optional.empty(), false, region(self),
                 SharedSettings.of(rule, List.of(), new SecureRandom()));
         this.view = new ClusterView(local, self, 1, nanoClock);
     }
@@ -40,6 +40,11 @@ public final class PlannedView {
 
     public static String url(NodeRef node) {
         return "ws://" + node.name() + "/signaling";
+    }
+
+    /** The node eu_1@... is in the region eu. */
+    private static String region(NodeRef node) {
+        return node.name().substring(0, Math.max(0, node.name().indexOf('_')));
     }
 
     private static NodeUrls urls(NodeRef node) {
@@ -63,7 +68,7 @@ public final class PlannedView {
 
     private PlannedView node(NodeRef node, int connections, NodeMode mode, boolean reachable, boolean moves,
             Map<String, String> settings) {
-        NodeFacts facts = new NodeFacts(node.name(), new NodeMembership(node.incarnation(), 1, Instant.EPOCH, false),
+        NodeFacts facts = new NodeFacts(node.name(), new NodeMembership(node.incarnation(), 1, Instant.EPOCH, false, region(node)),
                 mode, new NodePlaces(connections, 0, 10), urls(node), "2026.1.0",
                 new NodeFacts.Sharing(Optional.empty(), rule, moves, false, moves), settings);
         nodes.put(node.name(),

@@ -32,17 +32,23 @@ class ClusterStandbysTest {
                 .withFallback(ConfigFactory.parseResources("starling-cluster.conf"))
                 .withFallback(ConfigFactory.load()));
         try {
-            ClusterView view = new PlannedView(kit.system().address(), node("self"), PlacementRule.GATHER, () -> 0)
+            PlannedView cluster = new PlannedView(kit.system().address(), node("self"), PlacementRule.GATHER, () -> 0)
                     .node(node("self"), NodeMode.NORMAL, true, ON)
                     .node(node("ready"), NodeMode.NORMAL, true, ON)
                     .node(node("previous-release"), NodeMode.NORMAL, true, Map.of())
                     .node(node("off"), NodeMode.NORMAL, true, Map.of("cluster_standby", "false"))
                     .node(node("unreachable"), NodeMode.NORMAL, false, ON)
-                    .node(node("blocked"), NodeMode.BLOCK_NEW_CONNECTION, true, ON).view();
+                    .node(node("blocked"), NodeMode.BLOCK_NEW_CONNECTION, true, ON)
+                    .node(node("us_1"), NodeMode.NORMAL, true, ON);
+            ClusterView view = cluster.view();
             LocalRegistry here = new LocalRegistry();
             StandbyNodes nodes = new ClusterStandbys(view, MemberCalls.start(kit.system(), view, here), here);
 
-            assertEquals(List.of(new NodeLife("ready@127.0.0.1", 1)), nodes.candidates(new ChannelId("room")));
+            ChannelId room = new ChannelId("room");
+            assertEquals(List.of(new NodeLife("ready@127.0.0.1", 1)), nodes.candidates(room, List.of()));
+            cluster.remove(node("ready"));
+            assertEquals(List.of(new NodeLife("us_1@127.0.0.1", 1)), nodes.candidates(room, List.of()));
+            assertEquals(List.of(), nodes.candidates(room, List.of("eu")));
         } finally {
             kit.shutdownTestKit();
         }

@@ -38,6 +38,8 @@ public final class FakeMoves implements MovePort, Destinations {
 
     public final List<Begun> begun = new ArrayList<>();
     public final Map<ChannelId, Map<String, Integer>> company = new HashMap<>();
+    /** By node; this one and those not named have none. */
+    public final Map<String, String> regions = new HashMap<>();
     public Optional<String> obstacle = Optional.empty();
     /** How a move to a node ends at once; empty: not yet. */
     public BiFunction<ConnectionId, String, Optional<MoveOutcome>> outcome = (connection, node) -> Optional
@@ -49,7 +51,7 @@ public final class FakeMoves implements MovePort, Destinations {
     /** Replaces what was known of it. */
     public FakeMoves node(String name, int connections, int max, NodeMode mode) {
         nodes.put(name,
-                new NodeLoad(name, new NodePlaces(connections, 0, max), 0, 0, mode, true, PlacementRule.GATHER));
+                new NodeLoad(name, new NodePlaces(connections, 0, max), 0, 0, mode, true, PlacementRule.GATHER, regionOf(name)));
         return this;
     }
 
@@ -59,7 +61,7 @@ public final class FakeMoves implements MovePort, Destinations {
 
     public FakeMoves node(String name, CpuLoad cpu) {
         nodes.put(name, new NodeLoad(name, new NodePlaces(0, 0, 1_000, cpu), 0, 0, NodeMode.NORMAL, true,
-                PlacementRule.GATHER));
+                PlacementRule.GATHER, regionOf(name)));
         return this;
     }
 
@@ -110,6 +112,15 @@ public final class FakeMoves implements MovePort, Destinations {
     }
 
     @Override
+    public String region() {
+        return "";
+    }
+
+    private String regionOf(String node) {
+        return regions.getOrDefault(node, "");
+    }
+
+    @Override
     public List<NodeLoad> others() {
         return List.copyOf(nodes.values());
     }
@@ -125,6 +136,11 @@ public final class FakeMoves implements MovePort, Destinations {
             @Override
             public String node() {
                 return name;
+            }
+
+            @Override
+            public String region() {
+                return regionOf(name);
             }
 
             @Override

@@ -49,6 +49,32 @@ class MoveRoundTest implements MoveRound.Results {
     }
 
     @Test
+    void shouldLeaveTheRegionOnlyWhenItIsFull() {
+        moves.regions.put("c", "us");
+        moves.node("b", 98, 100).node("c", 0, 100);
+        moves.company.put(enter("room", 3), Map.of("c", 5));
+
+        finish(begin());
+
+        assertEquals("bbc", moves.targets());
+    }
+
+    @Test
+    void shouldTryEachForbiddenRegionOnceAndMoveTheRestOfTheChannel() {
+        moves.regions.putAll(Map.of("b", "us", "c", "us", "d", "asia"));
+        moves.node("b", 0, 1000).node("c", 1, 1000).node("d", 500, 1000);
+        enter("room", MoveRound.PORTION + 1);
+        moves.outcome = (connection, node) -> connection.equals(members.get(0).connection())
+                ? ends(MoveOutcome.Kind.REGION_FORBIDDEN, "only eu")
+                : Optional.of(MoveOutcome.MOVED);
+
+        finish(begin());
+
+        assertEquals("b".repeat(MoveRound.PORTION + 1) + "d", moves.targets());
+        assertEquals(Map.of("moved", MoveRound.PORTION, "unplaced only eu, where " + MoveRound.NO_ROOM, 1), told);
+    }
+
+    @Test
     void shouldSendNoMoreThanThereIsRoomFor() {
         moves.node("b", 8, 10).node("c", 9, 10).node("d", 0, 10, NodeMode.BLOCK_NEW_CONNECTION)
                 .node("e", 0, 10, NodeMode.BLOCK_NEW_SESSION);

@@ -77,7 +77,7 @@ class ChannelPlacementTest {
             PendingPlacements pending = pendingOfDecider.get(names.get(random.nextInt(3)));
             List<NodeLoad> loads = names.stream()
                     .map(name -> new NodeLoad(name, new NodePlaces(0, 0, 5000), pending.count(name, now),
-                            pending.unsettled(name, now), NodeMode.NORMAL, true, PlacementRule.GATHER))
+                            pending.unsettled(name, now), NodeMode.NORMAL, true, PlacementRule.GATHER, ""))
                     .toList();
             String node = ChannelPlacement
                     .choose(loads, new ChannelPlacement.Question(names.get(random.nextInt(3)), false,
@@ -108,7 +108,7 @@ class ChannelPlacementTest {
     void shouldAvoidNodesWithoutCpu(PlacementRule rule, String home, String nodes, String chosen) {
         List<NodeLoad> loads = Arrays.stream(nodes.split(" ")).map(node -> node.split(":"))
                 .map(node -> new NodeLoad(node[0], new NodePlaces(Integer.parseInt(node[1]), 0, 10, cpu(node[2])), 0, 0,
-                        NodeMode.NORMAL, true, rule).withoutOne())
+                        NodeMode.NORMAL, true, rule, "").withoutOne())
                 .toList();
 
         assertEquals(chosen, ChannelPlacement.choose(loads,
@@ -133,6 +133,6 @@ class ChannelPlacementTest {
                 : parts[3].endsWith("c") ? NodeMode.BLOCK_NEW_CONNECTION : NodeMode.NORMAL;
         int onTheWay = Integer.parseInt(parts[2]);
         return new NodeLoad(parts[0], new NodePlaces(Integer.parseInt(parts[1]), 0, Integer.parseInt(limit)), onTheWay,
-                onTheWay, mode, !parts[3].endsWith("!"), PlacementRule.GATHER);
+                onTheWay, mode, !parts[3].endsWith("!"), PlacementRule.GATHER, "");
     }
 }

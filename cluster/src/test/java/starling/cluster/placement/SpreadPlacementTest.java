@@ -97,7 +97,7 @@ class SpreadPlacementTest {
             List<NodeLoad> loads = new ArrayList<>();
             names.forEach(name -> loads.add(new NodeLoad(name,
                     new NodePlaces(reported.getOrDefault(name, 0), 0, 5000), pending.count(name, now),
-                    pending.unsettled(name, now), NodeMode.NORMAL, true, PlacementRule.GATHER)));
+                    pending.unsettled(name, now), NodeMode.NORMAL, true, PlacementRule.GATHER, "")));
             String node = ChannelPlacement.choose(loads,
                     new ChannelPlacement.Question(names.get(random.nextInt(3)), false, Optional.empty(), false)).node();
             pending.placed(node, now);
@@ -118,6 +118,6 @@ class SpreadPlacementTest {
         return new NodeLoad(parts[0],
                 new NodePlaces(Integer.parseInt(parts[1]), 0, Integer.parseInt(parts[3].replaceAll("[!scx]", ""))),
                 onTheWay, onTheWay, mode, !parts[3].endsWith("!"),
-                parts[3].endsWith("x") ? PlacementRule.ONE_NODE : rule);
+                parts[3].endsWith("x") ? PlacementRule.ONE_NODE : rule, "");
     }
 }

@@ -2,6 +2,7 @@ package starling.core.member;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -16,22 +17,25 @@ import java.util.Optional;
  * @param recordingBlock it is left out of recordings
  * @param e2ee its media is encrypted from client to client
  * @param speech what it brings for audio streaming; empty: nothing
+ * @param regions those whose nodes may serve it; empty if all
  */
 public record Capabilities(boolean simulcast, boolean simulcastMulticodec, boolean spotlight,
         boolean dataChannelSignaling, boolean ignoreDisconnectWebSocket, boolean recordingBlock, boolean e2ee,
-        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<SpeechTerms> speech) {
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<SpeechTerms> speech,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> regions) {
     /** Nothing of all that. */
     public static final Capabilities NONE = new Capabilities(false, false, false, false, false, false, false);
 
     public Capabilities {
         speech = speech == null ? Optional.empty() : speech; // from a node that streams nothing yet
+        regions = regions == null ? List.of() : List.copyOf(regions);
     }
 
     /** With nothing for audio streaming. */
     public Capabilities(boolean simulcast, boolean simulcastMulticodec, boolean spotlight, boolean dataChannelSignaling,
             boolean ignoreDisconnectWebSocket, boolean recordingBlock, boolean e2ee) {
         this(simulcast, simulcastMulticodec, spotlight, dataChannelSignaling, ignoreDisconnectWebSocket, recordingBlock,
-                e2ee, Optional.empty());
+                e2ee, Optional.empty(), List.of());
     }
 
     /** The same with what is said for audio streaming, as far as anything is. */
@@ -40,31 +44,36 @@ public record Capabilities(boolean simulcast, boolean simulcastMulticodec, boole
         SpeechTerms after = new SpeechTerms(language.orElse(before.language()), !streamed.orElse(!before.blocked()));
         return new Capabilities(simulcast, simulcastMulticodec, spotlight, dataChannelSignaling,
                 ignoreDisconnectWebSocket, recordingBlock, e2ee,
-                Optional.of(after).filter(terms -> !terms.equals(SpeechTerms.NONE)));
+                Optional.of(after).filter(terms -> !terms.equals(SpeechTerms.NONE)), regions);
     }
 
     /** The same with other data channels; without signaling by them a connection ends with its WebSocket. */
     public Capabilities withDataChannels(boolean signaling, boolean ignoresDisconnectWebSocket) {
         return new Capabilities(simulcast, simulcastMulticodec, spotlight, signaling,
-                signaling && ignoresDisconnectWebSocket, recordingBlock, e2ee, speech);
+                signaling && ignoresDisconnectWebSocket, recordingBlock, e2ee, speech, regions);
     }
 
     /** The same, left out of recordings or not. */
     public Capabilities withRecordingBlock(boolean on) {
         return new Capabilities(simulcast, simulcastMulticodec, spotlight, dataChannelSignaling,
-                ignoreDisconnectWebSocket, on, e2ee, speech);
+                ignoreDisconnectWebSocket, on, e2ee, speech, regions);
+    }
+
+    public Capabilities withRegions(List<String> allowed) {
+        return new Capabilities(simulcast, simulcastMulticodec, spotlight, dataChannelSignaling,
+                ignoreDisconnectWebSocket, recordingBlock, e2ee, speech, allowed);
     }
 
     /** The same with or without simulcast. */
     public Capabilities withSimulcast(boolean on) {
         return new Capabilities(on, simulcastMulticodec, spotlight, dataChannelSignaling, ignoreDisconnectWebSocket,
-                recordingBlock, e2ee, speech);
+                recordingBlock, e2ee, speech, regions);
     }
 
     /** The same with or without spotlight. */
     public Capabilities withSpotlight(boolean on) {
         return new Capabilities(simulcast, simulcastMulticodec, on, dataChannelSignaling, ignoreDisconnectWebSocket,
-                recordingBlock, e2ee, speech);
+                recordingBlock, e2ee, speech, regions);
     }
 
     /** Adds the two that webhooks, logs and lists tell of every connection. */

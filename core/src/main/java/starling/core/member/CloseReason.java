@@ -34,6 +34,8 @@ public enum CloseReason {
      * message with this value, so do not send it to one.
      */
     NODE_OVERLOADED(4490),
+    /** No node of the allowed regions takes the client. Older nodes do not know this value, so do not send it to one. */
+    REGION_UNAVAILABLE(4490),
     /** The time is over in which this node takes connections. */
     LICENSE_EXPIRED(4490),
     /** No node takes new sessions. */

@@ -12,8 +12,13 @@ public sealed interface Placement {
      *
      * @param session the channel's session; empty if nobody else knows of one
      * @param counts the channel's connections, as far as they had been heard of
+     * @param region of this node; empty if it has none
      */
-    record Here(Optional<SessionId> session, ChannelCounts counts) implements Placement {
+    record Here(Optional<SessionId> session, ChannelCounts counts, String region) implements Placement {
+        public Here(Optional<SessionId> session, ChannelCounts counts) {
+            this(session, counts, "");
+        }
+
         public Here() {
             this(Optional.empty(), ChannelCounts.NONE);
         }

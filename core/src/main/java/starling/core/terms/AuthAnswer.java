@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import starling.core.id.BundleId;
 import starling.core.id.ClientId;
+import starling.core.id.RegionName;
 import starling.core.json.Fields;
 import starling.core.json.Json;
 import starling.core.json.JsonText;
@@ -36,6 +37,9 @@ public record AuthAnswer(AuthVerdict verdict, String problem, List<String> ignor
     private static final String INCOMING_LOSS = "rtp_packet_loss_simulator_incoming";
     private static final String OUTGOING_LOSS = "rtp_packet_loss_simulator_outgoing";
     public static final String SCALABILITY_MODE = "starling_scalability_mode";
+    public static final String REGIONS = "starling_regions";
+    public static final String REGIONS_EXPECTED = "expected a list of 1 to 32 names such as eu-west";
+    private static final int MAX_REGIONS = 32;
     private static final Set<String> KNOWN = Set.of("allowed", "reason", "client_id", "bundle_id", "audio",
             "audio_codec_type", "audio_bit_rate", "audio_opus_params", "video", "video_codec_type", "video_bit_rate",
             "video_vp9_params", "video_av1_params", "video_h264_params", "video_h265_params", "metadata",
@@ -46,7 +50,7 @@ public record AuthAnswer(AuthVerdict verdict, String problem, List<String> ignor
             "signaling_notify_ice_connection_state", "simulcast", "simulcast_encodings", "simulcast_rid",
             "simulcast_request_rid", "simulcast_rpc_rids", "spotlight", SpotlightTerms.NUMBER, SpotlightTerms.FOCUS_RID,
             SpotlightTerms.UNFOCUS_RID, "spotlight_encodings", INCOMING_LOSS, OUTGOING_LOSS,
-            "recording_block", "audio_streaming", SpeechTerms.LANGUAGE, Rights.KEY, SCALABILITY_MODE);
+            "recording_block", "audio_streaming", SpeechTerms.LANGUAGE, Rights.KEY, SCALABILITY_MODE, REGIONS);
     /** Switches of what this version does not have: to switch it off is no news. */
     private static final Set<String> OFF_ANYWAY = Set.of("simulcast_multicodec", "stats_exporter");
 
@@ -112,7 +116,7 @@ public record AuthAnswer(AuthVerdict verdict, String problem, List<String> ignor
                         answer.flag("signaling_notify_ice_connection_state"), answer.flag("rtc_stats"),
                         answer.flag("cluster_affinity"), seconds(answer), percent(answer, INCOMING_LOSS),
                         percent(answer, OUTGOING_LOSS), answer.flag("recording_block"),
-                        streaming(answer), Optional.ofNullable(answer.any(SpeechTerms.LANGUAGE).textValue())),
+                        streaming(answer), Optional.ofNullable(answer.any(SpeechTerms.LANGUAGE).textValue()), regions(answer)),
                 FilterReader.read(answer), Rights.read(answer));
     }
 
@@ -150,6 +154,17 @@ public record AuthAnswer(AuthVerdict verdict, String problem, List<String> ignor
             RpcMethod.withRights().filter(name -> !methods.contains(name)).forEach(methods::add);
         }
         return methods;
+    }
+
+    /** An empty list is an error: a backend that found no region must not allow all. */
+    private static List<String> regions(Fields answer) {
+        List<String> names = new ArrayList<>();
+        answer.array(REGIONS).forEach(name -> names.add(name.isTextual() ? name.textValue() : ""));
+        if (answer.has(REGIONS)
+                && (names.isEmpty() || names.size() > MAX_REGIONS || !names.stream().allMatch(RegionName::isValid))) {
+            answer.blame(REGIONS, REGIONS_EXPECTED);
+        }
+        return names;
     }
 
     private static JsonText metadata(Fields answer, String key) {

@@ -1,6 +1,7 @@
 package starling.core.terms;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
 import java.util.Optional;
 import starling.core.media.RtpLoss;
 import starling.core.member.Capabilities;
@@ -18,25 +19,28 @@ import starling.core.member.Capabilities;
  * @param recordingBlock whether it is left out of recordings
  * @param audioStreaming whether its sound may go to the speech gateway
  * @param language in which it speaks
+ * @param regions those whose nodes may serve it
  */
 public record ServiceOverrides(Optional<Boolean> notifies, Optional<Boolean> notifiesIceState,
         Optional<Boolean> rtcStats, Optional<Boolean> affinity, Optional<Integer> lifetimeSeconds,
         Optional<Integer> incomingLoss, Optional<Integer> outgoingLoss, Optional<Boolean> recordingBlock,
         @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> audioStreaming,
-        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> language) {
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> language,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> regions) {
     static final ServiceOverrides NONE = new ServiceOverrides(Optional.empty(), Optional.empty(), Optional.empty(),
             Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
-            Optional.empty(), Optional.empty());
+            Optional.empty(), Optional.empty(), List.of());
 
     public ServiceOverrides {
         audioStreaming = audioStreaming == null ? Optional.empty() : audioStreaming; // from a node that streams nothing yet
         language = language == null ? Optional.empty() : language; // likewise
+        regions = regions == null ? List.of() : List.copyOf(regions);
     }
 
     /** What becomes of what the client asked for. */
     Capabilities applyTo(Capabilities asked) {
         return asked.withRecordingBlock(recordingBlock.orElse(asked.recordingBlock())).withSpeech(language,
-                audioStreaming);
+                audioStreaming).withRegions(regions);
     }
 
     public RtpLoss loss() {

@@ -195,13 +195,38 @@ class AuthorizationTest {
     }
 
     @Test
+    void shouldPlaceAClientAgainOnlyIfItMayNotUseThisRegion() {
+        AuthVerdict verdict = AuthAnswer.read("{\"allowed\":true,\"starling_regions\":[\"eu\",\"us\"]}").verdict();
+        Placement.Here inUse = (Placement.Here) HERE;
+        Conversation inside = new Conversation().says(CONNECT);
+        inside.note(inside.session.onPlaced(new Placement.Here(inUse.session(), inUse.counts(), "us"), inside.now));
+        hears(inside, verdict);
+        assertEquals(List.of("eu", "us"), inside.only(Effect.Open.class).member().capabilities().regions());
+
+        Conversation outside = new Conversation().says(CONNECT);
+        outside.note(outside.session.onPlaced(inUse, outside.now));
+        hears(outside, verdict);
+        assertEquals(List.of("eu", "us"), outside.only(Effect.Place.class).regions());
+        outside.note(outside.session.onPlaced(new Placement.Refused(CloseReason.REGION_UNAVAILABLE), outside.now));
+        assertEquals("4490 REGION-UNAVAILABLE eu,us", outside.end());
+    }
+
+    @Test
+    void shouldFailAnAnswerWhoseRegionsAreNoListOfNames() {
+        for (String regions : List.of("[]", "\"eu\"", "[\"EU\"]", "[1]", "[\"\"]")) {
+            assertEquals(new AuthVerdict.Failed(),
+                    AuthAnswer.read("{\"allowed\":true,\"starling_regions\":" + regions + "}").verdict(), regions);
+        }
+    }
+
+    @Test
     void shouldBeginAChannelOnlyForWhoMayEnter() {
         Conversation client = new Conversation().says(CONNECT);
         client.note(client.session.onPlaced(new Placement.Here(), client.now));
         assertEquals(List.of(), client.all(Effect.Place.class));
 
         hears(client, new AuthVerdict.Allowed(Overrides.NONE));
-        assertEquals(new Effect.Place(new ChannelId("sora"), true, false), client.only(Effect.Place.class));
+        assertEquals(new Effect.Place(new ChannelId("sora"), true, false, List.of()), client.only(Effect.Place.class));
         assertEquals(List.of(), client.all(Effect.Open.class));
 
         client.note(client.session.onPlaced(HERE, client.now));
@@ -218,7 +243,7 @@ class AuthorizationTest {
         Placement refused = new Placement.Refused(CloseReason.CHANNEL_UNAVAILABLE);
 
         client.note(client.session.onPlaced(refused, client.now));
-        assertEquals(List.of(new Effect.Place(new ChannelId("sora"), false, false)), client.effects);
+        assertEquals(List.of(new Effect.Place(new ChannelId("sora"), false, false, List.of())), client.effects);
 
         client.note(client.session.onPlaced(refused, client.now));
         assertEquals("4490 CHANNEL-UNAVAILABLE", client.end());

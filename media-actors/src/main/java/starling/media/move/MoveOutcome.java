@@ -19,6 +19,8 @@ public record MoveOutcome(Kind kind, String why) {
         BUSY,
         /** The other node does not take it: with another one it may work. */
         REFUSED,
+        /** The connection may not use the region of the other node. */
+        REGION_FORBIDDEN,
         /** The other node has not answered in time: it may be gone, or only slow. */
         UNANSWERED,
         /** The client did not answer, or did not get through to the other node. */

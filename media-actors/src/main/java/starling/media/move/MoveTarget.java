@@ -8,6 +8,11 @@ public interface MoveTarget {
     /** Its name. */
     String node();
 
+    /** Empty if it has none. */
+    default String region() {
+        return "";
+    }
+
     /** Has its {@link MovePort#answer} called; fails if no answer comes in time. */
     CompletionStage<MoveAnswer> ask(MoveRequest request, Duration patience);
 }

@@ -18,8 +18,8 @@ public interface StandbyNodes {
 
     boolean isMember(NodeLife node);
 
-    /** The other nodes that can be standbys. The order depends only on the channel, so that its connections fail over together. */
-    List<NodeLife> candidates(ChannelId channel);
+    /** The other nodes that can be standbys, of this region if it has room. The order depends only on the channel, so that its connections fail over together. */
+    List<NodeLife> candidates(ChannelId channel, List<String> allowedRegions);
 
     /** Fails if the node does not answer within a few seconds. */
     CompletionStage<MoveAnswer> ask(NodeLife node, StandbyRequest request);

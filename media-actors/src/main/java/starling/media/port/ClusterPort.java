@@ -31,9 +31,10 @@ public interface ClusterPort {
      *
      * @param redirected whether another node sent the client here
      * @param gathered whether it goes where the channel's clients gather, even if any node may serve it
+     * @param regions those that it may use; empty if all
      * @return completes normally, within 25 s; to be cancelled if the client leaves before
      */
-    CompletionStage<Placement> place(ChannelId channel, boolean redirected, boolean gathered);
+    CompletionStage<Placement> place(ChannelId channel, boolean redirected, boolean gathered, List<String> regions);
 
     /**
      * Whether newcomers may be accepted at this very moment: time has passed since the placement, and a process that was

@@ -43,7 +43,7 @@ final class NamespaceCluster implements ClusterUnderTest, AutoCloseable {
     }
 
     /** Starts the nodes and makes them a cluster: with a secret if their number is odd, so that both kinds are tried. */
-    static NamespaceCluster start(int nodes, boolean relay, boolean standby, String namespacePrefix, Path root,
+    static NamespaceCluster start(int nodes, boolean relay, boolean standby, boolean regions, String namespacePrefix, Path root,
             Path directory)
             throws IOException, InterruptedException {
         NamespaceCluster cluster = new NamespaceCluster(namespacePrefix);
@@ -51,7 +51,7 @@ final class NamespaceCluster implements ClusterUnderTest, AutoCloseable {
             for (int number = 1; number <= nodes; number++) {
                 NodeFiles files = new NodeFiles(number, directory.resolve("node-0" + number));
                 delete(files.directory());
-                files.write(relay, standby, nodes % 2 == 1);
+                files.write(relay, standby, regions, nodes % 2 == 1);
                 NamespaceNode process = new NamespaceNode(files, namespacePrefix + number, root);
                 cluster.files.add(files);
                 cluster.processes.add(process);

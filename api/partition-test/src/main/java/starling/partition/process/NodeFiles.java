@@ -51,7 +51,7 @@ record NodeFiles(int number, Path directory) {
     }
 
     /** @param secret whether nodes let in only each other; without it they speak by certificates that prove nothing */
-    void write(boolean relay, boolean standby, boolean secret) throws IOException {
+    void write(boolean relay, boolean standby, boolean regions, boolean secret) throws IOException {
         Files.createDirectories(directory);
         Files.writeString(configuration(), String.join("\n", "node_name = " + name(), "listen_address = " + host(),
                 "signaling_port = " + SIGNALING_PORT, "api_port = " + API_PORT, "log_dir = " + directory.resolve("log"),
@@ -59,6 +59,7 @@ record NodeFiles(int number, Path directory) {
                 "cluster = true",
                 secret ? "cluster_secret = the-secret-of-the-schedules" : "",
                 "cluster_relay = " + relay, "cluster_standby = " + standby,
+                regions ? "region = " + List.of("eu", "asia", "us").get((number - 1) % 3) : "",
                 "cluster_signaling_url = " + signalingUrl(),
                 "cluster_api_url = " + apiUrl(), ""));
     }

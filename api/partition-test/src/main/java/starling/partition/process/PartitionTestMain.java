@@ -40,6 +40,9 @@ public final class PartitionTestMain implements Callable<Integer> {
     @Option(names = "--standby", description = "Each connection has a standby node (cluster_standby). Includes --moves.")
     private boolean standby;
 
+    @Option(names = "--regions", description = "The nodes are in three regions, with 80 to 200 ms RTT and 1 %% loss between them. Includes --relay.")
+    private boolean regions;
+
     @Option(names = "--append", description = "Add one JSON line per run to this file, and sum up all of its lines.")
     private Path append;
 
@@ -63,7 +66,7 @@ public final class PartitionTestMain implements Callable<Integer> {
             return 2;
         }
         moves |= standby;
-        relay |= moves;
+        relay |= moves || regions;
         int broken = 0;
         int done = 0;
         for (int i = 0; i < sizes.size(); i++) {
@@ -83,7 +86,7 @@ public final class PartitionTestMain implements Callable<Integer> {
     private int runAll(int size, long firstSeed, int count) throws IOException, InterruptedException {
         int broken = 0;
         OUT.println("Starting " + size + " nodes");
-        try (NamespaceCluster cluster = NamespaceCluster.start(size, relay, standby, namespaces, root, directory)) {
+        try (NamespaceCluster cluster = NamespaceCluster.start(size, relay, standby, regions, namespaces, root, directory)) {
             for (int i = 0; i < count; i++) {
                 OUT.println("seed " + (firstSeed + i) + ", " + size + " nodes");
                 Report report = run(cluster, firstSeed + i);
@@ -95,7 +98,7 @@ public final class PartitionTestMain implements Callable<Integer> {
                 report.violations().forEach(one -> OUT.println("  BROKEN " + one.promise() + ": " + one.what()));
                 if (append != null) {
                     new RunLog(append).add(report, "processes" + (relay ? ", relay" : "") + (moves ? ", moves" : "")
-                            + (standby ? ", standby" : ""));
+                            + (standby ? ", standby" : "") + (regions ? ", regions" : ""));
                 }
                 if (!report.violations().isEmpty()) {
                     broken++;

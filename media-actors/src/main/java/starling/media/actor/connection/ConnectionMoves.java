@@ -4,6 +4,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import starling.core.id.RegionName;
 import starling.core.signaling.ClientProtocol;
 import starling.core.signaling.Effect;
 import starling.core.signaling.Label;
@@ -52,6 +53,11 @@ final class ConnectionMoves {
 
     /** Sets out, or says why not. */
     void begin(ConnectionCommand.Move wish) {
+        if (!RegionName.isAllowed(wish.to().region(), effects.regions())) {
+            wish.reply().complete(new MoveOutcome(MoveOutcome.Kind.REGION_FORBIDDEN,
+                    "it may use only the regions " + effects.regions()));
+            return;
+        }
         standby.filter(any -> protocol.mobility() == Mobility.READY)
                 .ifPresentOrElse(keeper -> keeper.release(() -> depart(wish)), () -> depart(wish));
     }

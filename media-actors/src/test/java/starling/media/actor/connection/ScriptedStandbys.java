@@ -87,7 +87,7 @@ final class ScriptedStandbys {
         }
 
         @Override
-        public List<NodeLife> candidates(ChannelId channel) {
+        public List<NodeLife> candidates(ChannelId channel, List<String> allowedRegions) {
             return members.keySet().stream().filter(node -> !node.equals(self)).toList();
         }
 

@@ -1,5 +1,6 @@
-package starling.core.settings;
+package starling.core.id;
 
+import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
@@ -13,5 +14,10 @@ public final class RegionName {
 
     public static boolean isValid(String name) {
         return FORM.matcher(name).matches();
+    }
+
+    /** @param allowed empty if all regions are */
+    public static boolean isAllowed(String region, List<String> allowed) {
+        return allowed.isEmpty() || allowed.contains(region);
     }
 }
