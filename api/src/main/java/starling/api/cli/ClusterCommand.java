@@ -127,7 +127,7 @@ final class ClusterCommand {
     }
 
     /** Weak spots of the layout. There are none to report while a node is away, because its region is unknown then. */
-    static List<String> regionNotes(JsonNode nodes) {
+    private static List<String> regionNotes(JsonNode nodes) {
         Map<String, Integer> sizes = new TreeMap<>();
         List<String> votes = new ArrayList<>();
         for (JsonNode node : nodes) {

@@ -1,6 +1,7 @@
 package starling.api.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -193,6 +194,17 @@ class OperatorMainTest {
                         b@10.0.0.2        no
                         c@10.0.0.3        yes        normal  ?/100    ?       regular    1      2026-01-02T03:04:05Z  2026.1.0  http://c/              cluster_relay = false, api_token = differs""",
                 printed());
+    }
+
+    @Test
+    void shouldShowRegionsAndTheirWeakSpots() throws CommandException {
+        answers.add("200 [{'node_name':'a','connected':true,'region':'eu'},{'node_name':'b','connected':true,'region':'eu'},"
+                + "{'node_name':'c','connected':true,'region':'ue'}]");
+
+        run("cluster list");
+
+        assertLinesMatch(List.of("NODE +REGION +CONNECTED.*", "a +eu +yes.*", "b +eu .*", "c +ue .*",
+                "Region eu has half of the regular nodes.*", "Region ue has one node.*"), printed().lines().toList());
     }
 
     @Test

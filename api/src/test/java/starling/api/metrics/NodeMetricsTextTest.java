@@ -28,9 +28,13 @@ import starling.api.tls.CertificatePeriod;
 import starling.api.tls.PemFile;
 import starling.api.upload.UploadCounts;
 import starling.api.webhook.WebhookCounters;
+import starling.cluster.ClusterNode;
 import starling.cluster.ledger.LedgerStatus;
 import starling.cluster.ledger.RaftState;
+import starling.cluster.node.NodeMembership;
 import starling.cluster.node.NodeMode;
+import starling.cluster.node.NodePlaces;
+import starling.cluster.node.NodeUrls;
 import starling.media.engine.LoopCounter;
 
 class NodeMetricsTextTest {
@@ -83,6 +87,10 @@ class NodeMetricsTextTest {
     @Test
     void shouldListEveryMetricInTheReference() throws Exception {
         node.ledger = new LedgerStatus(RaftState.LEADER, 3, 12, Optional.empty());
+        node.nodes = List.of(new ClusterNode("a@127.0.0.1", true,
+                Optional.of(new ClusterNode.Details(new NodeMembership(1, 1, Instant.EPOCH, false, "eu"), NodeMode.NORMAL,
+                        new NodeUrls("", ""), "2026.2.0", new NodePlaces(0, 0, 1), List.of()))));
+        assertEquals(1, metrics().value("starling_cluster_region_nodes{eu}"));
         Map<String, String> tables = new TreeMap<>();
         metrics().tableRows().forEach((name, row) -> tables.merge(
                 SECTIONS.stream().filter(section -> name.matches(section.getValue())).findFirst().orElseThrow().getKey(),

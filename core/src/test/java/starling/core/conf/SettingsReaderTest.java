@@ -325,6 +325,8 @@ class SettingsReaderTest {
             "listen_address = 127.0.0.256 | line 1: listen_address = 127.0.0.256 (expected: IPv4 or IPv6 address)",
             "cluster_api_url = ftp://a/ | line 1: cluster_api_url = ftp://a/ (expected: http or https URL with a host)",
             "node_name = node | line 1: node_name = node (expected: name@address, for example node-01@192.0.2.5)",
+            "node_name = a@[1:2] | line 1: node_name = a@[1:2] (expected: name@address, for example node-01@192.0.2.5)",
+            "region = EU | line 1: region = EU (expected: 1 to 32 small letters, digits and hyphens, for example eu-west)",
             "node_name = a@1.2.3 | line 1: node_name = a@1.2.3 (expected: name@address, for example node-01@192.0.2.5)",
             "devtools | line 1: devtools (expected: key = value)", //
             "= 5 | line 1: = 5 (expected: key = value)",})
