@@ -49,7 +49,9 @@ public final class LogFiles implements AutoCloseable {
             "starling.cluster");
     /** Tell of every attempt at a node that is down, and of every start and end: 75 lines a node. */
     private static final List<String> NOISE = List.of("org.apache.ratis.util.LifeCycle",
-            "org.apache.ratis.server.leader.LogAppender");
+            "org.apache.ratis.server.leader.LogAppender",
+            // Logs an error for a node name with an IPv6 address, and then succeeds with the name in quotes.
+            "org.apache.ratis.util.JmxRegister");
 
     /** Warns of what belongs to the stop of several nodes: nobody has to look. */
     private static final String SHUTDOWN = "akka.actor.CoordinatedShutdown";
