@@ -34,7 +34,9 @@ public final class TreePosition {
     private boolean leaving;
     private long refreshNanos;
     private long routedNanos;
+    /** The assigned parent's silence counts from here at the earliest. */
     private long assignedNanos;
+    private long polledNanos;
 
     public TreePosition(int origin, Output output, long nowNanos) {
         this.origin = origin;
@@ -43,6 +45,7 @@ public final class TreePosition {
         this.assigned = origin;
         this.refreshNanos = nowNanos;
         this.routedNanos = nowNanos;
+        this.polledNanos = nowNanos;
     }
 
     /**
@@ -50,6 +53,12 @@ public final class TreePosition {
      * @param onlyRelays whether all subscribers on this node are children in the tree
      */
     public void poll(long heardNanos, boolean onlyRelays, long nowNanos) {
+        if (nowNanos - polledNanos > 2 * POLL_NANOS) {
+            // This node has stalled, so the others were not asked and must not be reported yet.
+            assignedNanos = Math.max(assignedNanos, nowNanos - PARENT_QUIET_NANOS);
+            routedNanos = Math.max(routedNanos, nowNanos - REFRESH_NANOS);
+        }
+        polledNanos = nowNanos;
         boolean refresh = nowNanos >= refreshNanos || onlyRelays != leaving;
         refreshNanos = refresh ? nowNanos + REFRESH_NANOS : refreshNanos;
         leaving = onlyRelays;

@@ -184,6 +184,9 @@ final class MessageLink implements SctpOutput, TimerWheel.Expiry {
 
     /** On each stream as much may wait as is free beside it: who says too much leaves room for others. */
     private boolean hasRoom(SctpStream stream, int bytes) {
+        if (usesTree && stream.waitingBytes() > node.maxRoutedBytesOfStream()) {
+            return false;
+        }
         int free = MAX_WAITING_BYTES;
         for (SctpStream each : streams) {
             free -= each.waitingBytes();
@@ -250,6 +253,7 @@ final class MessageLink implements SctpOutput, TimerWheel.Expiry {
         }
         long nowNanos = tools.nowNanos();
         for (PacketBuffer packet = arrived.poll(); packet != null; packet = arrived.poll()) {
+            outbox.onHeard(nowNanos);
             receive(packet, nowNanos);
             tools.packets().give(packet);
         }
@@ -311,6 +315,7 @@ final class MessageLink implements SctpOutput, TimerWheel.Expiry {
         tools.timers().end(timer);
         arrived.clear();
         inbox.clear();
+        tools.counters().add(LoopCounter.MESSAGES_NOT_RELAYED, outbox.poll(true, tools.nowNanos()).size());
     }
 
     @Override

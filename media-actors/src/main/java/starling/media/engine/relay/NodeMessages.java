@@ -29,6 +29,7 @@ import starling.media.engine.messaging.WaitingBytes;
 public final class NodeMessages implements MessageRelay {
     private final RelaySettings self;
     private final long life;
+    private final long maxWaitingBytes;
     private final AtomicInteger epochs = new AtomicInteger();
     private final WaitingBytes early;
     private final SharedBudget waiting;
@@ -41,6 +42,7 @@ public final class NodeMessages implements MessageRelay {
     NodeMessages(RelaySettings self, long life, long maxWaitingBytes) {
         this.self = self;
         this.life = life;
+        this.maxWaitingBytes = maxWaitingBytes;
         early = new WaitingBytes(maxWaitingBytes);
         waiting = new SharedBudget(maxWaitingBytes);
     }
@@ -53,6 +55,11 @@ public final class NodeMessages implements MessageRelay {
     /** What other nodes have not taken yet, about. */
     public long waitingBytes() {
         return waiting.held();
+    }
+
+    /** Each link has its own copy of a routed message. One sender's copies must not fill the budget, as an eviction hits all senders. */
+    long maxRoutedBytesOfStream() {
+        return (maxWaitingBytes - waiting.held()) / RelayTree.FAN_OUT;
     }
 
     /** The labels that are read here. */
@@ -129,6 +136,7 @@ public final class NodeMessages implements MessageRelay {
     /** Sends one copy to the first target, for all. */
     private void route(List<RoutedOutbox.Entry> entries) {
         RoutedOutbox.Entry first = entries.get(0);
+        entries.forEach(entry -> entry.firstHop = first);
         offer(first.stream, routed(entries.stream().map(entry -> entry.target).toList(), first.message),
                 () -> first.sentDirectly = true);
     }

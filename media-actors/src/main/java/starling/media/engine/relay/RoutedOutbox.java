@@ -16,24 +16,38 @@ import starling.core.relay.RoutedMessage;
 final class RoutedOutbox {
     /** Enough for one SCTP retransmission over a long link. */
     private static final long TIMEOUT_NANOS = 1_200_000_000L;
-    /** After a timeout, the node gets its messages directly and forwards none for so long. */
+    /** A first hop that keeps answering is slow, not dead, and more copies would not help. It gets so long. */
+    private static final long SLOW_HOP_NANOS = 10_000_000_000L;
+    /** After a timeout, the node gets its messages directly and forwards none for at least so long. */
     private static final long DIRECT_NANOS = 10_000_000_000L;
     private static final int OVERHEAD_BYTES = 128;
 
     /** A message that is not acknowledged yet. */
-    static final class Entry {
+    final class Entry {
         final int stream;
         final RoutedMessage.Target target;
         final byte[] message;
-        private final long dueNanos;
+        private final long addedNanos;
+        /** The entry of the same message for the node to which the origin has sent it. */
+        volatile Entry firstHop = this;
+        private volatile long removedNanos = Long.MAX_VALUE;
         /** Whether the association with the target has taken it. Used by the link's loop alone. */
         boolean sentDirectly;
 
-        private Entry(int stream, RoutedMessage.Target target, byte[] message, long dueNanos) {
+        private Entry(int stream, RoutedMessage.Target target, byte[] message, long addedNanos) {
             this.stream = stream;
             this.target = target;
             this.message = message;
-            this.dueNanos = dueNanos;
+            this.addedNanos = addedNanos;
+        }
+
+        /** When the target last answered while this was on its way. */
+        private long progressNanos() {
+            return Math.min(heardNanos, removedNanos);
+        }
+
+        private long dueNanos() {
+            return Math.max(addedNanos, Math.min(firstHop.progressNanos(), addedNanos + SLOW_HOP_NANOS)) + TIMEOUT_NANOS;
         }
     }
 
@@ -48,6 +62,8 @@ final class RoutedOutbox {
     /** A bit for each stream with messages since {@link #pollUsedStreams}. */
     private long used;
     private long directUntilNanos = Long.MIN_VALUE;
+    private boolean silent;
+    private volatile long heardNanos = Long.MIN_VALUE;
 
     /** @param onFirst called when there is a {@link #deadlineNanos} again */
     RoutedOutbox(int node, Runnable onFirst) {
@@ -64,8 +80,7 @@ final class RoutedOutbox {
         bytes[stream] += size;
         freeBytes -= size;
         used |= 1L << stream;
-        Entry entry = new Entry(stream, new RoutedMessage.Target(node, epoch, next[stream]++), message,
-                nowNanos + TIMEOUT_NANOS);
+        Entry entry = new Entry(stream, new RoutedMessage.Target(node, epoch, next[stream]++), message, nowNanos);
         entries.add(entry);
         if (entries.size() == 1) {
             onFirst.run();
@@ -73,10 +88,16 @@ final class RoutedOutbox {
         return entry;
     }
 
+    /** An SCTP packet has come from the node. */
+    void onHeard(long nowNanos) {
+        heardNanos = nowNanos;
+    }
+
     /** Takes what {@link RoutedInbox#acknowledgement} wrote. */
     synchronized void onAcknowledgement(byte[] message) {
         ByteBuffer in = ByteBuffer.wrap(message);
         if (in.remaining() >= Integer.BYTES && in.getInt() == epoch) {
+            silent = false;
             while (in.remaining() > Long.BYTES) {
                 acknowledged[Math.floorMod(in.get(), MessageLink.STREAMS)] = in.getLong();
             }
@@ -90,16 +111,17 @@ final class RoutedOutbox {
      */
     synchronized List<Entry> poll(boolean all, long nowNanos) {
         while (!entries.isEmpty() && isAcknowledged(entries.element())) {
-            remove();
+            remove(nowNanos);
         }
         if (nowNanos >= deadlineNanos()) {
             directUntilNanos = nowNanos + DIRECT_NANOS;
+            silent = true;
         } else if (!all) {
             return List.of();
         }
         List<Entry> missing = entries.stream().filter(entry -> !entry.sentDirectly && !isAcknowledged(entry)).toList();
         while (!entries.isEmpty()) {
-            remove();
+            remove(nowNanos);
         }
         return missing;
     }
@@ -108,18 +130,19 @@ final class RoutedOutbox {
         return entry.target.number() < acknowledged[entry.stream];
     }
 
-    private void remove() {
+    private void remove(long nowNanos) {
         Entry entry = entries.remove();
+        entry.removedNanos = nowNanos;
         bytes[entry.stream] -= entry.message.length + OVERHEAD_BYTES;
         freeBytes += entry.message.length + OVERHEAD_BYTES;
     }
 
     synchronized long deadlineNanos() {
-        return entries.isEmpty() ? Long.MAX_VALUE : entries.element().dueNanos;
+        return entries.isEmpty() ? Long.MAX_VALUE : entries.element().dueNanos();
     }
 
     synchronized boolean hasTimedOut(long nowNanos) {
-        return nowNanos < directUntilNanos;
+        return silent || nowNanos < directUntilNanos;
     }
 
     synchronized long pollUsedStreams() {

@@ -194,10 +194,14 @@ class RelayTreeTest extends SimulatedRegions {
     }
 
     @Test
-    void shouldKeepTheTreeWhileTheSenderPauses() throws IOException {
+    void shouldKeepTheTreeWhileTheSenderPausesAndAChildStalls() throws IOException {
         broadcast("abb");
         camera.moves = false;
-        run(4_000);
+        run(3_000);
+        nodes.get(2).frozen = true;
+        run(600);
+        nodes.get(2).frozen = false;
+        run(1_000);
 
         assertEquals(List.of(2), children(1));
         assertEquals(0, total(LoopCounter.RELAY_REROUTED));

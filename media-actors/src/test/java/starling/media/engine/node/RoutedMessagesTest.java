@@ -69,12 +69,24 @@ class RoutedMessagesTest extends SimulatedRegions {
         run(200);
         assertAllReceived();
 
-        send(600);
+        run(13_000);
         long before = copiesFrom(0);
         send(10);
         run(200);
         assertAllReceived();
         assertEquals(2 * 10, copiesFrom(0) - before, "one for the dead node, and one for the others");
+    }
+
+    @Test
+    void shouldNotMistakeASlowLinkForADeadRelay() throws IOException {
+        chat("abbb");
+        lossPercent = 1;
+        clients.get(0).say(new byte[200_000]);
+        clients.get(0).say(new byte[200_000]);
+        run(8_000);
+
+        assertEquals(List.of(0, 2, 2, 2), clients.stream().map(client -> client.taken.size()).toList());
+        assertEquals(2, copiesFrom(0));
     }
 
     @Test
@@ -127,11 +139,15 @@ class RoutedMessagesTest extends SimulatedRegions {
     @Test
     @Tag("trial")
     @Tag("cluster")
-    void shouldContinueAfterMessagesWereDroppedForLackOfRoom() throws IOException {
-        chat("aa");
+    void shouldDropOnlyTheMessagesOfAFloodingSender() throws IOException {
+        chat("aaaa");
+        SimulatedTalker quiet = new SimulatedTalker(nodes.get(0), "#quiet");
+        List<SimulatedTalker> readers = nodes.stream().map(node -> new SimulatedTalker(node, "#quiet")).toList();
+        run(100);
         cut = (from, to) -> true;
         for (int i = 0; i < 45; i++) {
             clients.get(0).say(new byte[200_000]);
+            quiet.say("hello");
             run(50);
         }
         run(1_500);
@@ -139,9 +155,10 @@ class RoutedMessagesTest extends SimulatedRegions {
         run(6_000);
         long dropped = total(LoopCounter.MESSAGES_NOT_RELAYED);
         assertTrue(dropped > 0);
-        assertEquals(45 - dropped, clients.get(1).taken.size());
+        assertEquals(3 * 45 - dropped, clients.stream().mapToInt(client -> client.taken.size()).sum());
+        readers.forEach(reader -> assertEquals(45, reader.taken.size()));
 
-        clients.get(1).taken.clear();
+        clients.forEach(client -> client.taken.clear());
         send(3);
         assertAllReceived();
     }
