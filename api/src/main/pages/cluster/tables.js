@@ -34,13 +34,15 @@ let before = new Map();
 export function relay(nodes, now) {
   const edges = nodes.flatMap((node) => (node.relay ?? []).filter((edge) => edge.sent_packets || edge.streams_sent)
     .map((edge) => ({ ...edge, from: node.node_name, key: `${node.node_name} ${edge.node_name}` })));
+  const regions = new Map(nodes.map((node) => [node.node_name, node.region]));
+  const named = (name) => (regions.get(name) ? `${name} (${regions.get(name)})` : name);
   const rows = edges.map(({ key, from, node_name: to, streams_sent: streams, sent_packets: packets, sent_bytes: bytes }) => {
     const [then, sent] = before.get(key) ?? [now];
     const rate = now > then ? `${Math.max(0, (8 * (bytes - sent)) / (now - then)).toFixed(0)} kbit/s` : '';
     const lost = nodes.find((other) => other.node_name === to)?.relay?.find((back) => back.node_name === from)?.lost;
     return {
       key,
-      cells: [from, to, streams, rate, packets.toLocaleString(locale), `${(bytes / 1e6).toFixed(1)} MB`, h('span', { class: lost > 0 && 'warn' }, lost)],
+      cells: [named(from), named(to), streams, rate, packets.toLocaleString(locale), `${(bytes / 1e6).toFixed(1)} MB`, h('span', { class: lost > 0 && 'warn' }, lost)],
     };
   });
   before = new Map(edges.map((edge) => [edge.key, [now, edge.sent_bytes]]));

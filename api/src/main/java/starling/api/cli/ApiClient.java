@@ -66,6 +66,11 @@ final class ApiClient {
         return answer.statusCode() == 200 ? Optional.of(answer.body()) : Optional.empty();
     }
 
+    /** What the cluster page shows. */
+    JsonNode clusterState() throws CommandException {
+        return read(send(api.resolve("cluster/state.json"), HttpRequest.newBuilder()));
+    }
+
     /** As a URL has it. */
     String host() {
         return api.getAuthority().replaceAll(".*@|:\\d+$", "");

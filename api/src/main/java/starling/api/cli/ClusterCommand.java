@@ -124,6 +124,30 @@ final class ClusterCommand {
         }
         table(rows);
         regionNotes(nodes).forEach(out::println);
+        if (nodes.findValue("region") != null) {
+            routes(api.clusterState().path("nodes"));
+        }
+    }
+
+    /** The links that carry streams now. */
+    private void routes(JsonNode nodes) {
+        Map<String, String> regions = new TreeMap<>();
+        nodes.forEach(node -> regions.put(node.path("node_name").asText(), node.path("region").asText("-")));
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("RELAY FROM", "REGION", "TO", "REGION", "STREAMS"));
+        for (JsonNode node : nodes) {
+            for (JsonNode link : node.path("relay")) {
+                String to = link.path("node_name").asText();
+                if (link.path("streams_sent").asLong() > 0) {
+                    rows.add(List.of(node.path("node_name").asText(), node.path("region").asText("-"), to,
+                            regions.getOrDefault(to, "-"), link.path("streams_sent").asText()));
+                }
+            }
+        }
+        if (rows.size() > 1) {
+            out.println();
+            table(rows);
+        }
     }
 
     /** Weak spots of the layout. There are none to report while a node is away, because its region is unknown then. */

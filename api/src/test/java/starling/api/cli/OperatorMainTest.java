@@ -197,14 +197,17 @@ class OperatorMainTest {
     }
 
     @Test
-    void shouldShowRegionsAndTheirWeakSpots() throws CommandException {
+    void shouldShowRegionsWithTheirWeakSpotsAndRoutes() throws CommandException {
         answers.add("200 [{'node_name':'a','connected':true,'region':'eu'},{'node_name':'b','connected':true,'region':'eu'},"
                 + "{'node_name':'c','connected':true,'region':'ue'}]");
+        answers.add("200 {'nodes':[{'node_name':'a','region':'eu','relay':[{'node_name':'b','streams_sent':0},"
+                + "{'node_name':'c','streams_sent':2}]},{'node_name':'c','region':'ue'}]}");
 
         run("cluster list");
 
         assertLinesMatch(List.of("NODE +REGION +CONNECTED.*", "a +eu +yes.*", "b +eu .*", "c +ue .*",
-                "Region eu has half of the regular nodes.*", "Region ue has one node.*"), printed().lines().toList());
+                "Region eu has half of the regular nodes.*", "Region ue has one node.*", "", "RELAY FROM .*",
+                "a +eu +c +ue +2"), printed().lines().toList());
     }
 
     @Test
