@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import starling.core.id.ConnectionId;
+import starling.core.id.RegionName;
 import starling.core.json.Fields;
 import starling.core.member.ChannelCounts;
 import starling.core.member.CloseReason;
@@ -49,6 +50,7 @@ final class Arrival {
     private long askedNanos;
     /** Whether the channel was not in use when the client came: nothing was begun for a stranger. */
     private boolean unused;
+    private String region = "";
     /** Whether it was asked to be placed here as if it had been redirected, although it was not. */
     private boolean staying;
     /** Whether the node has ceased to serve between the placement and the offer. */
@@ -91,7 +93,7 @@ final class Arrival {
     private List<Effect> place(boolean gathered, long nowNanos) {
         enter(Step.PLACING, settings.limits().placed(), nowNanos);
         staying = !request.redirected() && unused && !gathered;
-        return List.of(new Effect.Place(request.channelId(), request.redirected() || staying, gathered));
+        return List.of(new Effect.Place(request.channelId(), request.redirected() || staying, gathered, regions()));
     }
 
     /** The answer to {@link Effect.Find} or {@link Effect.Place}. */
@@ -102,9 +104,10 @@ final class Arrival {
         if (placement instanceof Placement.Refused refused) {
             if (staying && refused.reason() == CloseReason.CHANNEL_UNAVAILABLE) {
                 staying = false; // somebody else has begun the channel on another node meanwhile
-                return List.of(new Effect.Place(request.channelId(), false, false));
+                return List.of(new Effect.Place(request.channelId(), false, false, regions()));
             }
-            return List.of(Effect.Close.of(refused.reason()));
+            return List.of(Effect.Close.of(refused.reason(),
+                    refused.reason() == CloseReason.REGION_UNAVAILABLE ? String.join(",", regions()) : ""));
         }
         if (placement instanceof Placement.RedirectTo elsewhere) {
             return List.of(new Effect.Send(Label.WEBSOCKET, ServerMessages.redirect(elsewhere.location())),
@@ -115,6 +118,7 @@ final class Arrival {
         }
         Placement.Here here = (Placement.Here) placement;
         unused = here.session().isEmpty();
+        region = here.region();
         return authorize(here.counts(), nowNanos);
     }
 
@@ -150,8 +154,13 @@ final class Arrival {
         terms.overrides().service().lifetimeSeconds()
                 .ifPresent(seconds -> lifetimeEnd = nowNanos + Duration.ofSeconds(seconds).toNanos());
         return isGathered() || unused || nowNanos - askedNanos >= PLACEMENT_NANOS
+                || !RegionName.isAllowed(region, regions())
                 ? place(isGathered(), nowNanos)
                 : open(nowNanos);
+    }
+
+    private List<String> regions() {
+        return request.capabilities().regions();
     }
 
     private boolean isGathered() {

@@ -37,8 +37,9 @@ public sealed interface Effect {
      *
      * @param redirected the client was sent here by another node, so do not bounce it again
      * @param gathered the client goes where the channel's clients gather, even if any node may serve it
+     * @param regions those that it may use; empty if all
      */
-    record Place(ChannelId channel, boolean redirected, boolean gathered) implements Effect {}
+    record Place(ChannelId channel, boolean redirected, boolean gathered, List<String> regions) implements Effect {}
 
     /** Ask whether the client may enter; answer with {@link ClientProtocol#onAuthorized}. */
     record Authorize(AuthQuestion question) implements Effect {}

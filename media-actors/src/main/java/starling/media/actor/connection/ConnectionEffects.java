@@ -190,6 +190,11 @@ final class ConnectionEffects {
         return member.orElseThrow().channelId();
     }
 
+    /** Those that may serve the connection; empty if all. */
+    List<String> regions() {
+        return member.map(known -> known.capabilities().regions()).orElse(List.of());
+    }
+
     Preparation preparation(ExpectedMedia expected) {
         return new Preparation(member.orElseThrow().channelId(), joined.orElseThrow().session(), socket.client(),
                 expected);
@@ -261,7 +266,7 @@ final class ConnectionEffects {
         } else if (effect instanceof Effect.Find find) {
             find(find);
         } else if (effect instanceof Effect.Place place) {
-            await(node.cluster().place(place.channel(), place.redirected(), place.gathered()));
+            await(node.cluster().place(place.channel(), place.redirected(), place.gathered(), place.regions()));
         } else if (effect instanceof Effect.Authorize authorize) {
             authorize(authorize);
         } else if (effect instanceof Effect.Open open) {
