@@ -74,6 +74,10 @@ class EncryptionTest {
         stage.spread().nodeOf(receiver.served()).operation("Sora_20251217.RequestSimulcastRid",
                 Driver.parameters().put("channel_id", channel).put("receiver_connection_id", receiver.connectionId())
                         .put("rid", "r" + encoding).toString());
+        seesSize(receiver, sender, encoding);
+    }
+
+    private static void seesSize(Participant receiver, Participant sender, int encoding) {
         receiver.until("r.inbound.some((s) => s.frameWidth === " + (240 << encoding) + ")", LIMIT);
         seesMore(receiver, sender);
     }
@@ -161,8 +165,7 @@ class EncryptionTest {
                 "\"starling_scalability_mode\":\"" + mode + "\""));
         Participant receiver = stage.participant().join(encrypted(stage, "recvonly", channel, 2).rid("r0"));
 
-        receiver.untilShows(sender, 240 << smallest, 135 << smallest, LIMIT);
-        seesMore(receiver, sender);
+        seesSize(receiver, sender, smallest);
         switchTo(stage, channel, receiver, sender, 2);
         receiver.until("statuses.every((s) => !s.error)", LIMIT);
     }
