@@ -36,26 +36,26 @@ record InviteMain(Path root, PrintStream out, PrintStream err, Instant now) {
                    starling invite --new-key
                    both: [--key NAME] [--private-key FILE] [--keys FILE] [--config FILE]
 
-            Writes a token that lets its holder into the channel to standard output, and a link that joins with it to
-            standard error. The first time, --new-key makes the key that signs tokens.
+            Prints an access token for the channel to standard output, and a link to join with it to standard error.
+            Run --new-key once first, to create the signing key.
 
-              --client-id ID      who it is; without it, everybody who uses the token is somebody new
-              --name NAME         what the others see
-              --role ROLES        of sendrecv, sendonly, recvonly, with commas; without it any
-              --rights RIGHTS     as in moderate,send_video=false; there are send_audio, send_video, send_messages,
-                                  moderate and hidden. Without it one may send everything, and not moderate
-              --valid TIME        how long one can come in with it, as in 90s, 15m, 2h, 7d (default: 1h)
-              --from MOMENT       from when, as in 2027-01-31T09:00Z (default: now)
-              --lifetime TIME     a connection is ended after so long (default: never)
+              --client-id ID      the client_id (default: each connection is a new participant)
+              --name NAME         the display name
+              --role ROLES        allowed roles, separated by commas: sendrecv, sendonly, recvonly (default: all)
+              --rights RIGHTS     permissions, as in moderate,send_video=false. The names are send_audio, send_video,
+                                  send_messages, moderate and hidden (default: the three send permissions)
+              --valid TIME        how long the token is valid, as in 90s, 15m, 2h, 7d (default: 1h)
+              --from MOMENT       start of validity, as in 2027-01-31T09:00Z (default: now)
+              --lifetime TIME     maximum duration of each connection (default: unlimited)
               --regions LIST      the regions that may serve it, as in eu-west,eu-north (default: all)
-              --url URL           where people reach the node, for the link (default: as configured)
-              --new-key           adds a key to the file of keys; running nodes take it within 10 s
+              --url URL           the node's public URL, for the link (default: as configured)
+              --new-key           add a key to the keys file; running nodes load it within 10 s
               --key NAME          the key's name (default: the last key signs; a new one is named by the time)
-              --private-key FILE  ES256 in place of HS256: sign with this PEM file, which --new-key makes
-              --keys FILE         the file of keys (default: invitation_keys_file, else invitation.keys beside
+              --private-key FILE  sign with this PEM file (ES256 instead of HS256); --new-key creates it
+              --keys FILE         the keys file (default: invitation_keys_file, else invitation.keys beside
                                   the configuration)
 
-            Exit code 0 done, 1 not possible, 2 wrong arguments. docs/invitations.md tells how a backend makes tokens.
+            Exit codes: 0 done, 1 failed, 2 wrong arguments. See docs/invitations.md.
             """;
 
     /** Arguments: the root, the usual configuration or an empty word, then those of the operator. */
