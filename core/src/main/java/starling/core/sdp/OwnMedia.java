@@ -1,6 +1,5 @@
 package starling.core.sdp;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import starling.core.media.MediaKind;
 import starling.core.media.MediaOptions;
@@ -21,8 +20,8 @@ import starling.core.media.MediaOptions;
  */
 public record OwnMedia(List<CodecFormat> formats, boolean receivesAudio, boolean receivesVideo, int videoBitRateKbps,
         boolean dataChannels, List<OfferedEncoding> encodings, MediaOptions options, boolean layered,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean encrypted,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean browser) {
+        boolean encrypted,
+        boolean browser) {
     public OwnMedia {
         formats = List.copyOf(formats);
         encodings = List.copyOf(encodings);

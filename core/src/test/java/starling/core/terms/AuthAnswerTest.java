@@ -83,7 +83,7 @@ public class AuthAnswerTest {
                                 new MessagingChannel(ChannelOffer.reliable("#a"), true, true, false, false)))),
                 new ServiceOverrides(Optional.of(false), Optional.of(true), Optional.of(false), Optional.of(true),
                         Optional.of(60), Optional.of(3), Optional.of(100), Optional.of(true), Optional.empty(),
-                        Optional.empty(), List.of()),
+                        Optional.empty(), List.of(), Optional.empty()),
                 FilterReader.parse("[{\"action\":\"block\"}]"), Optional.empty()), overrides);
         assertEquals("[1.10]", overrides.metadata().offer().toString());
         assertEquals("\"e\"", overrides.metadata().events().toString());
