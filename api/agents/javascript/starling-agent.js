@@ -34,6 +34,9 @@ export async function connect(url, channel, { token, sampleRate = 48000, labels 
   const agent = new Agent(url, request, encoder);
   const answer = await agent.answer;
   if (answer.type === 'redirect') {
+    if (request.redirect || (/^wss:/i.test(url) && !/^wss:/i.test(answer.location))) {
+      throw new Closed(1002, `redirect to ${answer.location} (expected: only one, which keeps wss://); check cluster_signaling_url`);
+    }
     return connect(answer.location, channel, { ...request, sampleRate, redirect: true });
   }
   return Object.assign(agent, { connectionId: answer.connection_id });
@@ -95,7 +98,7 @@ class Agent {
 
   /** Ends an utterance. Resolves to true when it has been played, or to false if it was cleared or muted. */
   mark() {
-    if (this.#pcm.length > 0) this.say(Buffer.alloc(2 * this.#encoder.frameSize - this.#pcm.length));
+    this.say(Buffer.alloc(4 * this.#encoder.frameSize - this.#pcm.length)); // also pushes the encoder's lookahead out
     const id = Buffer.alloc(4);
     id.writeUInt32BE(++this.#lastId);
     this.#send(Buffer.of(MARK), id);

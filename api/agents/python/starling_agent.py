@@ -49,6 +49,8 @@ async def connect(url, channel, token=None, *, sample_rate=48000, labels=(), **f
             except websockets.ConnectionClosed:
                 raise Closed(socket.close_code, socket.close_reason) from None
             if answer["type"] == "redirect":
+                if request.get("redirect") or (url.startswith("wss:") and not answer["location"].startswith("wss:")):
+                    raise Closed(1002, f"redirect to {answer['location']} (expected: only one, which keeps wss://); check cluster_signaling_url")
                 url, request["redirect"] = answer["location"], True
                 continue
             try:
@@ -124,8 +126,7 @@ class Agent:
 
     async def mark(self):
         """Ends an utterance. Returns True when it has been played, or False if it was cleared or muted."""
-        self._unsent += bytes(-len(self._unsent) % _FRAME_BYTES)
-        await self.say(b"")
+        await self.say(bytes(len(self._odd_byte) + 2 * (self._rate * 30 // 1000)))  # pushes the end out of resampler and encoder
         number = next(self._ids)
         return await self._ask(number, struct.pack(">BI", _MARK, number))
 

@@ -12,6 +12,7 @@ final class EncryptedBytes implements ByteChannel {
     private ByteString written = ByteString.emptyByteString();
     private boolean ended;
     private @Nullable ByteChannel direct;
+    private boolean paused;
 
     /** Reads and writes go straight to this socket from now on; null: through the stage again. */
     void bypass(@Nullable ByteChannel socket) {
@@ -45,7 +46,10 @@ final class EncryptedBytes implements ByteChannel {
     @Override
     public int read(ByteBuffer into) throws IOException {
         if (direct != null) {
-            return direct.read(into);
+            // TLS reads until it has plaintext, so a stream of empty records would hold the media loop: pause after each read.
+            int length = paused ? 0 : direct.read(into);
+            paused = length > 0;
+            return length;
         }
         int length = Math.min(received.remaining(), into.remaining());
         if (length == 0) {

@@ -20,9 +20,13 @@ final class LentWebSocket implements AgentLink, FrameDecoder.Events {
     private static final int MAX_UNSENT_BYTES = 1 << 20;
     /** What one {@link #receive} takes, so that a flood cannot hold the loop up: about 20 s of speech. */
     private static final int BUDGET_BYTES = 128 << 10;
-    /** What a message costs of that budget besides its bytes. Text costs so much that it keeps the rate of any WebSocket. */
+    /** After a burst that fills the audio queue, each {@link #receive} earns only so much: 6.5 Mbit/s. */
+    private static final int BURST_BYTES = 2 << 20;
+    private static final int REFILL_BYTES = 8 << 10;
+    /** What a message costs besides its bytes. */
     private static final int MESSAGE_COST = 48;
-    private static final int TEXT_COST = BUDGET_BYTES / 2;
+    /** Texts and pings of one {@link #receive}, which gives them the rate of any other WebSocket. */
+    private static final int MAX_TEXTS = 2;
 
     /** The stage, from any thread. */
     interface Lender {
@@ -43,7 +47,8 @@ final class LentWebSocket implements AgentLink, FrameDecoder.Events {
     private volatile @Nullable Parts parts;
     private @Nullable Listener listener;
     private @Nullable Consumer<FrameDecoder.Events> last;
-    private int budget;
+    private int budget = BURST_BYTES;
+    private int texts;
     private int reportedBytes;
     /** Signaling's first text is {@code connected}. Binary messages must not overtake it. */
     private boolean greeted;
@@ -76,8 +81,10 @@ final class LentWebSocket implements AgentLink, FrameDecoder.Events {
             return;
         }
         listener = to;
-        budget = BUDGET_BYTES;
-        while (budget > 0 && !released && (in.hasRemaining() || read(lent.channel()))) {
+        texts = 0;
+        budget = Math.min(BURST_BYTES, budget + REFILL_BYTES);
+        int floor = Math.max(0, budget - BUDGET_BYTES);
+        while (budget > floor && texts < MAX_TEXTS && !released && (in.hasRemaining() || read(lent.channel()))) {
             lent.decoder().decode(in, this);
             budget -= MESSAGE_COST;
             if (last != null) {
@@ -200,7 +207,7 @@ final class LentWebSocket implements AgentLink, FrameDecoder.Events {
     public void text(String message) {
         Parts lent = parts;
         if (lent != null) {
-            budget -= TEXT_COST;
+            texts++;
             peer.held().queued(message.length());
             lent.input().text(message);
         }
@@ -220,7 +227,7 @@ final class LentWebSocket implements AgentLink, FrameDecoder.Events {
 
     @Override
     public void ping(byte[] payload) {
-        budget -= TEXT_COST;
+        texts++;
         put(Frames.pong(payload));
     }
 

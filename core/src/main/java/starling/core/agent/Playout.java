@@ -21,6 +21,8 @@ public final class Playout {
     public static final RtpStream STREAM = new RtpStream(111, 1);
 
     private static final int MAX_BYTES = 1 << 20;
+    /** One for each packet of a full queue. All of them may be reported at once. */
+    private static final int MAX_MARKS = 6_000;
     private static final long MAX_NANOS = 120_000_000_000L;
     /** Audio up to this late keeps its timestamps, and the receivers' jitter buffers absorb the delay. Anything later follows a pause. */
     private static final long JITTER_NANOS = 120_000_000L;
@@ -45,6 +47,7 @@ public final class Playout {
     private byte[] queue = new byte[IDLE_BYTES];
     private int head;
     private int tail;
+    private int marks;
     private long queuedNanos;
     /** Where the audio that has left ends. */
     private long nextNanos;
@@ -66,7 +69,7 @@ public final class Playout {
                 ? 0
                 : duration(frame, AgentFrames.AUDIO_HEADER, length - AgentFrames.AUDIO_HEADER);
         int needed = tail - head + Short.BYTES + length;
-        if (needed > MAX_BYTES || queuedNanos + nanos > MAX_NANOS) {
+        if (needed > MAX_BYTES || queuedNanos + nanos > MAX_NANOS || (nanos == 0 && marks == MAX_MARKS)) {
             return false;
         }
         if (head + needed > queue.length) {
@@ -76,6 +79,7 @@ public final class Playout {
         System.arraycopy(frame, 0, queue, tail + Short.BYTES, length);
         tail += Short.BYTES + length;
         queuedNanos += nanos;
+        marks += nanos == 0 ? 1 : 0;
         return true;
     }
 
@@ -99,6 +103,7 @@ public final class Playout {
         }
         reports.cleared(queuedNanos / MILLI_NANOS);
         queuedNanos = 0;
+        marks = 0;
         speaking = false;
         withheld = false;
     }
@@ -123,6 +128,7 @@ public final class Playout {
             head = frame + BigEndian.u16(queue, head);
             if (queue[frame] == AgentFrames.MARK) {
                 reports.mark(BigEndian.i32(queue, frame + 1), !withheld);
+                marks--;
                 withheld = false;
                 continue;
             }

@@ -77,8 +77,10 @@ class PlayoutTest {
     }
 
     @Test
-    void shouldLimitTheBytesOfMarksToo() {
-        assertEquals((1 << 20) / 7, IntStream.range(0, 200_000).filter(this::mark).count());
+    void shouldLimitMarksToo() {
+        assertEquals(6_000, IntStream.range(0, 7_000).filter(this::mark).count());
+        play(10);
+        assertTrue(mark(1));
     }
 
     private void say(int level, int first, int last) {

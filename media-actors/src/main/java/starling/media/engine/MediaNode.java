@@ -58,7 +58,7 @@ public interface MediaNode extends AutoCloseable {
 
     /** In place of {@link #connect}: the client is an agent, whose audio and messages go over this link. */
     default boolean attach(ConnectionId connection, AgentLink link, Optional<MessagingTerms> messaging) {
-        return true;
+        throw new UnsupportedOperationException("this media node serves no agents");
     }
 
     /** Without messages to others. */

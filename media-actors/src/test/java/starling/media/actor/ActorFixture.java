@@ -107,7 +107,7 @@ public final class ActorFixture {
         }
 
         @Override
-        public CompletionStage<Placement> place(ChannelId channel, boolean redirected, boolean gathered) {
+        public CompletionStage<Placement> place(ChannelId channel, boolean redirected, boolean gathered, List<String> regions) {
             heard.add("place " + channel + " " + redirected);
             return answer;
         }
@@ -205,5 +205,10 @@ public final class ActorFixture {
                 new Member.Ids(id, new ClientId(id.value()), new BundleId(bundle.isEmpty() ? id.value() : bundle),
                         new ChannelId(channel)),
                 role, audio, video, formats, Member.Metadata.NONE, "", Optional.empty());
+    }
+
+    public static Member encrypted(Member plain) {
+        return new Member(plain.ids(), plain.role(), plain.audio(), plain.video(), plain.formats(), plain.metadata(),
+                plain.soraClient(), plain.details(), plain.names(), plain.given(), true);
     }
 }
