@@ -13,6 +13,7 @@ final class SharedStage implements AutoCloseable {
     /** Clients bring the auth webhook's answer with them. */
     private static final String SPREAD = PATIENT + """
             cluster_affinity = false
+            agents = true
             capture_decrypted = true
             data_channel_messaging = true
             signaling_notify_metadata_ext = true
@@ -36,7 +37,7 @@ final class SharedStage implements AutoCloseable {
         backend = new Backend(question -> question.path("metadata").isObject()
                 ? question.path("metadata").toString()
                 : "{\"allowed\":true}");
-        cluster = Cluster.start("cluster", "127.0.0.2", PATIENT);
+        cluster = Cluster.start("cluster", "127.0.0.2", "agents = true\n" + PATIENT);
         spread = new OneAttempt<>(
                 () -> Cluster.start("spread", "127.0.42.", SPREAD.formatted(backend.url(), gatewayPort)));
         pages = PageServer.start();

@@ -94,7 +94,7 @@ final class AgentTransport implements AgentLink.Listener, AgentFrames.Requests {
         }
         downlink.reportSpeakers(nowNanos);
         if (!link.flush(playout.heldBytes()) || unansweredPings > MAX_UNANSWERED_PINGS) {
-            fail(AgentFault.NOT_READING);
+            fail(AgentFault.AGENT_NOT_READING);
         }
     }
 
@@ -132,9 +132,9 @@ final class AgentTransport implements AgentLink.Listener, AgentFrames.Requests {
     @Override
     public void enqueue(byte[] frame, int length) {
         if (!sends) {
-            fail(AgentFault.NOT_A_SENDER);
+            fail(AgentFault.AGENT_NOT_SENDING);
         } else if (!playout.add(frame, length)) {
-            fail(AgentFault.QUEUE_FULL);
+            fail(AgentFault.AGENT_QUEUE_FULL);
         }
     }
 
@@ -146,7 +146,7 @@ final class AgentTransport implements AgentLink.Listener, AgentFrames.Requests {
     @Override
     public void message(String label, byte[] data) {
         if (!messages.send(label, data)) {
-            fail(AgentFault.UNKNOWN_LABEL);
+            fail(AgentFault.AGENT_UNKNOWN_LABEL);
         }
     }
 
