@@ -196,13 +196,13 @@ class AgentEndpointTest {
     void shouldCloseOnBadInputWithARemedyWhileTheCallGoesOn() throws Exception {
         TestAgent anna = join("");
         TestAgent ben = hearing(anna, "");
-        Map<String, AgentFault> faults = Map.of("", AgentFault.AGENT_INVALID_FRAME, "0300", AgentFault.AGENT_INVALID_FRAME, //
-                "0114", AgentFault.AGENT_NOT_OPUS, "01144f67675300", AgentFault.AGENT_NOT_OPUS, "0114" + "00".repeat(1_920),
-                AgentFault.AGENT_NOT_OPUS, "04022362", AgentFault.AGENT_UNKNOWN_LABEL);
+        Map<String, AgentFault> faults = Map.of("", AgentFault.INVALID_FRAME, "0300", AgentFault.INVALID_FRAME, //
+                "0114", AgentFault.NOT_OPUS, "01144f67675300", AgentFault.NOT_OPUS, "0114" + "00".repeat(1_920),
+                AgentFault.NOT_OPUS, "04022362", AgentFault.UNKNOWN_LABEL);
         for (Map.Entry<String, AgentFault> fault : faults.entrySet()) {
             assertClosed(fault.getValue(), join("").sendHex(fault.getKey()));
         }
-        assertClosed(AgentFault.AGENT_NOT_SENDING, connected(connect("recvonly", "")).queue(1, 1));
+        assertClosed(AgentFault.NOT_SENDING, connected(connect("recvonly", "")).queue(1, 1));
         join("").send("hello").next("close 4490 INVALID-JSON expected a JSON-RPC call");
         join("").message("x".repeat(300_000)).next("close 1009 MESSAGE-TOO-LARGE");
         open().queue(1, 1).next("close 4490 INVALID-JSON expected connect");
@@ -215,7 +215,7 @@ class AgentEndpointTest {
         } catch (CompletionException expected) {
             // The Close frame has come before the hour was sent.
         }
-        assertClosed(AgentFault.AGENT_QUEUE_FULL, flood);
+        assertClosed(AgentFault.QUEUE_FULL, flood);
         assertTrue(anna.say(2));
         assertEquals("audio " + anna.id + " 2", ben.next("audio "));
     }
@@ -247,7 +247,7 @@ class AgentEndpointTest {
         Await.await("the end, before that of the pings", Duration.ofSeconds(18),
                 () -> anna.message("x".repeat(100_000)).say(1) && find("connection.destroyed", deaf).isPresent());
         deaf.reads(true);
-        assertClosed(AgentFault.AGENT_NOT_READING, deaf);
+        assertClosed(AgentFault.NOT_READING, deaf);
     }
 
     @Test
@@ -261,7 +261,7 @@ class AgentEndpointTest {
         deaf.reads(false);
         webhook("connection.destroyed", deaf);
         deaf.reads(true);
-        assertClosed(AgentFault.AGENT_NOT_READING, deaf);
+        assertClosed(AgentFault.NOT_READING, deaf);
         for (int second = 0; second < 85; second++) {
             encrypted.next("ping");
         }

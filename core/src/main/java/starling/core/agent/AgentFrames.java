@@ -48,7 +48,7 @@ public final class AgentFrames {
         int type = length == 0 ? 0 : b[0];
         int opusBytes = length - AUDIO_HEADER;
         if (type == AUDIO && (opusBytes > MAX_OPUS_BYTES || OpusLength.samples(b, AUDIO_HEADER, opusBytes) == 0)) {
-            to.fail(AgentFault.AGENT_NOT_OPUS);
+            to.fail(AgentFault.NOT_OPUS);
         } else if (type == AUDIO || (type == MARK && length == MARK_BYTES)) {
             to.enqueue(b, length);
         } else if (type == CLEAR && length == 1) {
@@ -58,7 +58,7 @@ public final class AgentFrames {
             to.message(new String(b, 2, labelBytes, StandardCharsets.UTF_8),
                     Arrays.copyOfRange(b, 2 + labelBytes, length));
         } else {
-            to.fail(AgentFault.AGENT_INVALID_FRAME);
+            to.fail(AgentFault.INVALID_FRAME);
         }
     }
 

@@ -36,10 +36,10 @@ final class AgentMessages {
     private final MessageSender sender;
     private final Map<String, Declared> declared = new HashMap<>();
 
-    AgentMessages(SessionTools session, SessionTable table, AgentFrames frames, Optional<MessagingTerms> terms) {
+    AgentMessages(SessionTools session, LoopMessages loop, DeclaredLabels labels, AgentFrames frames, Optional<MessagingTerms> terms) {
         this.session = session;
-        this.loop = table.messages();
-        this.labels = table.host().messageRoutes().labels();
+        this.loop = loop;
+        this.labels = labels;
         this.frames = frames;
         this.bundle = terms.map(MessagingTerms::bundle).orElse(new BundleId(session.id().value()));
         this.sender = loop.sender(session.id(), bundle, session.limits(),

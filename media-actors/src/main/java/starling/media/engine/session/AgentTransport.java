@@ -14,6 +14,8 @@ import starling.core.messaging.MessagingTerms;
 import starling.core.srtp.SrtpProfile;
 import starling.media.engine.loop.LoopTools;
 import starling.media.engine.loop.TimerWheel;
+import starling.media.engine.messaging.DeclaredLabels;
+import starling.media.engine.messaging.LoopMessages;
 import starling.media.engine.track.SessionMedia;
 import starling.media.engine.way.SessionTools;
 
@@ -46,7 +48,7 @@ final class AgentTransport implements AgentLink.Listener, AgentFrames.Requests {
     private boolean connected;
     private boolean failed;
 
-    AgentTransport(SessionTools session, SessionTable table, SessionMedia media, AgentLink link,
+    AgentTransport(SessionTools session, LoopMessages loop, DeclaredLabels labels, SessionMedia media, AgentLink link,
             Optional<MessagingTerms> messaging) {
         this.session = session;
         this.tools = session.loop();
@@ -57,7 +59,7 @@ final class AgentTransport implements AgentLink.Listener, AgentFrames.Requests {
         AgentFrames frames = new AgentFrames(link);
         this.playout = new Playout(frames, latestTick(attachedNanos));
         this.downlink = new AgentDownlink(frames);
-        this.messages = new AgentMessages(session, table, frames, messaging);
+        this.messages = new AgentMessages(session, loop, labels, frames, messaging);
         session.out().divert(downlink);
         link.acquire();
         tools.timers().schedule(timer, attachedNanos);
@@ -94,7 +96,7 @@ final class AgentTransport implements AgentLink.Listener, AgentFrames.Requests {
         }
         downlink.reportSpeakers(nowNanos);
         if (!link.flush(playout.heldBytes()) || unansweredPings > MAX_UNANSWERED_PINGS) {
-            fail(AgentFault.AGENT_NOT_READING);
+            fail(AgentFault.NOT_READING);
         }
     }
 
@@ -132,9 +134,9 @@ final class AgentTransport implements AgentLink.Listener, AgentFrames.Requests {
     @Override
     public void enqueue(byte[] frame, int length) {
         if (!sends) {
-            fail(AgentFault.AGENT_NOT_SENDING);
+            fail(AgentFault.NOT_SENDING);
         } else if (!playout.add(frame, length)) {
-            fail(AgentFault.AGENT_QUEUE_FULL);
+            fail(AgentFault.QUEUE_FULL);
         }
     }
 
@@ -146,7 +148,7 @@ final class AgentTransport implements AgentLink.Listener, AgentFrames.Requests {
     @Override
     public void message(String label, byte[] data) {
         if (!messages.send(label, data)) {
-            fail(AgentFault.AGENT_UNKNOWN_LABEL);
+            fail(AgentFault.UNKNOWN_LABEL);
         }
     }
 
