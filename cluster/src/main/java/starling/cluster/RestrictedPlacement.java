@@ -20,6 +20,8 @@ import starling.core.member.CloseReason;
  */
 @NullMarked
 record RestrictedPlacement(ClusterView view, List<String> regions, Coordinator coordinator) {
+    private static final ChannelActor.PlaceReply UNAVAILABLE = new ChannelActor.Refused(CloseReason.REGION_UNAVAILABLE);
+
     /** Sends a {@link ChannelActor.Place}. */
     interface Coordinator {
         CompletionStage<ChannelActor.PlaceReply> place(NodeRef contacted, boolean redirected);
@@ -37,10 +39,10 @@ record RestrictedPlacement(ClusterView view, List<String> regions, Coordinator c
         Optional<NodeRef> entrance = RegionalPlacement.entrance(view.loads(), regions).flatMap(view.table()::byName)
                 .map(MemberNode::ref);
         if (entrance.isEmpty()) {
-            return CompletableFuture.completedStage(new ChannelActor.Refused(CloseReason.REGION_UNAVAILABLE));
+            return CompletableFuture.completedStage(UNAVAILABLE);
         }
         return coordinator.place(entrance.get(), false).thenCompose(reply -> isOutside(reply)
-                ? coordinator.place(entrance.get(), true)
+                ? coordinator.place(entrance.get(), true).thenApply(last -> last instanceof ChannelActor.Placed ? last : UNAVAILABLE)
                 : CompletableFuture.completedStage(reply));
     }
 

@@ -20,12 +20,12 @@ class RestrictedPlacementTest {
     /** The client is on eu_1. The coordinator knows no regions, and sends it to the home unless it was redirected. */
     @ParameterizedTest
     @CsvSource({"eu, us_2, false, eu_1", "us, eu_1, false, us_1", "us, us_2, true, us_2", "us eu, us_2, true, eu_1",
-            "full lost us, eu_1, false, us_1", "full lost misspelt, eu_1, false,"})
+            "full lost blocked us, eu_1, false, us_1", "full lost misspelt, eu_1, false,"})
     void shouldPlaceAClientOnlyInAnAllowedRegion(String allowed, String home, boolean redirected, String expected) {
         PlannedView cluster = new PlannedView(new Address("akka", "test"), node("eu_1"), PlacementRule.GATHER, () -> 0)
                 .node(node("eu_1"), 0, NodeMode.NORMAL, true).node(node("us_1"), 1, NodeMode.NORMAL, true)
                 .node(node("us_2"), 5, NodeMode.NORMAL, true).node(node("full_1"), 10, NodeMode.NORMAL, true)
-                .node(node("lost_1"), 0, NodeMode.NORMAL, false);
+                .node(node("lost_1"), 0, NodeMode.NORMAL, false).node(node("blocked_1"), 0, NodeMode.BLOCK_NEW_SESSION, true);
 
         ChannelActor.PlaceReply reply = new RestrictedPlacement(cluster.view(), List.of(allowed.split(" ", -1)),
                 (contacted, stays) -> CompletableFuture.completedStage(placed(stays ? contacted : node(home))))

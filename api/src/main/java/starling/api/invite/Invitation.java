@@ -59,7 +59,7 @@ record Invitation(ObjectNode claims, ObjectNode items, List<String> roles, Claim
             items.set(AuthAnswer.SCALABILITY_MODE, claims.get(MODE));
             expect(isAnswer(items), MODE + ": expected L1T1 L1T2 L1T3 L2T3 L3T3 L2T3_KEY or L3T3_KEY");
         }
-        if (said.has(AuthAnswer.REGIONS)) {
+        if (claims.has(AuthAnswer.REGIONS)) {
             items.set(AuthAnswer.REGIONS, claims.get(AuthAnswer.REGIONS));
             expect(isAnswer(items), AuthAnswer.REGIONS + ": " + AuthAnswer.REGIONS_EXPECTED);
         }

@@ -60,8 +60,9 @@ final class TokenClaims {
             JsonNode value = claims.has(prefix + name) || dot < 0
                     ? claims.path(prefix + name)
                     : claims.path(prefix.substring(0, dot)).path(prefix.substring(dot + 1) + name);
-            // A null channel is kept, so that it is refused and does not open invitation_channels.
-            if (!value.isMissingNode() && (!value.isNull() || (name.equals("channel_id") && !claims.has(name)))) {
+            // A null channel is kept, so that it is refused and does not open invitation_channels. So are null regions.
+            if (!value.isMissingNode() && (!value.isNull() || name.equals(AuthAnswer.REGIONS)
+                    || (name.equals("channel_id") && !claims.has(name)))) {
                 plain.set(name, value);
             } else if (!claims.has("channel_id")) { // else it is an ordinary invitation, whose restrictions must hold
                 plain.remove(name);

@@ -124,6 +124,11 @@ class InvitationsTest {
                 allowed(with("'scalability_mode':'L1T3'")).media());
     }
 
+    @Test
+    void shouldRestrictTheRegions() {
+        assertEquals(List.of("eu", "us"), allowed(with("'starling_regions':['eu','us']")).service().regions());
+    }
+
     static Stream<Arguments> badTokens() throws Exception {
         String signature = signed(GOOD).substring(signed(GOOD).lastIndexOf('.'));
         return Stream.of(arguments("MISSING", ""), arguments("MALFORMED", "sesame"),
@@ -154,6 +159,7 @@ class InvitationsTest {
                 arguments("INVALID name", with("'name':{}")), arguments("INVALID role", with("'role':[]")),
                 arguments("INVALID role", with("'role':'admin'")),
                 arguments("INVALID connection_lifetime", with("'connection_lifetime':0")),
+                arguments("INVALID starling_regions", with("'starling_regions':null")),
                 arguments("INVALID scalability_mode", with("'scalability_mode':'L4T1'")),
                 arguments("EXPIRED", signed("{'channel_id':'room','exp':1000}")),
                 arguments("NOT-YET-VALID come back at 1970-01-01T00:17:41Z", with("'nbf':1061")),

@@ -3,6 +3,7 @@ package starling.cluster.placement;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import starling.cluster.placement.ChannelPlacement.Choice;
@@ -39,11 +40,16 @@ public final class RegionalPlacement {
         return local.verdict() == Verdict.UNREACHABLE || hasCpu(near, local) ? local : anywhere;
     }
 
-    /** The least loaded node of the first of these regions that takes a client. */
+    /** The least loaded node of the first of these regions that takes a client. One that blocks new sessions is the last choice. */
     public static Optional<String> entrance(Collection<NodeLoad> nodes, List<String> regions) {
+        return entrance(nodes, regions, NodeLoad::takesNewChannel)
+                .or(() -> entrance(nodes, regions, NodeLoad::takesConnection));
+    }
+
+    private static Optional<String> entrance(Collection<NodeLoad> nodes, List<String> regions, Predicate<NodeLoad> open) {
         return regions.stream()
                 .flatMap(region -> in(nodes, region).stream()
-                        .filter(node -> node.takesConnection() && !node.isOverloaded())
+                        .filter(node -> open.test(node) && !node.isOverloaded())
                         .min((one, other) -> one.compareLoad(other, nodes.size())).stream())
                 .map(NodeLoad::node).findFirst();
     }

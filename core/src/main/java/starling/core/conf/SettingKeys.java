@@ -40,7 +40,7 @@ final class SettingKeys {
             "STUN servers that the node asks for its public address at startup, unless ipv4_address is set. The"
                     + " node does not start without a usable response.");
     static final SettingKey<Boolean> IPV6 = key("ipv6", SettingTypes.bool(), "false",
-            "Enables IPv6 for media and TURN. Traffic between nodes always uses IPv4.");
+            "Enables IPv6 for media and TURN. Traffic between nodes uses the address in node_name.");
     static final SettingKey<InetAddress> IPV6_ADDRESS = key("ipv6_address", SettingTypes.ipv6Address(), "",
             "Public IPv6 address in ICE candidates and TURN URLs, with ipv6 = true. Defaults to listen_address if"
                     + " that is an IPv6 address, or else to a stable global address of this machine.");
@@ -512,7 +512,7 @@ final class SettingKeys {
                     + " through them. Give all nodes the same list.");
     static final SettingKey<String> REGION = key("region", SettingTypes.region(), "",
             "The site of this node. Clients stay in the region that they contacted, and a stream is relayed to another"
-                    + " region once. Nodes without it form one region.");
+                    + " region once. For placement, nodes without it count as one region.");
     static final SettingKey<String> CLUSTER_SIGNALING_URL = key("cluster_signaling_url",
             SettingTypes.url(List.of("ws", "wss")), "",
             "Public signaling URL of this node, used in redirects. Required with cluster = true, unless"

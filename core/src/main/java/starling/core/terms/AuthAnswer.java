@@ -158,11 +158,11 @@ public record AuthAnswer(AuthVerdict verdict, String problem, List<String> ignor
         return methods;
     }
 
-    /** An empty list is an error: a backend that found no region must not allow all. */
+    /** Null and an empty list are errors: a backend that found no region must not allow all. */
     private static List<String> regions(Fields answer) {
         List<String> names = new ArrayList<>();
         answer.array(REGIONS).forEach(name -> names.add(name.isTextual() ? name.textValue() : ""));
-        if (answer.has(REGIONS)
+        if (!answer.any(REGIONS).isMissingNode()
                 && (names.isEmpty() || names.size() > MAX_REGIONS || !names.stream().allMatch(RegionName::isValid))) {
             answer.blame(REGIONS, REGIONS_EXPECTED);
         }

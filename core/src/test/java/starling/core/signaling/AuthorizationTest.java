@@ -213,7 +213,7 @@ class AuthorizationTest {
 
     @Test
     void shouldFailAnAnswerWhoseRegionsAreNoListOfNames() {
-        for (String regions : List.of("[]", "\"eu\"", "[\"EU\"]", "[1]", "[\"\"]")) {
+        for (String regions : List.of("[]", "null", "\"eu\"", "[\"EU\"]", "[1]", "[\"\"]")) {
             assertEquals(new AuthVerdict.Failed(),
                     AuthAnswer.read("{\"allowed\":true,\"starling_regions\":" + regions + "}").verdict(), regions);
         }

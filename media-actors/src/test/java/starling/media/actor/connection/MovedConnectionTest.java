@@ -27,6 +27,7 @@ import starling.core.media.Choice;
 import starling.core.media.TransportKind;
 import starling.core.member.CloseReason;
 import starling.core.member.MemberFacts;
+import starling.core.member.MemberNames;
 import starling.core.member.Role;
 import starling.core.signaling.Label;
 import starling.core.signaling.RpcResult;
@@ -39,6 +40,7 @@ import starling.media.members.EncodingWish;
 import starling.media.move.MoveOutcome;
 import starling.media.move.MoveRequest;
 import starling.media.port.ChannelReport;
+import starling.media.port.ConnectionLimit;
 import starling.media.port.MediaMeter;
 
 /** A connection moves, and all of it comes along; media and cluster are scripted. */
@@ -48,6 +50,18 @@ class MovedConnectionTest extends TwoNodesAndACall {
     private static ChannelReport.ConnectionDestroyed end(MovingNode node) {
         return node.reports.stream().filter(ChannelReport.ConnectionDestroyed.class::isInstance)
                 .map(ChannelReport.ConnectionDestroyed.class::cast).findFirst().orElseThrow();
+    }
+
+    @Test
+    void shouldKeepItsAllowedRegionsAfterAMove() throws InterruptedException {
+        MovingNode forbidden = node("nodeC", new ConnectionLimit(3), true, MemberNames.USUAL);
+        call(",\"starling_regions\":[\"nodea\",\"nodeb\"]");
+        move(a, b);
+        release();
+
+        assertOutcome(MoveOutcome.Kind.REGION_FORBIDDEN, lead(b, forbidden));
+        assertEquals(List.of(), forbidden.asked);
+        assertCallOn(b);
     }
 
     @Test

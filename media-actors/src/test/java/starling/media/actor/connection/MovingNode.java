@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -99,6 +100,11 @@ final class MovingNode implements MoveTarget {
                         ReportIntervals.STANDARD),
                 usual.clocks(), usual.random(), media, usual.cluster(), limit, NodeEvents.all(registry, new Listener()),
                 usual.approval(), usual.rpc(), usual.recorder()), registry));
+    }
+
+    @Override
+    public String region() {
+        return node().toLowerCase(Locale.ROOT);
     }
 
     @Override
