@@ -64,6 +64,7 @@ archive_dir = $work/archive
 max_connections = 200
 devtools = true
 data_channel_messaging = true
+e2ee = true
 agents = true
 EOF
     say 'Starting a node'

@@ -40,10 +40,11 @@ export const encrypt = async (from, data) => (room.encrypted ? encryption.encryp
 export const decrypt = async (from, data) => (room.encrypted ? encryption.decryptMessage(from, data) : data);
 
 /** Why this page and another participant cannot understand each other; undefined if they can. */
-export function problemWith({ id, encrypted, undecryptable }) {
+export function problemWith({ id, encrypted, stream, undecryptable: { audio, video, message } }) {
   const name = people.nameFor(id);
   if (!room.encrypted) {
-    return encrypted ? t('{name} is in an encrypted call, and your link has no key. Ask for the whole link.', { name }) : undefined;
+    return encrypted && !stream ? t('{name} is in an encrypted call, and your link has no key. Ask for the whole link.', { name }) : undefined;
   }
-  return Object.values(undecryptable).includes(true) ? t('{name} does not have the same encryption key as you. Make sure you both use the same link.', { name }) : undefined;
+  // Media that decrypts proves the key, whatever one message says.
+  return (video ?? audio ?? message) ? t('{name} does not have the same encryption key as you. Make sure you both use the same link.', { name }) : undefined;
 }

@@ -1,9 +1,8 @@
 // A connection to the channel that comes back by itself, through any node, when its node or the network has changed.
 
 import { protect } from './encryption.js';
-import { room, setSpotlight } from './room.js';
+import { HOME, room, setSpotlight } from './room.js';
 import * as endings from './shared/endings.js';
-import { OWN_URL } from './shared/nodes.js';
 import { Reconnector } from './shared/reconnect.js';
 import * as sizes from './sizes.js';
 import Sora from './vendor/sora.js';
@@ -31,7 +30,7 @@ export class Link {
     this.#what = what;
     const stream = () => new MediaStream(what.tracks());
     this.#reconnector = new Reconnector({
-      urls: OWN_URL,
+      urls: new URL('../signaling', HOME).href.replace(/^http/, 'ws'),
       // A proxy may pass on this page alone.
       nodesPath: 'call/nodes.json',
       create: (urls) => protect(Sora.connection(urls)[what.role](room.channel, room.token ? { access_token: room.token } : null, this.#options(stream()))),

@@ -106,7 +106,11 @@ byId('spotlight').checked = room.spotlight;
 byId('spotlight').addEventListener('change', () => setSpotlight(byId('spotlight').checked));
 byId('encrypted-meeting').hidden = !room.isNew || !canEncrypt;
 byId('encrypt').checked = room.encrypted;
-byId('encrypt').addEventListener('change', () => setEncrypted(byId('encrypt').checked));
+byId('encrypt').addEventListener('change', () => {
+  keep('name', byId('name').value.trim());
+  byId('join').disabled = true; // until the other page has loaded
+  setEncrypted(byId('encrypt').checked);
+});
 byId('lobby').addEventListener('submit', (event) => {
   event.preventDefault();
   join();

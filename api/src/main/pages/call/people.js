@@ -51,7 +51,7 @@ function describe(told) {
   const { person, screen } = told.metadata ?? {};
   // A page without a name gives its id as client_id, which is no name.
   const name = nameOf(told.client_id === person ? { ...told, client_id: '' } : told);
-  Object.assign(get(told.connection_id), { name, person, screen: screen === true, encrypted: Boolean((told.authn_metadata ?? told.metadata)?.starling_e2ee), order: arrivals++ });
+  Object.assign(get(told.connection_id), { name, person, screen: screen === true, encrypted: [true, 'sframe'].includes((told.authn_metadata ?? told.metadata)?.starling_e2ee), order: arrivals++ });
 }
 
 export function onNotify(event) {

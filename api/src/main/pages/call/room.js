@@ -1,5 +1,5 @@
 // What the page's address says: /call/?channel=NAME, or /call/#token=INVITATION. With neither it makes up a channel that nobody can guess.
-// An encrypted meeting has ?e2ee=1, and #key=SECRET in the fragment, which browsers never send to a server.
+// An encrypted meeting is at /call/encrypted/, with #key=SECRET in the fragment, which browsers never send to a server.
 
 import { randomSecret } from './shared/e2ee.js';
 import './shared/words.js'; // it reads the address before that is written anew here
@@ -34,6 +34,10 @@ function ofTab(name, value) {
 }
 
 const address = new URL(location);
+const hasEncryptedPath = new URL('.', address).pathname.endsWith('/encrypted/');
+/** /call/, also below a proxy's prefix. */
+export const HOME = new URL(hasEncryptedPath ? '..' : '.', address);
+const pageFor = (encrypted) => new URL(encrypted ? 'encrypted/' : '.', HOME);
 const behind = new URLSearchParams(address.hash.slice(1));
 const asked = address.searchParams.get('channel');
 const token = behind.get('token') || ofTab(`token ${asked}`);
@@ -48,8 +52,8 @@ export const room = {
   /** Nobody else has its link yet. */
   isNew: !named && !token,
   spotlight: (address.searchParams.get('spotlight') ?? behind.get('spotlight')) === '1',
-  /** The query says so too, so that a link which has lost its fragment does not join in the clear. */
-  encrypted: behind.has('key') || address.searchParams.has('e2ee'),
+  /** The path says so too, so that a link which has lost its fragment does not join in the clear. */
+  encrypted: behind.has('key') || hasEncryptedPath,
   secret: behind.get('key') ?? (named || token ? null : randomSecret()),
   token,
   /** As the invitation has it; then it cannot be changed. */
@@ -64,8 +68,8 @@ export const room = {
 
 /** The address is the link for somebody else, too: people copy it from there, and a shared screen shows it. */
 export function link() {
-  const shared = new URL(address);
-  shared.search = new URLSearchParams({ channel: room.channel, ...(room.spotlight && { spotlight: 1 }), ...(room.encrypted && { e2ee: 1 }) });
+  const shared = pageFor(room.encrypted);
+  shared.search = new URLSearchParams({ channel: room.channel, ...(room.spotlight && { spotlight: 1 }) });
   shared.hash = new URLSearchParams({ ...(token && isGuests && { token }), ...(room.encrypted && room.secret && { key: room.secret }) });
   return shared.href;
 }
@@ -75,14 +79,17 @@ export function setSpotlight(on) {
   history.replaceState(null, '', link());
 }
 
+/** Opens a new meeting of the other kind. */
 export function setEncrypted(on) {
-  room.encrypted = on;
-  history.replaceState(null, '', link());
+  location.replace(pageFor(on) + (room.spotlight ? '?spotlight=1' : ''));
 }
 
 if (room.isPersonal) {
   ofTab(`token ${room.channel}`, token);
 }
 history.replaceState(null, '', link());
+if (room.encrypted && !hasEncryptedPath) {
+  location.reload(); // from the address that was just written
+}
 // Another invitation in the same tab may differ only there.
 addEventListener('hashchange', () => location.reload());

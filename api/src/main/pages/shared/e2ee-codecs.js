@@ -1,5 +1,6 @@
 // Makes an encrypted frame look enough like its codec for the browser's packetizer and the node (docs/encryption.md, "Format").
-// The whole frame is always encrypted. Clear headers are copies that the receiver discards, so its decoder gets only authenticated bytes.
+// The whole frame is always encrypted. Clear headers are copies that the receiver discards, so its decoder gets only authenticated frames.
+// RTP and RED headers, and so the codec and the timing, are not authenticated.
 
 import { concat } from './sframe.js';
 

@@ -126,7 +126,7 @@ class EncryptionTest {
     @Tag("media")
     void shouldApplyATransformFromTheTrackEventToTheFirstSender(Stage stage) {
         String channel = stage.channel();
-        Participant receiver = stage.participant().join(inverted(plain(stage, "recvonly", channel, 2)));
+        Participant receiver = stage.participant().join(inverted(plain(stage, "recvonly", channel, 2)).audio(false));
         for (int round = 0; round < 2; round++) {
             Participant sender = stage.participant().join(inverted(plain(stage, "sendonly", channel, 1)).codec("VP9"));
             receiver.untilSees(sender, 10, LIMIT);
@@ -243,7 +243,7 @@ class EncryptionTest {
         assumeTrue(Files.isExecutable(Browser.Kind.FIREFOX.executable()), "Firefox is not installed");
         Browser browser = Guest.browser(stage, dir);
         Guest ada = Guest.at(browser, stage.spread().node(1).address().callUrl());
-        ada.reader().reach("#encrypt").page().press("Space");
+        ada.reader().sees("#encrypt").page().click("#encrypt");
         String link = ada.reader().sees("#encrypted").page().call("""
                 () => {
                   window.sent = '';
@@ -272,7 +272,7 @@ class EncryptionTest {
         eve.reader().reads(".problem", "Ada does not have the same encryption key").use("#leave");
         Guest.at(browser, link.replaceFirst("#.*", "")).reader().write("#name", "Cut").reads("#notice",
                 "The encryption key is missing");
-        Guest.at(browser, link.replaceFirst("&e2ee.*", "")).join("Plain").reader().reads(".problem",
+        Guest.at(browser, link.replaceAll("encrypted/|#.*", "")).join("Plain").reader().reads(".problem",
                 "Ada is in an encrypted call");
         ada.reader().reads(".problem", "Plain does not have the same encryption key").assertNoErrors();
     }

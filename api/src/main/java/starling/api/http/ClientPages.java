@@ -21,6 +21,8 @@ final class ClientPages {
     private static final String NODES = "nodes.json";
     private static final Set<String> MODULES = Set.of("/reconnect.js", "/e2ee.js", "/e2ee-worker.js", "/e2ee-codecs.js",
             "/sframe.js");
+    /** The call page again. Older nodes answer 404 there; their own page would ignore the key and join in the clear. */
+    private static final String ENCRYPTED_CALL = "/call/encrypted/";
     private static final RawHeader ANY_ORIGIN = RawHeader.create("Access-Control-Allow-Origin", "*");
 
     private final PageFiles shared = PageFiles.shared();
@@ -58,6 +60,9 @@ final class ClientPages {
         if (parts.length < 3) {
             return Optional.of(
                     PageFiles.goTo(name + "/" + address.rawQueryString().map(query -> "?" + query).orElse("")));
+        }
+        if (address.path().startsWith(ENCRYPTED_CALL)) {
+            return page.answer(address.path().substring(ENCRYPTED_CALL.length()));
         }
         return parts[2].equals(NODES) ? Optional.of(nodes()) : page.answer(parts[2]);
     }

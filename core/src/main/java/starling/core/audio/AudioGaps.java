@@ -16,6 +16,7 @@ public final class AudioGaps {
     private int newestTimestamp;
     /** The duration of a packet, 20 ms at first. It is taken from timestamps, because the payload may be encrypted. */
     private int samples = 960;
+    private int previousStep;
     private long lostPadding;
 
     public AudioGaps(ReceiveStream stream) {
@@ -32,12 +33,13 @@ public final class AudioGaps {
         int timestamp = (int) RtpHeader.timestamp(b, packet.offset);
         int step = timestamp - newestTimestamp;
         if (missing == 0 && newestSequence >= 0 && step > 0 && step <= MAX_SAMPLES) {
-            samples = step;
+            samples = step == previousStep ? step : Math.min(samples, step); // a single longer step is a DTX pause
         }
         int audio = Math.max(0, Math.min(missing, step / samples - 1));
         lostPadding += missing - audio;
         newestSequence = packet.sequence;
         newestTimestamp = timestamp;
+        previousStep = step;
         return audio;
     }
 

@@ -326,7 +326,7 @@ public final class SettingsReader {
                 conf.get(SettingKeys.SIGNALING_METADATA_MAX_BYTES), conf.get(SettingKeys.SIGNALING_VP9_PARAMS),
                 conf.get(SettingKeys.SIGNALING_AV1_PARAMS), conf.get(SettingKeys.SIGNALING_H264_PARAMS),
                 conf.get(SettingKeys.SIGNALING_H265_PARAMS), conf.get(SettingKeys.WHIP), conf.get(SettingKeys.WHEP),
-                conf.get(SettingKeys.AGENTS));
+                conf.get(SettingKeys.AGENTS), conf.get(SettingKeys.E2EE));
         KeepAliveSettings keepAlive = new KeepAliveSettings(conf.get(SettingKeys.PING_INTERVAL),
                 conf.get(SettingKeys.PONG_TIMEOUT), conf.get(SettingKeys.STATS_INTERVAL),
                 conf.get(SettingKeys.DATA_CHANNEL_STATS_INTERVAL));

@@ -95,12 +95,16 @@ public final class ConnectReader {
         }
         JsonText metadata = connect.json(METADATA, settings.connect().maxMetadataBytes());
         JsonText notifyMetadata = connect.json(NOTIFY_METADATA, settings.connect().maxMetadataBytes());
+        boolean encrypted = EncryptionMark.of(notifyMetadata) != EncryptionMark.NONE;
+        if (encrypted && !settings.connect().e2ee()) {
+            connect.blame(EncryptionMark.KEY, "end-to-end encryption is turned off: set e2ee = true in sora.conf");
+        }
         if (connect.blamed().isPresent()) {
             return Optional.empty();
         }
         return Optional.of(new ConnectRequest(role.orElseThrow(), new ChannelId(channelId.orElseThrow()),
                 new ClientId(clientId), new BundleId(bundleId), redirected, media,
-                capabilities.withE2ee(EncryptionMark.of(notifyMetadata) != EncryptionMark.NONE), simulcast, spotlight,
+                capabilities.withE2ee(encrypted), simulcast, spotlight,
                 metadata,
                 notifyMetadata, soraClient, filters, messaging));
     }

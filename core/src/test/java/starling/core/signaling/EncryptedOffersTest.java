@@ -7,6 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import starling.core.conf.SettingsReader;
 import starling.core.media.Codec;
 import starling.core.sdp.Sdps;
 import starling.core.terms.AuthAnswerTest;
@@ -24,8 +25,8 @@ class EncryptedOffersTest {
             {"a":{"starling_e2ee":true}} | "audio":true          | false | true
             "starling_e2ee"              | "audio":true          | false | true
             """)
-    void shouldOfferByTheMark(String metadata, String webhook, boolean encrypted, boolean red) {
-        Conversation client = new Conversation().says("""
+    void shouldOfferByTheMark(String metadata, String webhook, boolean encrypted, boolean red) throws Exception {
+        Conversation client = new Conversation(SettingsReader.read("e2ee = true", "1").settings().signaling()).says("""
                 {"type":"connect","role":"sendrecv","channel_id":"sora","video":{"codec_type":"VP8"},
                 "signaling_notify_metadata":%s}""".formatted(metadata)).enters(AuthAnswerTest.allowed(webhook));
         client.note(client.session.onOpened(Sdps.transport(), Conversation.SESSION, client.now));
@@ -35,6 +36,15 @@ class EncryptedOffersTest {
         assertEquals(encrypted, sdp.contains("dependency-descriptor"));
         assertEquals(red, sdp.contains("red/48000"));
         assertTrue(sdp.contains("a=rtcp-fb:109 nack"));
+    }
+
+    @Test
+    void shouldRefuseAClientsOwnMarkByDefault() throws Exception {
+        Conversation client = new Conversation(SettingsReader.read("", "1").settings().signaling()).says("""
+                {"type":"connect","role":"sendrecv","channel_id":"sora","signaling_notify_metadata":{"starling_e2ee":true}}""");
+
+        assertEquals("4490 INVALID-CONNECT starling_e2ee: end-to-end encryption is turned off: set e2ee = true in sora.conf",
+                client.end());
     }
 
     @Test
