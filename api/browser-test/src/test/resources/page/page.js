@@ -236,7 +236,10 @@ async function speak({ milliseconds }) {
   volume.gain.setValueAtTime(0, audio.currentTime);
 }
 
-async function source({ audio, video, picture, width, height, fps, strokes, speaks }) {
+// Processing the fake microphone takes a quarter of a call's CPU time, so only runs that judge quality keep it.
+const RAW_AUDIO = { echoCancellation: false, noiseSuppression: false, autoGainControl: false, channelCount: 1 };
+
+async function source({ audio, rawAudio, video, picture, width, height, fps, strokes, speaks }) {
   if (speaks) {
     const stream = await source({ audio: false, video, picture, width, height, fps });
     stream.addTrack(voice());
@@ -247,7 +250,7 @@ async function source({ audio, video, picture, width, height, fps, strokes, spea
   }
   const paint = video && { noise, grain, board }[picture];
   const stream = audio || (video && !paint)
-    ? await navigator.mediaDevices.getUserMedia({ audio, video: video && !paint && { width, height, frameRate: fps } })
+    ? await navigator.mediaDevices.getUserMedia({ audio: audio && rawAudio ? RAW_AUDIO : audio, video: video && !paint && { width, height, frameRate: fps } })
     : new MediaStream();
   if (paint) {
     stream.addTrack(paint(width, height, fps, strokes));

@@ -28,7 +28,7 @@ final class SharedStage implements AutoCloseable {
     private final AtomicInteger names = new AtomicInteger();
     private final int gatewayPort = FreePorts.freePorts(1, "127.0.0.1");
     private final Backend backend;
-    private final Cluster cluster;
+    private final OneAttempt<Cluster> cluster;
     private final OneAttempt<Cluster> spread;
     private final PageServer pages;
     private final Driver driver;
@@ -38,7 +38,7 @@ final class SharedStage implements AutoCloseable {
         backend = new Backend(question -> question.path("metadata").isObject()
                 ? question.path("metadata").toString()
                 : "{\"allowed\":true}");
-        cluster = Cluster.start("cluster", "127.0.0.2", "agents = true\n" + PATIENT);
+        cluster = new OneAttempt<>(() -> Cluster.start("cluster", "127.0.0.2", "agents = true\n" + PATIENT));
         spread = new OneAttempt<>(
                 () -> Cluster.start("spread", "127.0.42.", SPREAD.formatted(backend.url(), gatewayPort)));
         pages = PageServer.start();
@@ -49,7 +49,7 @@ final class SharedStage implements AutoCloseable {
 
     /** A channel of it lives on one node, to which the others redirect. */
     Cluster cluster() {
-        return cluster;
+        return cluster.get();
     }
 
     /** Here whichever node is asked serves. */
