@@ -9,6 +9,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import starling.core.agent.AgentLink;
 import starling.media.port.SignalingInput;
+import starling.media.tls.TlsBytes;
 
 /**
  * An agent's WebSocket while its media loop reads and writes it. The {@link WebSocketStage} serves it before and after, so admission and
@@ -52,6 +53,8 @@ final class LentWebSocket implements AgentLink, FrameDecoder.Events {
     private int reportedBytes;
     /** Signaling's first text is {@code connected}. Binary messages must not overtake it. */
     private boolean greeted;
+    /** A short read has emptied the socket, so another system call would find nothing. TLS may still hold records. */
+    private boolean drained;
     private boolean overflowed;
     private boolean released;
 
@@ -82,9 +85,10 @@ final class LentWebSocket implements AgentLink, FrameDecoder.Events {
         }
         listener = to;
         texts = 0;
+        drained = false;
         budget = Math.min(BURST_BYTES, budget + REFILL_BYTES);
         int floor = Math.max(0, budget - BUDGET_BYTES);
-        while (budget > floor && texts < MAX_TEXTS && !released && (in.hasRemaining() || read(lent.channel()))) {
+        while (budget > floor && texts < MAX_TEXTS && !released && (in.hasRemaining() || (!drained && read(lent.channel())))) {
             lent.decoder().decode(in, this);
             budget -= MESSAGE_COST;
             if (last != null) {
@@ -102,6 +106,7 @@ final class LentWebSocket implements AgentLink, FrameDecoder.Events {
         }
         in.flip();
         budget -= in.remaining();
+        drained = length < BUFFER_BYTES && !(channel instanceof TlsBytes);
         if (length < 0) {
             lose();
         }
@@ -166,7 +171,8 @@ final class LentWebSocket implements AgentLink, FrameDecoder.Events {
             reportedBytes = held;
             peer.held().reading(held);
         }
-        if (out.position() > 0 && !write(lent.channel())) {
+        boolean unsent = out.position() > 0 || (lent.channel() instanceof TlsBytes tls && tls.hasUnsent());
+        if (unsent && !write(lent.channel())) {
             lose();
         } else if (peer.isToEnd()) {
             release();
