@@ -164,7 +164,7 @@ class CallPageTest {
         Guest ada = Guest.at(Guest.browser(stage, dir), link(stage, 1, channel)).join("Ada");
         Guest shy = Guest.at(stage.launch("shy", "--use-fake-ui-for-media-stream=deny"), link(stage, 1, channel));
 
-        shy.reader().reads("[data-id=own] .problem", "The browser may not use your camera or microphone. Allow it")
+        shy.reader().reads("[data-id=own] .problem", "Access to your camera or microphone is blocked. Allow it")
                 .assertUsable();
         shy.join("Shy").sees("Ada");
 
