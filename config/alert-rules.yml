@@ -1,6 +1,6 @@
-# Alerts for Prometheus about Starling nodes. The scrape job is called "starling" and asks GET /metrics on api_port;
+# Prometheus alerts for Starling nodes. The scrape job must be named "starling" and scrape /metrics on api_port;
 # with api_token set, the job needs authorization: { credentials_file: FILE }, a file with the token and nothing else.
-# Each metric says what it means in its HELP line on /metrics.
+# docs/metrics.md describes the metrics.
 groups:
   - name: starling
     rules:
@@ -18,8 +18,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} takes no newcomers"
-          description: "GET /ready tells state and mode. Expected while it is drained or started; else see cluster.jsonl."
+          summary: "{{ $labels.instance }} does not accept new clients"
+          description: "GET /ready reports its state and mode. This is expected during a drain or a start. Otherwise see cluster.jsonl."
       - alert: StarlingNoMajority
         expr: starling_state{state="no_majority"} == 1
         for: 30s
@@ -27,7 +27,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.instance }} has lost the majority of its cluster"
-          description: "It refuses newcomers. Look at the network between the nodes; see docs/cluster.md."
+          description: "It refuses new clients. Check the network between the nodes (docs/cluster.md)."
       - alert: StarlingNodeUnreachable
         expr: starling_cluster_nodes_connected < starling_cluster_nodes
         for: 2m
@@ -35,23 +35,23 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} reaches only {{ $value }} of the nodes it knows"
-          description: "GET /cluster/ shows which. A node that is gone for good is removed with PurgeClusterNode."
+          description: "GET /cluster/ shows which are unreachable. Remove a permanently lost node with PurgeClusterNode."
       - alert: StarlingClusterOpen
         expr: starling_cluster_open == 1
         for: 1h
         labels:
           severity: info
         annotations:
-          summary: "{{ $labels.instance }} takes whoever reaches its cluster ports for a node"
-          description: "Set cluster_secret (docs/cluster.md), or silence this where nobody else reaches them."
+          summary: "{{ $labels.instance }} does not authenticate connections to its cluster ports"
+          description: "Set cluster_secret (docs/cluster.md), or silence this alert if only nodes can reach these ports."
       - alert: StarlingSettingsDiffer
         expr: starling_cluster_different_settings > 0
         for: 15m
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} and another node have {{ $value }} settings that differ and must not"
-          description: "GET /cluster/ and SETTINGS-DIFFER in cluster.jsonl show which. Expected while such a setting is changed, node after node."
+          summary: "{{ $labels.instance }} differs from another node in {{ $value }} settings that must be equal"
+          description: "GET /cluster/ and SETTINGS-DIFFER in cluster.jsonl list them. This is expected during a rolling change of such a setting."
       - alert: StarlingElectionLasts
         expr: starling_raft_state{state="candidate"} == 1
         for: 1m
@@ -66,7 +66,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.instance }} has started again several times within half an hour"
+          summary: "{{ $labels.instance }} has restarted several times within half an hour"
           description: "Look for crash reports (hs_err_pid*.log) and heap dumps in its log_dir."
       - alert: StarlingClientsDropped
         expr: increase(starling_clients_dropped_total[10m]) > 0
@@ -74,16 +74,16 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} cuts off clients that fill its memory with what they do not finish"
-          description: "Somebody attacks it, or a proxy that is not in trusted_proxies makes all clients one address (docs/limits.md, Unauthenticated clients)."
+          summary: "{{ $labels.instance }} disconnects clients whose incomplete messages use too much memory"
+          description: "This is an attack, or all clients share the address of a proxy that is missing from trusted_proxies (docs/limits.md, Unauthenticated clients)."
       - alert: StarlingDataChannelsDropped
         expr: increase(starling_media_sctp_out_of_memory_total[10m]) > 0
         for: 0m
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} ended connections because messages for data channels fill the memory kept for them"
-          description: "Those who held most lost. Raise -Xmx in STARLING_JAVA_OPTS if these are clients you want."
+          summary: "{{ $labels.instance }} closed connections because data channel messages exceeded their memory budget"
+          description: "The connections that used the most memory were closed. If the traffic is legitimate, raise -Xmx in STARLING_JAVA_OPTS."
       - alert: StarlingRecordingGaps
         expr: increase(starling_recording_lost_packets_total[10m]) + increase(starling_recording_lost_pictures_total[10m]) > 0
         for: 0m
@@ -91,7 +91,7 @@ groups:
           severity: warning
         annotations:
           summary: "Recordings of {{ $labels.instance }} have gaps"
-          description: "The disk of archive_dir is too slow, or the node has too little memory: RECORDING-BEHIND or RECORDING-MEMORY in sora.jsonl tells (docs/recording.md, Memory)."
+          description: "The disk of archive_dir is too slow (RECORDING-BEHIND in sora.jsonl), or the node has too little memory (RECORDING-MEMORY). See docs/recording.md, Memory."
       - alert: StarlingUploadFails
         expr: increase(starling_upload_failures_total[10m]) > 0
         for: 30m
@@ -99,7 +99,7 @@ groups:
           severity: warning
         annotations:
           summary: "Recordings of {{ $labels.instance }} do not reach the bucket"
-          description: "They wait in archive_dir. UPLOAD-FAILING or UPLOAD-FILE in sora.jsonl tells why (docs/upload.md)."
+          description: "The files stay in archive_dir. UPLOAD-FAILING or UPLOAD-FILE in sora.jsonl gives the reason (docs/upload.md)."
       - alert: StarlingLogsFail
         expr: starling_log_files_failing > 0
         for: 0m
@@ -107,7 +107,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.instance }} cannot write {{ $value }} of its log files"
-          description: "Free the disk of log_dir, or give the directory back. In a cluster the node refuses newcomers until then."
+          description: "Check that log_dir exists, is writable and has free space. In a cluster, the node refuses new clients until then."
       - alert: StarlingDiskScarce
         expr: starling_disk_scarce == 1
         for: 1m
@@ -115,7 +115,7 @@ groups:
           severity: critical
         annotations:
           summary: "The disk of {{ $labels.directory }} on {{ $labels.instance }} is nearly full"
-          description: "Make room. Once it is full, newcomers are refused (log_dir, data_dir) or recordings have gaps (archive_dir)."
+          description: "Free some space. Once the disk is full, new clients are refused (log_dir, data_dir) or recordings have gaps (archive_dir)."
       - alert: StarlingDiskFills
         expr: predict_linear(starling_disk_free_bytes[6h], 4 * 3600) < 0 and starling_disk_free_bytes / starling_disk_size_bytes < 0.5
         for: 1h
@@ -123,7 +123,7 @@ groups:
           severity: warning
         annotations:
           summary: "The disk of {{ $labels.directory }} on {{ $labels.instance }} will be full within four hours"
-          description: "Look for what grows. Old log files beyond log_rotate_max_backups go by themselves, accounts and recordings do not."
+          description: "Find the files that are growing. Diagnostic logs beyond log_rotate_max_backups are deleted automatically, but the other logs and recordings are not."
       - alert: StarlingCertificateExpiring
         expr: (starling_certificate_expiry_timestamp_seconds - time()) <= 14 * 86400 >= 0
         for: 5m
@@ -147,22 +147,22 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} loses lines of its log files"
-          description: "The disk of log_dir is too slow for what is logged, or cannot be written."
+          description: "The disk of log_dir is too slow for the log volume, or is not writable."
       - alert: StarlingNearlyFull
         expr: starling_connections / starling_max_connections > 0.9
         for: 5m
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} has {{ $value | humanizePercentage }} of its connections"
-          description: "Add nodes, or raise max_connections if the machine has room."
+          summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its connection limit"
+          description: "Add nodes, or raise max_connections if the machine has spare capacity."
       - alert: StarlingConnectionsFail
         expr: rate(starling_connections_failed_total[10m]) / (rate(starling_connections_failed_total[10m]) + rate(starling_connections_created_total[10m])) > 0.2 and rate(starling_connections_failed_total[10m]) > 0.05
         for: 10m
         labels:
           severity: warning
         annotations:
-          summary: "{{ $value | humanizePercentage }} of the newcomers of {{ $labels.instance }} get no media"
+          summary: "{{ $value | humanizePercentage }} of the clients that join {{ $labels.instance }} get no media"
           description: "Clients must reach ipv4_address on the UDP ports of the node."
       - alert: StarlingSendBufferFull
         expr: rate(starling_media_send_buffer_full_total[5m]) > 1
@@ -210,16 +210,16 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} gets forged or damaged datagrams under the name of {{ $labels.peer }}"
-          description: "Who else can send to the ports between nodes? They belong on a private network."
+          summary: "{{ $labels.instance }} receives forged or damaged datagrams that claim to be from {{ $labels.peer }}"
+          description: "Check which other hosts can reach the cluster ports. They should be on a private network."
       - alert: StarlingDefect
         expr: increase(starling_media_handler_failed_total[10m]) > 0
         for: 0m
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} has met a defect of Starling"
-          description: "sora.jsonl tells where; please report it."
+          summary: "{{ $labels.instance }} has hit a bug in Starling"
+          description: "sora.jsonl has the details. Please report it."
       - alert: StarlingHeapFull
         expr: starling_jvm_heap_used_bytes / starling_jvm_heap_max_bytes > 0.9
         for: 15m
@@ -235,7 +235,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} spends {{ $value | humanizePercentage }} of its time collecting garbage"
-          description: "Media stands still meanwhile. Raise -Xmx in STARLING_JAVA_OPTS, or look for what grows."
+          description: "Media stops during collector pauses. Raise -Xmx in STARLING_JAVA_OPTS, or look for a memory leak."
       - alert: StarlingFileDescriptors
         expr: process_open_fds / process_max_fds > 0.8
         for: 5m
@@ -251,15 +251,15 @@ groups:
           severity: warning
         annotations:
           summary: "Webhooks of {{ $labels.instance }} fail"
-          description: "event_webhook_error.jsonl, session_webhook_error.jsonl and, with stats_webhook_log, stats_webhook_error.jsonl tell which and why. Only the outbox (event_webhook_outbox) sends them again."
+          description: "See event_webhook_error.jsonl, session_webhook_error.jsonl and, with stats_webhook_log, stats_webhook_error.jsonl. Only the outbox (event_webhook_outbox) retries them."
       - alert: StarlingWebhooksDropped
         expr: increase(starling_dropped_event_webhooks_total[10m]) > 0 or increase(starling_dropped_session_webhooks_total[10m]) > 0 or increase(starling_dropped_stats_webhooks_total[10m]) > 0
         for: 0m
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.instance }} drops webhooks because too many wait"
-          description: "The receiver is too slow. What was dropped is in the logs only."
+          summary: "{{ $labels.instance }} drops webhooks because the queue is full"
+          description: "The receiver is too slow. The dropped events are only in the logs."
       - alert: StarlingOutboxWaits
         expr: starling_event_webhook_outbox_oldest_seconds > 600
         for: 5m
@@ -267,7 +267,7 @@ groups:
           severity: warning
         annotations:
           summary: "An event has waited for {{ $value | humanizeDuration }} in the outbox of {{ $labels.instance }}"
-          description: "event_webhook_error.jsonl tells what the receiver answers. After 24 h the event is given up."
+          description: "event_webhook_error.jsonl has the receiver's responses. The event is dropped after 24 h."
       - alert: StarlingOutboxFails
         expr: starling_event_webhook_outbox_failing == 1
         for: 1m
@@ -275,4 +275,4 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.instance }} cannot write its outbox"
-          description: "Free or repair the disk of data_dir, or start the server of journal_url. Events wait in memory, and are lost when too many do."
+          description: "Free or repair the disk of data_dir, or start the server of journal_url. Events are queued in memory, and are lost when that queue is full."

@@ -6,40 +6,40 @@ import { builtJars } from './build.mjs';
 
 export const HELP = `usage: crowd [options]
 
-Shows a node carry thousands of viewers of one sender, all on this machine: starts a node of its own on loopback, lets the viewers
-join, watch and leave, and tells what that costs the node and what those who are there notice of the others. Starling must be built
+Measures a broadcast to thousands of viewers on this machine. It starts a node on loopback, and the viewers join, watch and leave.
+It reports the node's resource use, and how joins and leaves affect the other viewers. Starling must be built
 (mvn -pl api -am package -DskipTests).
 
   --viewers N          (default 10000)
-  --before N           so many of them join first, so that the others meet an audience
-  --parallel N         so many join at the same time (default 50)
-  --rate N             so many begin to join each second, at most --parallel at the same time (default: no limit)
-  --pps N              the sender's audio packets a second (default: such that all together get 100,000, at most 50)
-  --video N            its video packets a second, each of them a picture (default 0)
+  --before N           N of them join first, so that the others join an existing audience
+  --parallel N         concurrent joins (default 50)
+  --rate N             joins started per second, limited by --parallel (default: no limit)
+  --pps N              the sender's audio packets per second (default: 100,000 divided by the viewers, at most 50)
+  --video N            the sender's video packets per second, one per frame (default 0)
   --bytes N            payload of each packet (default 100)
   --minutes N          how long everybody watches (default 1)
   --after S            seconds from the last leave to the last measurement of memory (default 15)
-  --warm N             so many come and leave before anything is measured (default 1000)
+  --warm N             clients that join and leave before the measurement (default 1000)
   --decrypt K          every K-th viewer decrypts all packets, the others the first one (default 50)
 
-Crowds that behave badly, while the others watch:
-  --brief N            so many come and leave: half of them once they are there, half without a word before
-  --stuck N            so many never finish their DTLS handshake, until the node ends them
-  --return N           the connections of so many are cut, and all of them return within a second
+Misbehaving clients, while the others watch:
+  --brief N            N clients leave early: half once connected, and half silently during the set-up
+  --stuck N            N clients never finish their DTLS handshake, and wait until the node closes them
+  --return N           N viewers lose their connections, and all start to reconnect within a second
 
-  Overload, with --pps and --video:
-  --surge N            the sender's video rises to N packets a second, then falls back; judges the audio, and when video returns
-  --surge-seconds N    for so long (default 40)
+Overload, with --pps and --video:
+  --surge N            raises the video to N packets per second for a while; checks the audio and how soon video recovers
+  --surge-seconds N    duration of the surge (default 40)
   --cores LIST         the node runs on these cores only, as taskset names them
 
-  --limit N            the node's max_connections (default: such that everybody fits, those who return twice)
+  --limit N            the node's max_connections (default: enough for all clients, counting those that reconnect twice)
   --url URL --pid PID  a node that runs on this machine (ws://127...), and its process
   --node DIR           start the node of this built checkout (default: this one)
   --set 'KEY = VALUE'  a line for its sora.conf; may be given several times
   --out DIR            keep the node's logs and files there (default: a new directory under ${tmpdir()}, deleted at the end)
   --json               the result as JSON
 Environment: STARLING_JAVA_OPTS for the node.
-Exit codes: 0 everybody joined and nothing was lost, 3 not so, 1 could not be measured, 2 wrong options.`;
+Exit codes: 0 all joined without loss, 3 failed joins or loss, 1 could not be measured, 2 wrong options.`;
 
 const DEFAULTS = { viewers: 10000, before: 0, parallel: 50, rate: 0, pps: -1, video: 0, bytes: 100, minutes: 1, warm: 1000, decrypt: 50, after: 15,
   surge: 0, 'surge-seconds': 40, cores: '', brief: 0, stuck: 0, return: 0, limit: 0, set: [], pid: 0, url: '', channel: '', node: fileURLToPath(new URL('../..', import.meta.url)), out: '', json: false, verbose: 0 };

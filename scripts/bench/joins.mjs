@@ -19,7 +19,7 @@ best rate is measured with 50 joins at a time, before and after the overload. St
   --seconds N   for this long (default 20)
   --warm N      joins before anything is measured (default 30000)
   --node DIR    start the node of this built checkout (default: this one)
-Exit codes: 0 at least 80 % of the best rate succeeded and all others were refused within 2 s, 3 not so, 1 could not be measured,
+Exit codes: 0 at least 80 % of the best rate succeeded and all others were refused within 2 s, 3 otherwise, 1 could not be measured,
 2 wrong options.`;
 
 const ADDRESS = '127.0.0.42', PARALLEL = 50, BEST_JOINS = 2500, MAX_CLIENTS = 15000, GOAL_SHARE = 0.8, GOAL_MS = 2000;

@@ -8,11 +8,11 @@ export const HELP = `usage: compare [options]                       Starling bes
        compare --against DIR [options]         this build beside another one (about 15 minutes)
        compare --parts start [--against DIR]   a node's first minutes (about 13 minutes; with --against twice that)
 
-As root, with Starling built (mvn -pl api -am package -DskipTests). Runs the SFU on core 0 and the load generator on core 1, both
-preferred to everything else, inside a network namespace of their own.
+Needs root and a build (mvn -pl api -am package -DskipTests). Runs the SFU on core 0 and the load generator on core 1, both
+with high priority, in a separate network namespace.
 
-Starling beside the floor (a C program that only receives, encrypts and sends), Janus and, if it is installed, mediasoup.
-A server starts once a round, and each scenario runs on one after the other.
+Compares Starling with the floor (a C program that only receives, encrypts and sends), Janus and, if installed, mediasoup.
+Each server starts once per round. Each scenario runs on all servers in turn.
   --parts A,B,...      fanout, stairs, conf, calls: one sender and its receivers; the same at rising rates; 12 conferences of 8;
                        200 calls of two (default all)
   --subs A,B,...       receivers of the fan-outs (default 10,50,100,200)
@@ -26,28 +26,28 @@ A server starts once a round, and each scenario runs on one after the other.
   --mediasoup DIR      where the npm package mediasoup is installed (default: looked for upwards of the working directory and of
                        this script, and in NODE_PATH)
   --no-floor | --no-janus | --no-mediasoup | --no-starling
-  --keep-going         report a failed measurement and go on (default: stop)
+  --keep-going         continue after a failed measurement (default: stop)
 
---against DIR: whether this build costs more CPU per forwarded packet than the one in DIR. Both nodes are warmed once and then
-measured in turn, in short windows, so that other work on the machine meets both alike; the ratio of neighbouring windows counts.
-  --limit P            how many percent more are accepted (default 10)
-  --rounds N           rounds, each with receivers that join anew (default 5); their median counts
-  --subs A,B,...       receivers (default 100); each number is judged for itself, and takes as long again
-  --transports A,B     as above; each is judged for itself
+--against DIR checks whether this build uses more CPU per forwarded packet than the one in DIR. Both nodes warm up once and are
+measured alternately in short windows, so that other load affects both equally. The result is the ratio of adjacent windows.
+  --limit P            accepted increase in percent (default 10)
+  --rounds N           rounds, each with new receivers (default 5); the median is used
+  --subs A,B,...       receivers (default 100); each number is a separate run with its own result
+  --transports A,B     as above; each has its own result
   --warm S --sec S     seconds of load before the first round, and of each window (default 90 and 3)
-Exit codes: 0 holds, 3 does not hold, 1 could not be measured, 2 wrong options.
+Exit codes: 0 passed, 3 failed, 1 could not be measured, 2 wrong options.
 
---parts start: starts a node anew each time. Tells when it listens and is ready, its CPU time until then, its memory and CPU
-without anybody, and the CPU per forwarded packet as the load goes on. With --against DIR that build's, too, in turn.
-  --starts N           starts of each build (default 3); median and range are told
+--parts start launches a new node for each run. It reports when the node listens and is ready, its CPU time until then, its idle
+memory and CPU, and the CPU per forwarded packet over time. With --against DIR, it alternates between the two builds.
+  --starts N           starts of each build (default 3); reports the median and range
   --cores A,B          cores the node may use until the load begins (default 0)
   --idle S             how long after its start the load begins (default 60)
-  --at A,B,...         seconds of load around which the windows lie (default 15,30,60,100,180)
+  --at A,B,...         when to measure, in seconds after the load begins (default 15,30,60,100,180)
   --subs N --sec S     receivers, and length of a window (default 10 and 6)
   --transports A       direct, turn or tcp (default direct)
 
   --out DIR            keep JSON lines, logs and the table there (default: a new directory under ${tmpdir()})
-  --no-prefer          with ordinary priority
+  --no-prefer          run with normal priority
 Environment: STARLING_JAVA_OPTS for the measured node.`;
 
 const ALWAYS = { against: '', parts: '', out: '', prefer: true };

@@ -17,7 +17,7 @@ import { pauses, report, verdict } from './soak-verdict.mjs';
 const HELP = `usage: soak [options]
 
 Starts a cluster of three nodes on loopback, and runs calls, relayed broadcasts, messages, joins, leaves, recordings, moves and webhooks
-through it. Reports each node's collector pauses, heap after collection, resident memory, threads and descriptors. It holds if the
+through it. Reports each node's collector pauses, heap after collection, resident memory, threads and descriptors. It passes if the
 load really happened, and heap, threads and descriptors are at most 5 % higher in the second half than in the first.
 Needs Linux, a JDK (for jcmd) and a build (mvn -pl api,api/load -am package -DskipTests).
 
@@ -26,9 +26,9 @@ Needs Linux, a JDK (for jcmd) and a build (mvn -pl api,api/load -am package -Dsk
   --size N             calls of three, and as many broadcasts to six viewers, that begin every 20 s; 1 to 100 (default 1)
   --set 'KEY = VALUE'  a line for each node's sora.conf; may be given several times
   --out DIR            a new directory for logs and each minute's class histograms (default: one under ${tmpdir()}, which is
-                       deleted if the run holds or is interrupted)
+                       deleted if the run passes or is interrupted)
 Environment: STARLING_JAVA_OPTS for the nodes, LOAD_JAVA_OPTS for the load tool.
-Exit codes: 0 holds, 3 does not hold, 1 could not be measured, 2 wrong options, 130 interrupted.`;
+Exit codes: 0 passed, 3 failed, 1 could not be measured, 2 wrong options, 130 interrupted.`;
 
 function parse(args) {
   const text = { type: 'string' }, { values } = parseArgs({ args, options: { minutes: text, warm: text, size: text, out: text, set: { ...text, multiple: true } } });
