@@ -40,7 +40,7 @@ final class SettingKeys {
             "STUN servers that the node asks for its public address at startup, unless ipv4_address is set. The"
                     + " node does not start without a usable response.");
     static final SettingKey<Boolean> IPV6 = key("ipv6", SettingTypes.bool(), "false",
-            "Enables IPv6 for media and TURN. Traffic between nodes always uses IPv4.");
+            "Enables IPv6 for media and TURN. Traffic between nodes uses the address in node_name.");
     static final SettingKey<InetAddress> IPV6_ADDRESS = key("ipv6_address", SettingTypes.ipv6Address(), "",
             "Public IPv6 address in ICE candidates and TURN URLs, with ipv6 = true. Defaults to listen_address if"
                     + " that is an IPv6 address, or else to a stable global address of this machine.");
@@ -59,6 +59,8 @@ final class SettingKeys {
             "Enables playback by WHEP, at /whep/ on the signaling ports.");
     static final SettingKey<Boolean> AGENTS = key("agents", SettingTypes.bool(), "false",
             "Whether programs may join calls as voice agents, with audio over the signaling WebSocket (docs/agents.md).");
+    static final SettingKey<Boolean> E2EE = key("e2ee", SettingTypes.bool(), "false",
+            "Whether clients may declare end-to-end encryption (docs/encryption.md). Such clients cannot be recorded.");
     static final SettingKey<Integer> API_PORT = key("api_port", SettingTypes.port(0), "3000",
             "TCP port of the HTTP API, /health and /ready.");
     static final SettingKey<Boolean> API_LOOPBACK_ADDRESS_ONLY = key("api_loopback_address_only",
@@ -514,7 +516,7 @@ final class SettingKeys {
                     + " through them. Give all nodes the same list.");
     static final SettingKey<String> REGION = key("region", SettingTypes.region(), "",
             "The site of this node. Clients stay in the region that they contacted, and a stream is relayed to another"
-                    + " region once. Nodes without it form one region.");
+                    + " region once. For placement, nodes without it count as one region.");
     static final SettingKey<String> CLUSTER_SIGNALING_URL = key("cluster_signaling_url",
             SettingTypes.url(List.of("ws", "wss")), "",
             "Public signaling URL of this node, used in redirects. Required with cluster = true, unless"
