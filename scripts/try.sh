@@ -64,7 +64,7 @@ archive_dir = $work/archive
 max_connections = 200
 devtools = true
 data_channel_messaging = true
-e2ee = true
+e2ee_allowed = true
 agents = true
 EOF
     say 'Starting a node'

@@ -15,7 +15,7 @@ final class SharedStage implements AutoCloseable {
             cluster_affinity = false
             agents = true
             capture_decrypted = true
-            e2ee = true
+            e2ee_allowed = true
             data_channel_messaging = true
             signaling_notify_metadata_ext = true
             default_spotlight_number = 2

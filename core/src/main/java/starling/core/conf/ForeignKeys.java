@@ -25,6 +25,7 @@ final class ForeignKeys {
             row("(simulcast|spotlight)_encodings_file", "",
                     "the answer of auth_webhook_url says it, docs/webhooks.md"),
             row("h26[45]_b_frame", ANY, "video is forwarded as it comes, with such frames or without"),
+            row("e2ee", ANY, "end-to-end encryption has its own setting, e2ee_allowed"),
             row("archive_tmp_dir", ANY, "recordings are written below archive_dir from the beginning"),
             row("legacy_recording", "false", "there is only the newer recording, docs/recording.md"),
             row("legacy_webhook_audio_video_json_structure", "false",

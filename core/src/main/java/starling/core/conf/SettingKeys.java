@@ -57,10 +57,12 @@ final class SettingKeys {
             "Enables publishing by WHIP, at /whip/ on the signaling ports.");
     static final SettingKey<Boolean> WHEP = key("whep", SettingTypes.bool(), "true",
             "Enables playback by WHEP, at /whep/ on the signaling ports.");
-    static final SettingKey<Boolean> AGENTS = key("agents", SettingTypes.bool(), "false",
-            "Whether programs may join calls as voice agents, with audio over the signaling WebSocket (docs/agents.md).");
-    static final SettingKey<Boolean> E2EE = key("e2ee", SettingTypes.bool(), "false",
-            "Whether clients may declare end-to-end encryption (docs/encryption.md). Such clients cannot be recorded.");
+    static final SettingKey<Boolean> AGENTS = keyWithDefault("agents", SettingTypes.bool(), "false",
+            "Whether programs may join calls as voice agents, with audio over the signaling WebSocket (docs/agents.md).",
+            Agreement.SAME_VALUE);
+    static final SettingKey<Boolean> E2EE = keyWithDefault("e2ee_allowed", SettingTypes.bool(), "false",
+            "Whether clients may declare end-to-end encryption (docs/encryption.md). Such clients cannot be recorded.",
+            Agreement.SAME_VALUE);
     static final SettingKey<Integer> API_PORT = key("api_port", SettingTypes.port(0), "3000",
             "TCP port of the HTTP API, /health and /ready.");
     static final SettingKey<Boolean> API_LOOPBACK_ADDRESS_ONLY = key("api_loopback_address_only",

@@ -26,7 +26,7 @@ class EncryptedOffersTest {
             "starling_e2ee"              | "audio":true          | false | true
             """)
     void shouldOfferByTheMark(String metadata, String webhook, boolean encrypted, boolean red) throws Exception {
-        Conversation client = new Conversation(SettingsReader.read("e2ee = true", "1").settings().signaling()).says("""
+        Conversation client = new Conversation(SettingsReader.read("e2ee_allowed = true", "1").settings().signaling()).says("""
                 {"type":"connect","role":"sendrecv","channel_id":"sora","video":{"codec_type":"VP8"},
                 "signaling_notify_metadata":%s}""".formatted(metadata)).enters(AuthAnswerTest.allowed(webhook));
         client.note(client.session.onOpened(Sdps.transport(), Conversation.SESSION, client.now));
@@ -43,7 +43,7 @@ class EncryptedOffersTest {
         Conversation client = new Conversation(SettingsReader.read("", "1").settings().signaling()).says("""
                 {"type":"connect","role":"sendrecv","channel_id":"sora","signaling_notify_metadata":{"starling_e2ee":true}}""");
 
-        assertEquals("4490 INVALID-CONNECT starling_e2ee: end-to-end encryption is turned off: set e2ee = true in sora.conf",
+        assertEquals("4490 INVALID-CONNECT starling_e2ee: end-to-end encryption is turned off: set e2ee_allowed = true in sora.conf",
                 client.end());
     }
 

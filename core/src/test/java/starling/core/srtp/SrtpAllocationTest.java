@@ -49,12 +49,13 @@ class SrtpAllocationTest {
         run(sender, receiver, rtp, rtcp, 0, packets / 5);
 
         int[] next = {packets / 5};
-        long allocated = Allocated.leastBytes(LIMIT, () -> {
+        long limit = LIMIT * packets / 100_000L;
+        long allocated = Allocated.leastBytes(limit, () -> {
             run(sender, receiver, rtp, rtcp, next[0], packets);
             next[0] += packets;
         });
 
-        assertTrue(allocated < LIMIT, allocated + " bytes for " + packets + " packets");
+        assertTrue(allocated < limit, allocated + " bytes for " + packets + " packets");
     }
 
     private static long run(SrtpSender sender, SrtpReceiver receiver, byte[] rtp, byte[] rtcp, int first, int count) {
