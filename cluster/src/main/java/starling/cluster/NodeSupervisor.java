@@ -189,7 +189,8 @@ final class NodeSupervisor implements ClusterPort, ClusterOperations {
     }
 
     @Override
-    public CompletionStage<Placement> place(ChannelId channel, boolean redirected, boolean gathered, List<String> regions) {
+    public CompletionStage<Placement> place(ChannelId channel, boolean redirected, boolean gathered,
+            List<String> regions) {
         return ask(system -> system.place(channel, redirected, gathered, regions, this::serves));
     }
 

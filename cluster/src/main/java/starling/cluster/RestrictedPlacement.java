@@ -42,7 +42,8 @@ record RestrictedPlacement(ClusterView view, List<String> regions, Coordinator c
             return CompletableFuture.completedStage(UNAVAILABLE);
         }
         return coordinator.place(entrance.get(), false).thenCompose(reply -> isOutside(reply)
-                ? coordinator.place(entrance.get(), true).thenApply(last -> last instanceof ChannelActor.Placed ? last : UNAVAILABLE)
+                ? coordinator.place(entrance.get(), true)
+                        .thenApply(last -> last instanceof ChannelActor.Placed ? last : UNAVAILABLE)
                 : CompletableFuture.completedStage(reply));
     }
 

@@ -170,7 +170,8 @@ final class ManyBranches {
             }
 
             @Override
-            public CompletionStage<Placement> place(ChannelId channel, boolean redirected, boolean gathered, List<String> regions) {
+            public CompletionStage<Placement> place(ChannelId channel, boolean redirected, boolean gathered,
+                    List<String> regions) {
                 return new CompletableFuture<>();
             }
 

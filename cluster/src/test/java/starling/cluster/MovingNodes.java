@@ -128,7 +128,8 @@ final class MovingNodes implements AutoCloseable {
         }
 
         @Override
-        public CompletionStage<Placement> place(ChannelId channel, boolean redirected, boolean gathered, List<String> regions) {
+        public CompletionStage<Placement> place(ChannelId channel, boolean redirected, boolean gathered,
+                List<String> regions) {
             return placement;
         }
 

@@ -64,7 +64,8 @@ class PlaceRequestTest {
                 Optional.empty(),
                 new ChannelCounts(1, 0, 0));
 
-        assertInstanceOf(Placement.Here.class, PlaceRequest.placement(here, view.self(), NodeMode.BLOCK_NEW_SESSION, ""));
+        assertInstanceOf(Placement.Here.class,
+                PlaceRequest.placement(here, view.self(), NodeMode.BLOCK_NEW_SESSION, ""));
         assertThrows(IllegalStateException.class,
                 () -> PlaceRequest.placement(here, view.self(), NodeMode.BLOCK_NEW_CONNECTION, ""));
     }

@@ -25,13 +25,15 @@ class RestrictedPlacementTest {
         PlannedView cluster = new PlannedView(new Address("akka", "test"), node("eu_1"), PlacementRule.GATHER, () -> 0)
                 .node(node("eu_1"), 0, NodeMode.NORMAL, true).node(node("us_1"), 1, NodeMode.NORMAL, true)
                 .node(node("us_2"), 5, NodeMode.NORMAL, true).node(node("full_1"), 10, NodeMode.NORMAL, true)
-                .node(node("lost_1"), 0, NodeMode.NORMAL, false).node(node("blocked_1"), 0, NodeMode.BLOCK_NEW_SESSION, true);
+                .node(node("lost_1"), 0, NodeMode.NORMAL, false)
+                .node(node("blocked_1"), 0, NodeMode.BLOCK_NEW_SESSION, true);
 
         ChannelActor.PlaceReply reply = new RestrictedPlacement(cluster.view(), List.of(allowed.split(" ", -1)),
                 (contacted, stays) -> CompletableFuture.completedStage(placed(stays ? contacted : node(home))))
                 .place(redirected).toCompletableFuture().join();
 
-        assertEquals(expected == null ? new ChannelActor.Refused(CloseReason.REGION_UNAVAILABLE) : placed(node(expected)),
+        assertEquals(
+                expected == null ? new ChannelActor.Refused(CloseReason.REGION_UNAVAILABLE) : placed(node(expected)),
                 reply);
     }
 

@@ -67,7 +67,8 @@ public record ClusterStandbys(ClusterView view, MemberCalls calls, MemberPort he
                 .toList();
         List<MemberNode> near = able.stream()
                 .filter(node -> view.regionOf(node.name().value()).equals(view.local().region())).toList();
-        boolean hasRoom = near.stream().flatMap(node -> node.facts().stream()).anyMatch(facts -> !facts.places().full());
+        boolean hasRoom = near.stream().flatMap(node -> node.facts().stream())
+                .anyMatch(facts -> !facts.places().full());
         return (hasRoom ? near : able).stream().map(node -> life(node.ref()))
                 .sorted(Comparator.comparingLong(
                         node -> new SplittableRandom(Objects.hash(channel.value(), node.node())).nextLong()))

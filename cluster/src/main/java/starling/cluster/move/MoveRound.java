@@ -175,7 +175,9 @@ public final class MoveRound {
         List<NodeLoad> nodes = destinations.others().stream().filter(node -> !group.refusals.containsKey(node.node()))
                 .filter(node -> !group.forbidden.contains(node.region()))
                 .toList();
-        return choice.choose(nodes, destinations.region(), group.preferences(group.company.join()), group.waiting.size(), nowNanos)
+        return choice
+                .choose(nodes, destinations.region(), group.preferences(group.company.join()), group.waiting.size(),
+                        nowNanos)
                 .map(chosen -> send(group, chosen.node(), Math.min(PORTION, chosen.room()), nowNanos))
                 .orElseGet(() -> giveUp(group, group.refusals.isEmpty() ? group.noRoom : refusals(group)));
     }
@@ -262,7 +264,8 @@ public final class MoveRound {
     private void splitOff(Attempt attempt, String why, long nowNanos) {
         Group rest = attempt.group();
         String region = destinations.target(attempt.node()).region();
-        Group apart = rest.splitOff.computeIfAbsent(region, any -> new Group(new Party(rest.channel, List.of()), nowNanos));
+        Group apart = rest.splitOff.computeIfAbsent(region,
+                any -> new Group(new Party(rest.channel, List.of()), nowNanos));
         apart.forbidden.addAll(rest.forbidden);
         apart.forbidden.add(region);
         apart.noRoom = why + ", where " + NO_ROOM;

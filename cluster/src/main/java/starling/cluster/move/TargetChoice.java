@@ -31,7 +31,8 @@ final class TargetChoice {
      * @param company members of the channel by node
      * @param connections that are to move
      */
-    Optional<Chosen> choose(List<NodeLoad> nodes, String region, Map<String, Integer> company, int connections, long nowNanos) {
+    Optional<Chosen> choose(List<NodeLoad> nodes, String region, Map<String, Integer> company, int connections,
+            long nowNanos) {
         nodes.forEach(node -> before.putIfAbsent(node.node(), node.places().connections()));
         List<NodeLoad> open = nodes.stream()
                 .filter(node -> room(node) > 0

@@ -8,7 +8,8 @@ import starling.core.id.NodeKey;
 
 /** The name of a node, {@code name@address}; the address is where other nodes reach it. */
 public record NodeName(String value) {
-    private static final Pattern FORM = Pattern.compile("[A-Za-z0-9_.-]{1,64}@([A-Za-z0-9_.:-]{1,253}|\\[[0-9a-f:]{2,39}])");
+    private static final Pattern FORM = Pattern
+            .compile("[A-Za-z0-9_.-]{1,64}@([A-Za-z0-9_.:-]{1,253}|\\[[0-9a-f:]{2,39}])");
 
     public NodeName {
         requireNonNull(value, "value");

@@ -46,7 +46,8 @@ public final class RegionalPlacement {
                 .or(() -> entrance(nodes, regions, NodeLoad::takesConnection));
     }
 
-    private static Optional<String> entrance(Collection<NodeLoad> nodes, List<String> regions, Predicate<NodeLoad> open) {
+    private static Optional<String> entrance(Collection<NodeLoad> nodes, List<String> regions,
+            Predicate<NodeLoad> open) {
         return regions.stream()
                 .flatMap(region -> in(nodes, region).stream()
                         .filter(node -> open.test(node) && !node.isOverloaded())

@@ -68,7 +68,8 @@ public final class PlannedView {
 
     private PlannedView node(NodeRef node, int connections, NodeMode mode, boolean reachable, boolean moves,
             Map<String, String> settings) {
-        NodeFacts facts = new NodeFacts(node.name(), new NodeMembership(node.incarnation(), 1, Instant.EPOCH, false, region(node)),
+        NodeFacts facts = new NodeFacts(node.name(),
+                new NodeMembership(node.incarnation(), 1, Instant.EPOCH, false, region(node)),
                 mode, new NodePlaces(connections, 0, 10), urls(node), "2026.1.0",
                 new NodeFacts.Sharing(Optional.empty(), rule, moves, false, moves), settings);
         nodes.put(node.name(),

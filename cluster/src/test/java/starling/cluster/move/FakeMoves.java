@@ -51,7 +51,8 @@ public final class FakeMoves implements MovePort, Destinations {
     /** Replaces what was known of it. */
     public FakeMoves node(String name, int connections, int max, NodeMode mode) {
         nodes.put(name,
-                new NodeLoad(name, new NodePlaces(connections, 0, max), 0, 0, mode, true, PlacementRule.GATHER, regionOf(name)));
+                new NodeLoad(name, new NodePlaces(connections, 0, max), 0, 0, mode, true, PlacementRule.GATHER,
+                        regionOf(name)));
         return this;
     }
 

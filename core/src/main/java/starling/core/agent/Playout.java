@@ -168,7 +168,8 @@ public final class Playout {
     /** Recordings wait for one. Its clock is the time since the stream began, which RFC 3550 section 6.4.1 allows. */
     public void writeSenderReport(PacketBuffer packet, long nowNanos) {
         packet.length = RtcpWriter.senderReport(packet.bytes, packet.offset, STREAM.ssrc(),
-                NtpTime.plusNanos(NtpTime.ofEpoch(0, 0), nowNanos - originNanos), timestamp(nowNanos), packets, octets, 0);
+                NtpTime.plusNanos(NtpTime.ofEpoch(0, 0), nowNanos - originNanos), timestamp(nowNanos), packets, octets,
+                0);
     }
 
     private long timestamp(long nanos) {

@@ -33,7 +33,8 @@ final class SettingTypes {
     private static final Pattern MONTH = Pattern.compile("[0-9]{4}-(0[1-9]|1[0-2])");
     private static final Pattern INTERVAL = Pattern
             .compile("([0-9][0-9_]{0,17}(?:\\.[0-9]{1,9})?)\\s*(ms|s|min|h)", Pattern.CASE_INSENSITIVE);
-    private static final Pattern NODE_NAME = Pattern.compile("[A-Za-z0-9._-]{1,100}@([A-Za-z0-9._-]{1,150}|\\[[0-9a-f:]+])");
+    private static final Pattern NODE_NAME = Pattern
+            .compile("[A-Za-z0-9._-]{1,100}@([A-Za-z0-9._-]{1,150}|\\[[0-9a-f:]+])");
     private static final Pattern ORIGIN = Pattern.compile("https?://([A-Za-z0-9._-]+|\\[[0-9a-f:.]+])(:[0-9]{1,5})?");
     private static final Pattern FQDN = Pattern
             .compile("(?=.{1,253}$)[0-9A-Za-z-]{1,63}(\\.[0-9A-Za-z-]{1,63})*");

@@ -66,6 +66,7 @@ public record OwnMedia(List<CodecFormat> formats, boolean receivesAudio, boolean
                 ? this
                 : new OwnMedia(formats.stream()
                         .map(format -> format.codec().kind() == MediaKind.VIDEO ? format.startingAt(start) : format)
-                        .toList(), receivesAudio, receivesVideo, videoBitRateKbps, dataChannels, encodings, options, layered, encrypted, browser);
+                        .toList(), receivesAudio, receivesVideo, videoBitRateKbps, dataChannels, encodings, options,
+                        layered, encrypted, browser);
     }
 }

@@ -35,7 +35,9 @@ public final class IpLiteral {
 
     /** The address that the host of a URL or node name is: IPv6 may be in brackets. */
     public static Optional<InetAddress> parseHost(String host) {
-        return host.startsWith("[") && host.endsWith("]") ? parseIpv6(host.substring(1, host.length() - 1)) : parse(host);
+        return host.startsWith("[") && host.endsWith("]")
+                ? parseIpv6(host.substring(1, host.length() - 1))
+                : parse(host);
     }
 
     /** As the host of a URL (RFC 3986 section 3.2.2): IPv6 in brackets and short. */

@@ -66,7 +66,9 @@ public final class AgentSession extends ClientProtocol {
         if (type.equals("connect") && arrival.isAwaited()) {
             return pass(arrival.connectAgent(message, nowNanos));
         }
-        return calls != null && message.has("jsonrpc") ? byWebSocket(calls.read(text, nowNanos)) : onProtocolError(nowNanos);
+        return calls != null && message.has("jsonrpc")
+                ? byWebSocket(calls.read(text, nowNanos))
+                : onProtocolError(nowNanos);
     }
 
     @Override
@@ -109,7 +111,8 @@ public final class AgentSession extends ClientProtocol {
 
     private Effect tracks() {
         return new Effect.Negotiate(new NegotiatedMedia(
-                arrival.member().sends(MediaKind.AUDIO) ? List.of(OWN_TRACK) : List.of(), List.copyOf(received.values())));
+                arrival.member().sends(MediaKind.AUDIO) ? List.of(OWN_TRACK) : List.of(),
+                List.copyOf(received.values())));
     }
 
     @Override
@@ -119,7 +122,9 @@ public final class AgentSession extends ClientProtocol {
 
     private List<Effect> byWebSocket(List<Effect> effects) {
         return pass(effects.stream()
-                .map(effect -> effect instanceof Effect.Send send ? new Effect.Send(Label.WEBSOCKET, send.json()) : effect)
+                .map(effect -> effect instanceof Effect.Send send
+                        ? new Effect.Send(Label.WEBSOCKET, send.json())
+                        : effect)
                 .toList());
     }
 

@@ -169,8 +169,8 @@ final class Arrival {
                 .ifPresent(seconds -> lifetimeEnd = nowNanos + Duration.ofSeconds(seconds).toNanos());
         return isGathered() || unused || nowNanos - askedNanos >= PLACEMENT_NANOS
                 || !RegionName.isAllowed(region, regions())
-                ? place(isGathered(), nowNanos)
-                : open(nowNanos);
+                        ? place(isGathered(), nowNanos)
+                        : open(nowNanos);
     }
 
     private List<String> regions() {

@@ -195,7 +195,8 @@ public final class ReceiveStream {
         p.keyFrame = keyFramesByDescriptor
                 ? KeyFrames.isKeyFrameByDescriptor(p.bytes, p.offset, payload)
                 : track.kind() == MediaKind.VIDEO
-                && KeyFrames.isKeyFrame(track.codec(), p.bytes, RtpHeader.payloadOffset(p.bytes, p.offset), payload);
+                        && KeyFrames.isKeyFrame(track.codec(), p.bytes, RtpHeader.payloadOffset(p.bytes, p.offset),
+                                payload);
         if (p.keyFrame) {
             counters.keyFrames++;
             nacks.onKeyFrame(seq);

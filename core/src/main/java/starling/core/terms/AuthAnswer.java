@@ -117,7 +117,8 @@ public record AuthAnswer(AuthVerdict verdict, String problem, List<String> ignor
                         answer.flag("signaling_notify_ice_connection_state"), answer.flag("rtc_stats"),
                         answer.flag("cluster_affinity"), seconds(answer), percent(answer, INCOMING_LOSS),
                         percent(answer, OUTGOING_LOSS), answer.flag("recording_block"),
-                        streaming(answer), Optional.ofNullable(answer.any(SpeechTerms.LANGUAGE).textValue()), regions(answer),
+                        streaming(answer), Optional.ofNullable(answer.any(SpeechTerms.LANGUAGE).textValue()),
+                        regions(answer),
                         answer.flag(EncryptionMark.KEY)),
                 FilterReader.read(answer), Rights.read(answer));
     }

@@ -97,7 +97,8 @@ public final class ConnectReader {
         JsonText notifyMetadata = connect.json(NOTIFY_METADATA, settings.connect().maxMetadataBytes());
         boolean encrypted = EncryptionMark.of(notifyMetadata) != EncryptionMark.NONE;
         if (encrypted && !settings.connect().e2ee()) {
-            connect.blame(EncryptionMark.KEY, "end-to-end encryption is turned off: set e2ee_allowed = true in sora.conf");
+            connect.blame(EncryptionMark.KEY,
+                    "end-to-end encryption is turned off: set e2ee_allowed = true in sora.conf");
         }
         if (connect.blamed().isPresent()) {
             return Optional.empty();

@@ -47,10 +47,12 @@ public record ConnectRequest(Role role, ChannelId channelId, ClientId clientId, 
 
     /** The same of an agent: it has no video and no end-to-end encryption, its WebSocket does the work of data channels, and it joins with or without spotlight. */
     public ConnectRequest ofAgent() {
-        MediaTerms audio = new MediaTerms(media.audio(), media.opus(), false, media.videoCodec(), media.videoParameters(),
+        MediaTerms audio = new MediaTerms(media.audio(), media.opus(), false, media.videoCodec(),
+                media.videoParameters(),
                 media.videoBitRate());
         return new ConnectRequest(role, channelId, clientId, bundleId, redirected, audio,
-                capabilities.withDataChannels(true, false).withE2ee(false), simulcast, spotlight.ofAnySession(), metadata,
+                capabilities.withDataChannels(true, false).withE2ee(false), simulcast, spotlight.ofAnySession(),
+                metadata,
                 signalingNotifyMetadata, soraClient, filters, messaging);
     }
 

@@ -32,7 +32,8 @@ public final class AgentFuzz implements AgentFrames.Requests {
             AgentFrames.read(frame, frame.length, agent);
             while (agent.playout.poll(packet, true, millis * 1_000_000)) {
                 long next = RtpHeader.timestamp(packet.bytes, packet.offset);
-                if (!RtpHeader.isValid(packet.bytes, packet.offset, packet.length) || next <= timestamp || next > 48 * (millis + 40)) {
+                if (!RtpHeader.isValid(packet.bytes, packet.offset, packet.length) || next <= timestamp
+                        || next > 48 * (millis + 40)) {
                     throw new AssertionError("timestamp " + next + " after " + timestamp + " at " + millis + " ms");
                 }
                 timestamp = next;

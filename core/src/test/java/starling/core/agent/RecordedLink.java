@@ -10,7 +10,8 @@ final class RecordedLink implements AgentLink {
 
     @Override
     public void send(byte[] header, int headerLength, byte[] payload, int offset, int length) {
-        sent.add(HexFormat.of().formatHex(header, 0, headerLength) + HexFormat.of().formatHex(payload, offset, offset + length));
+        sent.add(HexFormat.of().formatHex(header, 0, headerLength)
+                + HexFormat.of().formatHex(payload, offset, offset + length));
     }
 
     @Override

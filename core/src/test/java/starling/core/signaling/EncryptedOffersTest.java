@@ -26,9 +26,10 @@ class EncryptedOffersTest {
             "starling_e2ee"              | "audio":true          | false | true
             """)
     void shouldOfferByTheMark(String metadata, String webhook, boolean encrypted, boolean red) throws Exception {
-        Conversation client = new Conversation(SettingsReader.read("e2ee_allowed = true", "1").settings().signaling()).says("""
-                {"type":"connect","role":"sendrecv","channel_id":"sora","video":{"codec_type":"VP8"},
-                "signaling_notify_metadata":%s}""".formatted(metadata)).enters(AuthAnswerTest.allowed(webhook));
+        Conversation client = new Conversation(SettingsReader.read("e2ee_allowed = true", "1").settings().signaling())
+                .says("""
+                        {"type":"connect","role":"sendrecv","channel_id":"sora","video":{"codec_type":"VP8"},
+                        "signaling_notify_metadata":%s}""".formatted(metadata)).enters(AuthAnswerTest.allowed(webhook));
         client.note(client.session.onOpened(Sdps.transport(), Conversation.SESSION, client.now));
 
         String sdp = client.last().get("sdp").textValue();
@@ -40,17 +41,20 @@ class EncryptedOffersTest {
 
     @Test
     void shouldRefuseAClientsOwnMarkByDefault() throws Exception {
-        Conversation client = new Conversation(SettingsReader.read("", "1").settings().signaling()).says("""
-                {"type":"connect","role":"sendrecv","channel_id":"sora","signaling_notify_metadata":{"starling_e2ee":true}}""");
+        Conversation client = new Conversation(SettingsReader.read("", "1").settings().signaling())
+                .says("""
+                        {"type":"connect","role":"sendrecv","channel_id":"sora","signaling_notify_metadata":{"starling_e2ee":true}}""");
 
-        assertEquals("4490 INVALID-CONNECT starling_e2ee: end-to-end encryption is turned off: set e2ee_allowed = true in sora.conf",
+        assertEquals(
+                "4490 INVALID-CONNECT starling_e2ee: end-to-end encryption is turned off: set e2ee_allowed = true in sora.conf",
                 client.end());
     }
 
     @Test
     void shouldGiveTheFirstSenderNewSectionsInABrowser() {
-        Conversation client = Conversation.answered("""
-                {"type":"connect","role":"recvonly","channel_id":"sora","sora_client":"Sora JavaScript SDK 2026.1.0"}""");
+        Conversation client = Conversation.answered(
+                """
+                        {"type":"connect","role":"recvonly","channel_id":"sora","sora_client":"Sora JavaScript SDK 2026.1.0"}""");
 
         client.sees(Conversation.track(Sdps.ALICE, Codec.OPUS), Conversation.track(Sdps.ALICE, Codec.VP8)).waits(20);
 

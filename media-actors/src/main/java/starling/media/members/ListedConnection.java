@@ -66,7 +66,8 @@ public record ListedConnection(ChannelId channel, SessionId session, ClientId cl
     /** @param name of the member, which is not made anew for each list */
     public static ListedConnection of(Member member, String name, SessionId session, Instant created) {
         Media media = new Media(member.audio(), member.video(), codec(member, MediaKind.AUDIO),
-                codec(member, MediaKind.VIDEO), member.capabilities().simulcast(), member.capabilities().spotlight(), member.encrypted());
+                codec(member, MediaKind.VIDEO), member.capabilities().simulcast(), member.capabilities().spotlight(),
+                member.encrypted());
         return new ListedConnection(member.channelId(), session, member.clientId(), member.bundleId(),
                 member.connectionId(), member.role(), media, created, name);
     }

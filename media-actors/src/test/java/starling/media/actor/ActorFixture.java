@@ -107,7 +107,8 @@ public final class ActorFixture {
         }
 
         @Override
-        public CompletionStage<Placement> place(ChannelId channel, boolean redirected, boolean gathered, List<String> regions) {
+        public CompletionStage<Placement> place(ChannelId channel, boolean redirected, boolean gathered,
+                List<String> regions) {
             heard.add("place " + channel + " " + redirected);
             return answer;
         }

@@ -171,9 +171,12 @@ class RtpForwardingsTest {
 
     @Test
     void shouldRefuseAnEncryptedSender() {
-        connection = connection.map(plain -> new ListedConnection(ROOM, plain.session(), plain.client(), plain.bundle(), SENDER,
-                plain.role(), new ListedConnection.Media(true, false, Optional.of(Codec.OPUS), Optional.empty(), false, false, true),
-                plain.created(), ""));
+        connection = connection
+                .map(plain -> new ListedConnection(ROOM, plain.session(), plain.client(), plain.bundle(), SENDER,
+                        plain.role(),
+                        new ListedConnection.Media(true, false, Optional.of(Codec.OPUS), Optional.empty(), false, false,
+                                true),
+                        plain.created(), ""));
 
         assertRefused(Refusal.ENCRYPTED, forwardings.start(ROOM, SENDER, to(5_004)));
     }

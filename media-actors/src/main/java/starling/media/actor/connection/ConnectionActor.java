@@ -122,7 +122,8 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
                 .on(ConnectionMedia.MessagesUnread.class, ConnectionActor::onMessagesUnread)
                 .on(ConnectionMedia.Untaken.class, ConnectionActor::onUntaken)
                 .on(ConnectionMedia.LossyUplink.class, ConnectionActor::onLossyUplink)
-                .on(ConnectionMedia.AgentFailed.class, (actor, failed) -> actor.run(actor.protocol.onAgentFailed(failed.fault())))
+                .on(ConnectionMedia.AgentFailed.class,
+                        (actor, failed) -> actor.run(actor.protocol.onAgentFailed(failed.fault())))
                 .on(ConnectionEffects.Called.class, ConnectionActor::onCalled)
                 .on(ConnectionCommand.PeersChanged.class, ConnectionActor::onPeersChanged)
                 .on(StreamChange.class, ConnectionActor::onStreamChange)

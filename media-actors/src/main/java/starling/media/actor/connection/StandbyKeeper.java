@@ -99,7 +99,8 @@ final class StandbyKeeper {
 
     private void appoint() {
         Optional<StandbyNodes> nodes = parts.node().cluster().standbys();
-        List<NodeLife> candidates = nodes.map(all -> all.candidates(parts.effects().channel(), parts.effects().regions())).orElse(List.of());
+        List<NodeLife> candidates = nodes
+                .map(all -> all.candidates(parts.effects().channel(), parts.effects().regions())).orElse(List.of());
         if (candidates.isEmpty()) {
             steps.after(DELAY.multipliedBy(3), () -> phase = Phase.IDLE);
             return;

@@ -47,7 +47,8 @@ final class RoutedOutbox {
         }
 
         private long dueNanos() {
-            return Math.max(addedNanos, Math.min(firstHop.progressNanos(), addedNanos + SLOW_HOP_NANOS)) + TIMEOUT_NANOS;
+            return Math.max(addedNanos, Math.min(firstHop.progressNanos(), addedNanos + SLOW_HOP_NANOS))
+                    + TIMEOUT_NANOS;
         }
     }
 

@@ -36,7 +36,8 @@ final class AgentMessages {
     private final MessageSender sender;
     private final Map<String, Declared> declared = new HashMap<>();
 
-    AgentMessages(SessionTools session, LoopMessages loop, DeclaredLabels labels, AgentFrames frames, Optional<MessagingTerms> terms) {
+    AgentMessages(SessionTools session, LoopMessages loop, DeclaredLabels labels, AgentFrames frames,
+            Optional<MessagingTerms> terms) {
         this.session = session;
         this.loop = loop;
         this.labels = labels;

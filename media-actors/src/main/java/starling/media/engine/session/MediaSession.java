@@ -172,7 +172,8 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
         media = new SessionMedia(lent, orders, table.sources(), table.speech(),
                 SrtpReceiver.withTransform(AgentTransport.PROFILE, PacketTransform.NONE),
                 new FlowMemory<>(table.host().flows()), false);
-        agent = new AgentTransport(lent, table.messages(), table.host().messageRoutes().labels(), media, link, messaging);
+        agent = new AgentTransport(lent, table.messages(), table.host().messageRoutes().labels(), media, link,
+                messaging);
         orders.begin(media, nowNanos);
         reschedule();
     }

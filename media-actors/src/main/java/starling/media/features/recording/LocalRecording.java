@@ -144,7 +144,8 @@ public final class LocalRecording implements LocalPart {
         Member member = participant.member();
         if (running.isPresent() && !member.formats().isEmpty() && !member.capabilities().recordingBlock()) {
             if (member.encrypted()) {
-                LOG.warn("RECORDING-SKIPPED | channel_id={} connection_id={} is end-to-end encrypted, so the node cannot record it",
+                LOG.warn(
+                        "RECORDING-SKIPPED | channel_id={} connection_id={} is end-to-end encrypted, so the node cannot record it",
                         channel.id(), member.connectionId());
                 return;
             }

@@ -30,7 +30,8 @@ public final class RelayFuzz {
         String subscribe = one(RelayBody.SUBSCRIBE, 0, handle + "01" + "30".repeat(26));
         String nack = one(RelayBody.NACK, 0, handle + "81cd000300000001000003e800010003");
         String state = one(RelayBody.STATE, 1, handle + "000000000005" + "00".repeat(20));
-        String join = one(RelayBody.JOIN, 1, handle + "01" + "30".repeat(26) + "ff".repeat(6) + "00c8" + "00".repeat(8));
+        String join = one(RelayBody.JOIN, 1,
+                handle + "01" + "30".repeat(26) + "ff".repeat(6) + "00c8" + "00".repeat(8));
         String route = one(RelayBody.ROUTE, 0, handle + "000000000002" + "0064");
         return List.of(media + state, join + route, subscribe + nack + one(RelayBody.UNSUBSCRIBE, 0, handle),
                 subscribe + one(RelayBody.KEY_FRAME, 0, handle)).stream().map(HexFormat.of()::parseHex)
