@@ -26,9 +26,7 @@ class RecordedConversationTest {
     /** Plays connect, answer, two candidates; then these tracks appear, are answered, and the client leaves. */
     private static Conversation replay(String name, RemoteTrack... tracks) throws IOException {
         List<String> frames = frames(name);
-        // The receiver's answers were recorded for the sections that only native SDKs get today.
-        Conversation client = Conversation
-                .offered(name.contains("recvonly") ? frames.get(0).replace("JavaScript", "C++") : frames.get(0));
+        Conversation client = Conversation.offered(frames.get(0));
         client.says(frames.get(1)).says(frames.get(2)).says(frames.get(3));
         client.note(client.session.onMediaConnected(TransportKind.TURN_UDP, client.now));
         client.sees(tracks).waits(10).says(frames.get(4)).says(frames.get(5));
@@ -61,7 +59,7 @@ class RecordedConversationTest {
         assertEquals(List.of(), negotiated.get(0).media().sends());
         assertEquals(List.of(Codec.OPUS, Codec.VP8, Codec.OPUS, Codec.VP9),
                 negotiated.get(1).media().sends().stream().map(SendTrack::codec).toList());
-        assertEquals(List.of("0", "1", "2", "3"),
+        assertEquals(List.of("1", "2", "3", "4"),
                 negotiated.get(1).media().sends().stream().map(SendTrack::mid).toList());
     }
 }
