@@ -26,7 +26,7 @@ const ENDINGS = {
 /** Its head and text. @param ending as shared/endings.js tells it */
 export function ofEnding({ word, normal, text }) {
   if (word === 'INVALID-CONNECT' && text.includes('starling_e2ee')) {
-    return [t('Encrypted calls are disabled on this server'), t('The operator can enable them with the setting e2ee.')];
+    return [t('Encrypted calls are disabled on this server'), t('The operator can enable them with the setting e2ee_allowed.')];
   }
   if (word === 'APPLICATION' && normal) {
     return ENDINGS['DISCONNECTED-API'];

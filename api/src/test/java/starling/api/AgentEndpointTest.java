@@ -62,26 +62,29 @@ class AgentEndpointTest {
             JsonNode answer = body.at("/metadata/answer");
             exchange.getResponseHeaders().add("Connection", "close");
             exchange.sendResponseHeaders(200, 0);
-            new JsonMapper().writeValue(exchange.getResponseBody(), answer.isObject() ? answer : Map.of("allowed", true));
+            new JsonMapper().writeValue(exchange.getResponseBody(),
+                    answer.isObject() ? answer : Map.of("allowed", true));
         });
         backend.start();
         TestPki pki = new TestPki(dir);
         client = HttpClient.newBuilder().sslContext(pki.context()).build();
         tlsPort = FreePorts.freePort();
-        node = new TestNode(dir, """
-                agents = true
-                media_loops = 1
-                overload_protection = false
-                data_channel_messaging = true
-                auth_webhook_url = http://127.0.0.1:%1$d/
-                event_webhook_url = http://127.0.0.1:%1$d/
-                invitation_optional = true
-                invitation_keys_file = %2$s
-                signaling_tls_port = %3$d
-                tls_fullchain_file = %4$s
-                tls_privkey_file = %5$s
-                """.formatted(backend.getAddress().getPort(), Files.writeString(dir.resolve("keys"), "test HS256 " + Tokens.SECRET), tlsPort,
-                pki.certificate(), pki.key()));
+        node = new TestNode(dir,
+                """
+                        agents = true
+                        media_loops = 1
+                        overload_protection = false
+                        data_channel_messaging = true
+                        auth_webhook_url = http://127.0.0.1:%1$d/
+                        event_webhook_url = http://127.0.0.1:%1$d/
+                        invitation_optional = true
+                        invitation_keys_file = %2$s
+                        signaling_tls_port = %3$d
+                        tls_fullchain_file = %4$s
+                        tls_privkey_file = %5$s
+                        """.formatted(backend.getAddress().getPort(),
+                        Files.writeString(dir.resolve("keys"), "test HS256 " + Tokens.SECRET), tlsPort,
+                        pki.certificate(), pki.key()));
     }
 
     @AfterAll
@@ -126,8 +129,10 @@ class AgentEndpointTest {
 
     @Test
     void shouldBeAdmittedAndReportedByWebhooksAndNeverHaveVideoOrEncryption() throws Exception {
-        assertEquals("close 4490 no", connect("sendrecv", ",'metadata':{'answer':{'allowed':false,'reason':'no'}}").next("close "));
-        TestAgent agent = join(",'metadata':{'answer':{'allowed':true,'video':true,'starling_e2ee':true,'client_id':'bot'}}");
+        assertEquals("close 4490 no",
+                connect("sendrecv", ",'metadata':{'answer':{'allowed':false,'reason':'no'}}").next("close "));
+        TestAgent agent = join(
+                ",'metadata':{'answer':{'allowed':true,'video':true,'starling_e2ee':true,'client_id':'bot'}}");
         assertTrue(webhook("", agent).path("starling_agent").asBoolean());
         assertEquals("bot", webhook("connection.created", agent).path("client_id").asText());
         agent.next("connection.created", "'video':false");
@@ -138,7 +143,8 @@ class AgentEndpointTest {
 
     @Test
     void shouldSendOnlyWhatItsInvitationAndLaterPermissionsAllow() throws Exception {
-        assertEquals("close 4490 INVITATION-OTHER-ROLE connect as recvonly", connect("sendrecv", token("'role':'recvonly'")).next("close "));
+        assertEquals("close 4490 INVITATION-OTHER-ROLE connect as recvonly",
+                connect("sendrecv", token("'role':'recvonly'")).next("close "));
         TestAgent anna = join("");
         TestAgent bot = hearing(anna, token("'sub':'bot','rights':{'send_audio':false,'send_messages':false}"));
         anna.next("connection.created", bot.id);
@@ -163,7 +169,8 @@ class AgentEndpointTest {
         anna.next("mute.changed", "'muted':false");
         assertTrue(bot.say(2));
         assertEquals("audio " + bot.id + " 2", anna.next("audio "));
-        anna.send("{'jsonrpc':'2.0','id':1,'method':'starling/Mute','params':{'client_id':'bot'}}").next("'error'", "rpc_methods");
+        anna.send("{'jsonrpc':'2.0','id':1,'method':'starling/Mute','params':{'client_id':'bot'}}").next("'error'",
+                "rpc_methods");
         api("Starling_20261226.RemoveClient", ",'client_id':'bot'");
         bot.next("close 1000 REMOVED");
     }
@@ -175,12 +182,14 @@ class AgentEndpointTest {
         TestAgent anna = join("");
         TestAgent bot = hearing(anna, ",'metadata':{'answer':{'allowed':true,'forwarding_filters':[{'action':'block',"
                 + "'rules':[[{'field':'client_id','operator':'is_in','values':['filtered']}]]}]}}");
-        bot.send("{'jsonrpc':'2.0','id':1,'method':'starling/Choose','params':{'senders':[{'connection_id':'" + unwanted.id
+        bot.send("{'jsonrpc':'2.0','id':1,'method':'starling/Choose','params':{'senders':[{'connection_id':'"
+                + unwanted.id
                 + "','audio':false}]}}").next("'result'");
         assertTrue(filtered.say(1) && unwanted.say(2) && bot.say(3) && anna.say(4));
         assertEquals("audio " + anna.id + " 4", bot.next("audio "));
         String diagnosis = api("Starling_20261222.GetDiagnosis", "").path("findings").toString();
-        assertTrue(diagnosis.contains("held_back") && diagnosis.contains(bot.id) && diagnosis.contains("forwarding filter"), diagnosis);
+        assertTrue(diagnosis.contains("held_back") && diagnosis.contains(bot.id)
+                && diagnosis.contains("forwarding filter"), diagnosis);
     }
 
     @Test
@@ -275,7 +284,8 @@ class AgentEndpointTest {
     }
 
     private TestAgent open() {
-        TestAgent agent = new TestAgent(client, (tls ? "wss://127.0.0.1:" + tlsPort : "ws://127.0.0.1:" + node.signalingPort) + "/signaling");
+        TestAgent agent = new TestAgent(client,
+                (tls ? "wss://127.0.0.1:" + tlsPort : "ws://127.0.0.1:" + node.signalingPort) + "/signaling");
         agents.add(agent);
         return agent;
     }
@@ -301,12 +311,14 @@ class AgentEndpointTest {
     }
 
     private String token(String claims) {
-        return ",'metadata':{'access_token':'" + Tokens.signed("{'exp':9000000000,'channel_id':'" + channel + "'," + claims + "}") + "'}";
+        return ",'metadata':{'access_token':'"
+                + Tokens.signed("{'exp':9000000000,'channel_id':'" + channel + "'," + claims + "}") + "'}";
     }
 
     private static Optional<JsonNode> find(String type, TestAgent agent) {
         return WEBHOOKS.stream()
-                .filter(body -> body.path("type").asText().equals(type) && body.path("connection_id").asText().equals(agent.id))
+                .filter(body -> body.path("type").asText().equals(type)
+                        && body.path("connection_id").asText().equals(agent.id))
                 .findFirst();
     }
 
@@ -321,7 +333,8 @@ class AgentEndpointTest {
 
     private static JsonNode post(String target, String body) throws Exception {
         HttpResponse<String> answer = client.send(
-                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + node.apiPort + "/")).header("x-sora-target", target)
+                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + node.apiPort + "/"))
+                        .header("x-sora-target", target)
                         .POST(HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')))
                         .build(),
                 HttpResponse.BodyHandlers.ofString());

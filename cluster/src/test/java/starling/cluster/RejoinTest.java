@@ -9,6 +9,7 @@ import akka.cluster.typed.Down;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -83,7 +84,7 @@ class RejoinTest {
         assertEquals(3, nodes.node(1).listNodes().size(), "it is still registered");
         assertEquals(NodeStatus.State.STOPPING, third.state());
         assertEquals(new Placement.Refused(CloseReason.SERVER_SHUTDOWN),
-                ClusterFixture.get(third.place(new ChannelId("late"), false, false)));
+                ClusterFixture.get(third.place(new ChannelId("late"), false, false, List.of())));
     }
 
     @Test

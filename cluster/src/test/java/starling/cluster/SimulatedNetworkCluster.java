@@ -2,6 +2,7 @@ package starling.cluster;
 
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -112,7 +113,7 @@ final class SimulatedNetworkCluster implements ClusterUnderTest, AutoCloseable {
         if (contacted == null) {
             return CompletableFuture.completedFuture(new ConnectAnswer(ConnectAnswer.Kind.NO_ANSWER, "does not run"));
         }
-        return contacted.place(new ChannelId(channel), false, false).toCompletableFuture()
+        return contacted.place(new ChannelId(channel), false, false, List.of()).toCompletableFuture()
                 .orTimeout(30, TimeUnit.SECONDS)
                 .handle((placement, failure) -> {
                     if (placement instanceof Placement.Here) {

@@ -41,7 +41,8 @@ class AgentTest {
         Path library = LIBRARIES.resolve("javascript");
         run(Directories.root().resolve("scripts/npm-ci"), library, INSTALLED);
         run("cp", library.resolve("starling-agent.js"), library.resolve("echo.js"), PROBES.resolve("probe.js"),
-                LIBRARIES.resolve("python/echo.py"), LIBRARIES.resolve("python/speak.py"), PROBES.resolve("probe.py"), INSTALLED);
+                LIBRARIES.resolve("python/echo.py"), LIBRARIES.resolve("python/speak.py"), PROBES.resolve("probe.py"),
+                INSTALLED);
     }
 
     private static synchronized String python() throws Exception {
@@ -98,7 +99,8 @@ class AgentTest {
         }
         stage.cluster().node(1).operation("Sora_20151104.DisconnectChannel", "{\"channel_id\":\"" + channel + "\"}");
         for (Process agent : agents) {
-            assertTrue(agent.inputReader(StandardCharsets.UTF_8).lines().anyMatch(line -> line.endsWith("closed: 1000 DISCONNECTED-API")));
+            assertTrue(agent.inputReader(StandardCharsets.UTF_8).lines()
+                    .anyMatch(line -> line.endsWith("closed: 1000 DISCONNECTED-API")));
         }
     }
 
@@ -151,9 +153,11 @@ class AgentTest {
             speech.call();
             page("untilQuiet()");
             node.operation("Sora_20231220.StopRecording", room);
-            Path file = node.awaitFile(node.directory().resolve("archive/" + recording + "/archive-" + agentId + ".webm"));
+            Path file = node
+                    .awaitFile(node.directory().resolve("archive/" + recording + "/archive-" + agentId + ".webm"));
             if (RecordedFile.canBeRead()) {
-                String printed = run("ffmpeg", "-nostdin", "-xerror", "-i", file, "-af", "volumedetect", "-f", "null", "-");
+                String printed = run("ffmpeg", "-nostdin", "-xerror", "-i", file, "-af", "volumedetect", "-f", "null",
+                        "-");
                 Matcher volume = Pattern.compile("mean_volume: (-[0-9.]+) dB").matcher(printed);
                 assertTrue(volume.find() && Double.parseDouble(volume.group(1)) > -40, printed);
             }
@@ -161,7 +165,8 @@ class AgentTest {
     }
 
     private static Process start(Stage stage, String program, String url, String channel) throws Exception {
-        Process agent = new ProcessBuilder(program.endsWith(".py") ? python() : "node", INSTALLED.resolve(program).toString(), url, channel)
+        Process agent = new ProcessBuilder(program.endsWith(".py") ? python() : "node",
+                INSTALLED.resolve(program).toString(), url, channel)
                 .redirectErrorStream(true).start();
         stage.closeAfterTest(() -> agent.destroyForcibly().waitFor());
         return agent;
@@ -178,7 +183,8 @@ class AgentTest {
     }
 
     private static String run(Object... command) throws Exception {
-        Process process = new ProcessBuilder(Stream.of(command).map(Object::toString).toList()).redirectErrorStream(true).start();
+        Process process = new ProcessBuilder(Stream.of(command).map(Object::toString).toList())
+                .redirectErrorStream(true).start();
         String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertEquals(0, process.waitFor(), printed);
         return printed;

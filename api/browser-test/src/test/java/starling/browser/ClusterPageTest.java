@@ -53,7 +53,8 @@ class ClusterPageTest {
             grace.reader().use("#audio");
             Reader operator = new Reader(browser.open(cluster.node(3).address().apiUrl() + "cluster/"));
             operator.reads(card(cluster, 1) + " .shares", ROOM).use("#channels a").reads("#people b", "Ada")
-                    .reads("#people", "receives video from Grace").reads("#sentences", "Grace's microphone has been muted")
+                    .reads("#people", "receives video from Grace")
+                    .reads("#sentences", "Grace's microphone has been muted")
                     .assertUsable();
 
             record(operator, ada);

@@ -141,9 +141,11 @@ class EncryptionTest {
     void shouldSwitchVp8WithoutAnyClearByte(Stage stage) throws Exception {
         String channel = stage.channel();
         Participant sender = stage.participant()
-                .join(layered(inverted(plain(stage, "sendonly", channel, 1)), "VP8", "\"simulcast\":true,\"starling_e2ee\":true"));
+                .join(layered(inverted(plain(stage, "sendonly", channel, 1)), "VP8",
+                        "\"simulcast\":true,\"starling_e2ee\":true"));
         Participant receiver = stage.participant()
-                .join(inverted(plain(stage, "recvonly", channel, 2)).rid("r0").authMetadata("{\"allowed\":true,\"starling_e2ee\":true}"));
+                .join(inverted(plain(stage, "recvonly", channel, 2)).rid("r0")
+                        .authMetadata("{\"allowed\":true,\"starling_e2ee\":true}"));
         for (int encoding : List.of(0, 1, 0)) {
             switchTo(stage, channel, receiver, sender, encoding);
         }
@@ -204,8 +206,12 @@ class EncryptionTest {
         assertAll(Stream.of(System.getProperty("e2ee.calls", "chromium-VP8-firefox,firefox-VP8-chromium,"
                 + "chromium-VP9-firefox,firefox-VP9-chromium,chromium-AV1-firefox,firefox-AV1-chromium,"
                 + "chromium-H264-chromium").split(",", -1)).map(call -> () -> {
-                    try (Participant sender = call.startsWith("firefox") ? stage.participant(firefox) : stage.participant();
-                            Participant receiver = call.endsWith("firefox") ? stage.participant(firefox) : stage.participant()) {
+                    try (Participant sender = call.startsWith("firefox")
+                            ? stage.participant(firefox)
+                            : stage.participant();
+                            Participant receiver = call.endsWith("firefox")
+                                    ? stage.participant(firefox)
+                                    : stage.participant()) {
                         assertAll(call, () -> joinLateSwitchAndMove(stage, call, sender, receiver));
                     }
                 }));

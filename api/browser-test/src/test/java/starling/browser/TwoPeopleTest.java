@@ -78,7 +78,8 @@ class TwoPeopleTest {
 
         Page lacking = stage.page(url + "&codec=H265");
         until(lacking, SAYS + ".startsWith('This browser cannot send H265. Choose VP8, VP9, ')", LIMIT);
-        until(stage.page(url + "&metadata={\"a\":1"), SAYS + ".startsWith('The metadata is not valid JSON: {\"a\":1 (')",
+        until(stage.page(url + "&metadata={\"a\":1"),
+                SAYS + ".startsWith('The metadata is not valid JSON: {\"a\":1 (')",
                 LIMIT);
 
         assertEquals("idle", lacking.call("() => document.getElementById('state').dataset.state").textValue());

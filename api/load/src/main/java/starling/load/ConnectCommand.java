@@ -25,13 +25,11 @@ final class ConnectCommand extends ToolCommand {
     private int rate;
     @Option(names = "--full", description = "each client stays until ICE and DTLS are done")
     private boolean full;
-    @Option(names = "--per-channel", paramLabel = "N", defaultValue = "10", description =
-            "consecutive clients that join the same channel (default: ${DEFAULT-VALUE})")
+    @Option(names = "--per-channel", paramLabel = "N", defaultValue = "10", description = "consecutive clients that join the same channel (default: ${DEFAULT-VALUE})")
     private int perChannel;
     @Option(names = "--seconds", paramLabel = "S", defaultValue = "20", description = "length of one measurement (default: ${DEFAULT-VALUE})")
     private int seconds;
-    @Option(names = "--warm", paramLabel = "S", defaultValue = "45", description =
-            "warm-up seconds for each URL (default: ${DEFAULT-VALUE})")
+    @Option(names = "--warm", paramLabel = "S", defaultValue = "45", description = "warm-up seconds for each URL (default: ${DEFAULT-VALUE})")
     private int warm;
     @Option(names = "--rounds", paramLabel = "N", defaultValue = "1", description = "measurements of each URL, in turn (default: ${DEFAULT-VALUE})")
     private int rounds;
@@ -39,8 +37,7 @@ final class ConnectCommand extends ToolCommand {
     private int timeout;
     @Option(names = "--receiver", paramLabel = "ADDRESS:PORT", description = "serve an auth webhook at this address")
     private String receiver = "";
-    @Option(names = "--receiver-delay", paramLabel = "MS", defaultValue = "50", description =
-            "the webhook's response delay (default: ${DEFAULT-VALUE})")
+    @Option(names = "--receiver-delay", paramLabel = "MS", defaultValue = "50", description = "the webhook's response delay (default: ${DEFAULT-VALUE})")
     private int receiverDelay;
     @Option(names = "--json", description = "print the result as JSON")
     private boolean json;

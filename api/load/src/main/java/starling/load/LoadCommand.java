@@ -75,11 +75,9 @@ final class LoadCommand extends ToolCommand {
     private Codec codec;
     @Option(names = "--simulcast", description = "senders send three encodings: r2 with --video-kbps, r1 with a quarter, r0 with a sixteenth of it")
     private boolean simulcast;
-    @Option(names = "--rid", paramLabel = "r0|r1|r2|mixed", defaultValue = "r2", description =
-            "the encoding that receivers request; mixed: round robin (default: ${DEFAULT-VALUE})")
+    @Option(names = "--rid", paramLabel = "r0|r1|r2|mixed", defaultValue = "r2", description = "the encoding that receivers request; mixed: round robin (default: ${DEFAULT-VALUE})")
     private Wish rid;
-    @Option(names = "--switch", paramLabel = "S", defaultValue = "0", description =
-            "interval at which a receiver requests another encoding through the API (default: never)")
+    @Option(names = "--switch", paramLabel = "S", defaultValue = "0", description = "interval at which a receiver requests another encoding through the API (default: never)")
     private int change;
     @Option(names = "--api", paramLabel = "URL", description = "the server's API (default: port 3000 where the first --url is)")
     private URI api;
@@ -87,22 +85,17 @@ final class LoadCommand extends ToolCommand {
     private boolean talk;
     @Option(names = "--spotlight", description = "use spotlight; implies --talk and --simulcast")
     private boolean spotlight;
-    @Option(names = "--spotlight-number", paramLabel = "N", description =
-            "number of focused senders, 1 to 8 (default: the server's)")
+    @Option(names = "--spotlight-number", paramLabel = "N", description = "number of focused senders, 1 to 8 (default: the server's)")
     private Integer spotlightNumber;
-    @Option(names = "--seed", paramLabel = "N", defaultValue = "1", description =
-            "random seed for the speaking order (default: ${DEFAULT-VALUE})")
+    @Option(names = "--seed", paramLabel = "N", defaultValue = "1", description = "random seed for the speaking order (default: ${DEFAULT-VALUE})")
     private int seed;
-    @Option(names = "--messages", paramLabel = "N", defaultValue = "0", description =
-            "data channel messages per second from one client of each channel to all receivers (default: none)")
+    @Option(names = "--messages", paramLabel = "N", defaultValue = "0", description = "data channel messages per second from one client of each channel to all receivers (default: none)")
     private int messages;
-    @Option(names = "--message-bytes", paramLabel = "N", defaultValue = "100", description =
-            "message size, 16 to 262144 (default: ${DEFAULT-VALUE})")
+    @Option(names = "--message-bytes", paramLabel = "N", defaultValue = "100", description = "message size, 16 to 262144 (default: ${DEFAULT-VALUE})")
     private int messageBytes;
     @Option(names = "--transport", paramLabel = "turn|direct", defaultValue = "turn", description = "through the server's TURN, as the SDKs do, or to its host candidate (default: ${DEFAULT-VALUE})")
     private Transport transport;
-    @Option(names = "--down-kbps", paramLabel = "KBPS", split = ",", description =
-            "downlink bandwidths, assigned to receivers in turn, with a 300 ms queue (default: unlimited)")
+    @Option(names = "--down-kbps", paramLabel = "KBPS", split = ",", description = "downlink bandwidths, assigned to receivers in turn, with a 300 ms queue (default: unlimited)")
     private List<Integer> downKbps = List.of();
     @Option(names = "--data-channels", description = "use data channel signaling and close the WebSocket")
     private boolean dataChannels;
@@ -112,8 +105,7 @@ final class LoadCommand extends ToolCommand {
     private int seconds;
     @Option(names = "--warm", paramLabel = "S", defaultValue = "2", description = "seconds between the last join and the window (default: ${DEFAULT-VALUE})")
     private int warm;
-    @Option(names = "--parallel", paramLabel = "N", defaultValue = "32", description =
-            "concurrent joins (default: ${DEFAULT-VALUE})")
+    @Option(names = "--parallel", paramLabel = "N", defaultValue = "32", description = "concurrent joins (default: ${DEFAULT-VALUE})")
     private int parallel;
     @Option(names = "--join-timeout", paramLabel = "S", defaultValue = "30", description = "seconds after which a join has failed (default: ${DEFAULT-VALUE})")
     private int joinTimeout;

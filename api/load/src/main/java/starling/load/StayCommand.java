@@ -22,8 +22,7 @@ final class StayCommand extends ToolCommand {
     private List<URI> urls;
     @Option(names = "--channels", paramLabel = "N", defaultValue = "6", description = "calls (default: ${DEFAULT-VALUE})")
     private int channels;
-    @Option(names = "--people", paramLabel = "N", defaultValue = "3", description =
-            "participants per call (default: ${DEFAULT-VALUE})")
+    @Option(names = "--people", paramLabel = "N", defaultValue = "3", description = "participants per call (default: ${DEFAULT-VALUE})")
     private int people;
     @Option(names = "--video-kbps", paramLabel = "KBPS", defaultValue = "100", description = "video of each person (default: ${DEFAULT-VALUE})")
     private int videoKbps;
@@ -31,15 +30,12 @@ final class StayCommand extends ToolCommand {
     private int videoFps;
     @Option(names = "--no-audio", description = "without Opus and its 50 packets a second")
     private boolean noAudio;
-    @Option(names = "--movable", description =
-            "use data channel signaling without a WebSocket, so that connections can migrate; reports the"
-                    + " migrations and the gaps in audio and video")
+    @Option(names = "--movable", description = "use data channel signaling without a WebSocket, so that connections can migrate; reports the"
+            + " migrations and the gaps in audio and video")
     private boolean movable;
-    @Option(names = "--seconds", paramLabel = "S", defaultValue = "86400", description =
-            "duration of the calls (default: ${DEFAULT-VALUE})")
+    @Option(names = "--seconds", paramLabel = "S", defaultValue = "86400", description = "duration of the calls (default: ${DEFAULT-VALUE})")
     private int seconds;
-    @Option(names = "--max-away", paramLabel = "S", defaultValue = "5", description =
-            "longest allowed interruption (default: ${DEFAULT-VALUE})")
+    @Option(names = "--max-away", paramLabel = "S", defaultValue = "5", description = "longest allowed interruption (default: ${DEFAULT-VALUE})")
     private int maxAway;
     @Option(names = "--channel-prefix", paramLabel = "TEXT", description = "channel ids are TEXT-0, TEXT-1, ... (default: a new one for each run)")
     private String channelPrefix = "stay" + Integer.toHexString(ThreadLocalRandom.current().nextInt());

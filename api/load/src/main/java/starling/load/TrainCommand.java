@@ -40,8 +40,7 @@ final class TrainCommand extends ToolCommand {
     private URI api;
     @Option(names = "--node", paramLabel = "NAME", required = true, description = "node_name")
     private String node;
-    @Option(names = "--seconds", paramLabel = "S", defaultValue = "8", description =
-            "duration of the calls (default: ${DEFAULT-VALUE})")
+    @Option(names = "--seconds", paramLabel = "S", defaultValue = "8", description = "duration of the calls (default: ${DEFAULT-VALUE})")
     private int seconds;
     @Option(names = "--help", usageHelp = true, description = "show this text")
     private boolean help;

@@ -65,7 +65,8 @@ final class FfmpegCall {
             return new ChildProcess(builder, input, orphaned, lines);
         } catch (IOException e) {
             throw new CommandException(CommandException.FAILED,
-                    "ffmpeg does not start: " + e.getMessage() + " (expected: FFmpeg; on Debian: apt install ffmpeg)").permanent();
+                    "ffmpeg does not start: " + e.getMessage() + " (expected: FFmpeg; on Debian: apt install ffmpeg)")
+                    .permanent();
         }
     }
 }

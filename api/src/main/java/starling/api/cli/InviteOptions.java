@@ -77,7 +77,8 @@ record InviteOptions(Optional<String> channel, Map<String, String> values) {
         if (text("--lifetime").isPresent()) {
             claims.put("connection_lifetime", seconds("--lifetime"));
         }
-        text("--regions").ifPresent(all -> List.of(all.split(",", -1)).forEach(claims.putArray(AuthAnswer.REGIONS)::add));
+        text("--regions")
+                .ifPresent(all -> List.of(all.split(",", -1)).forEach(claims.putArray(AuthAnswer.REGIONS)::add));
         long from = now.getEpochSecond();
         if (text("--from").isPresent()) {
             from = from(text("--from").get());

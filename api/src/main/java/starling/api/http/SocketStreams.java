@@ -127,7 +127,8 @@ final class SocketStreams {
                     .fromGraph(new IncomingConnectionStage(getSender(), connected.remoteAddress(), false,
                             () -> BoxedUnit.UNIT))
                     .detach();
-            handler.accept(connected.remoteAddress(), one.first().isEmpty() ? bytes : bytes.prepend(Source.single(one.first())),
+            handler.accept(connected.remoteAddress(),
+                    one.first().isEmpty() ? bytes : bytes.prepend(Source.single(one.first())),
                     new TcpLoan(one.socket(), getSender()));
         }
     }

@@ -20,7 +20,9 @@ import starling.media.tls.TlsBytes;
  * Ends the TLS of one connection. Akka's own stage keeps 90 KiB of buffers for each, which for clients that are silent for most of the time
  * would be more than all the rest of them; this one keeps 7 KiB.
  */
-final class TlsStage extends GraphStage<BidiShape<ByteString, ByteString, ByteString, ByteString>> implements SocketLoan {
+final class TlsStage extends GraphStage<BidiShape<ByteString, ByteString, ByteString, ByteString>>
+        implements
+            SocketLoan {
     private static final int LEAST_BUFFER_BYTES = 512;
 
     private final Inlet<ByteString> fromHttp = Inlet.create("Tls.fromHttp");

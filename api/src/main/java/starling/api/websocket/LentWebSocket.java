@@ -88,7 +88,8 @@ final class LentWebSocket implements AgentLink, FrameDecoder.Events {
         drained = false;
         budget = Math.min(BURST_BYTES, budget + REFILL_BYTES);
         int floor = Math.max(0, budget - BUDGET_BYTES);
-        while (budget > floor && texts < MAX_TEXTS && !released && (in.hasRemaining() || (!drained && read(lent.channel())))) {
+        while (budget > floor && texts < MAX_TEXTS && !released
+                && (in.hasRemaining() || (!drained && read(lent.channel())))) {
             lent.decoder().decode(in, this);
             budget -= MESSAGE_COST;
             if (last != null) {
@@ -124,7 +125,8 @@ final class LentWebSocket implements AgentLink, FrameDecoder.Events {
             takeText();
         }
         if (greeted && reserve(Frames.MAX_HEADER_BYTES + headerLength + length)) {
-            Frames.header(out, Frames.BINARY, headerLength + length).put(header, 0, headerLength).put(payload, offset, length);
+            Frames.header(out, Frames.BINARY, headerLength + length).put(header, 0, headerLength).put(payload, offset,
+                    length);
         }
     }
 

@@ -49,7 +49,8 @@ public final class WebSocketUpgrade {
                 .anyMatch(AGENT_PROTOCOL::equals);
         Optional<SocketLoan> loan = agent ? request.getAttribute(SocketLoan.ATTRIBUTE) : Optional.empty();
         return request.getHeader("Sec-WebSocket-Key").map(key -> {
-            Flow<ByteString, ByteString, NotUsed> flow = Flow.fromGraph(new WebSocketStage(visitor, limits, acceptor, loan));
+            Flow<ByteString, ByteString, NotUsed> flow = Flow
+                    .fromGraph(new WebSocketStage(visitor, limits, acceptor, loan));
             HttpResponse response = HttpResponse.create().withStatus(StatusCodes.SWITCHING_PROTOCOLS)
                     .withHeaders(List.of(UPGRADE,
                             CONNECTION,

@@ -47,7 +47,8 @@ class InviteMainTest {
                 + " --valid 2m --from 1970-01-01T01:00Z --lifetime 1d --regions eu,us --url wss://sfu.example.com/a/signaling"));
 
         assertEquals("{'channel_id':'a&b','sub':'ada','name':'Ada','role':['recvonly'],'rights':{'moderate':true,"
-                + "'send_video':false},'connection_lifetime':86400,'starling_regions':['eu','us'],'nbf':3600,'exp':3720}", part(1));
+                + "'send_video':false},'connection_lifetime':86400,'starling_regions':['eu','us'],'nbf':3600,'exp':3720}",
+                part(1));
         assertTrue(err.toString(UTF_8).contains("\nhttps://sfu.example.com/a/call/#token=" + out.toString(UTF_8)));
         assertTrue(err.toString(UTF_8).contains("\nhttps://sfu.example.com/a/devtools/?connect=1&channel=a%26b&role="
                 + "recvonly&metadata=%7B%22access_token%22%3A%22" + out.toString(UTF_8).strip() + "%22%7D\n"));

@@ -198,8 +198,9 @@ class OperatorMainTest {
 
     @Test
     void shouldShowRegionsWithTheirWeakSpotsAndRoutes() throws CommandException {
-        answers.add("200 [{'node_name':'a','connected':true,'region':'eu'},{'node_name':'b','connected':true,'region':'eu'},"
-                + "{'node_name':'c','connected':true,'region':'ue'}]");
+        answers.add(
+                "200 [{'node_name':'a','connected':true,'region':'eu'},{'node_name':'b','connected':true,'region':'eu'},"
+                        + "{'node_name':'c','connected':true,'region':'ue'}]");
         answers.add("200 {'nodes':[{'node_name':'a','region':'eu','relay':[{'node_name':'b','streams_sent':0},"
                 + "{'node_name':'c','streams_sent':2}]},{'node_name':'c','region':'ue'}]}");
 

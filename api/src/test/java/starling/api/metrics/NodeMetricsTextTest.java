@@ -88,12 +88,14 @@ class NodeMetricsTextTest {
     void shouldListEveryMetricInTheReference() throws Exception {
         node.ledger = new LedgerStatus(RaftState.LEADER, 3, 12, Optional.empty());
         node.nodes = List.of(new ClusterNode("a@127.0.0.1", true,
-                Optional.of(new ClusterNode.Details(new NodeMembership(1, 1, Instant.EPOCH, false, "eu"), NodeMode.NORMAL,
-                        new NodeUrls("", ""), "2026.2.0", new NodePlaces(0, 0, 1), List.of()))));
+                Optional.of(
+                        new ClusterNode.Details(new NodeMembership(1, 1, Instant.EPOCH, false, "eu"), NodeMode.NORMAL,
+                                new NodeUrls("", ""), "2026.2.0", new NodePlaces(0, 0, 1), List.of()))));
         assertEquals(1, metrics().value("starling_cluster_region_nodes{eu}"));
         Map<String, String> tables = new TreeMap<>();
         metrics().tableRows().forEach((name, row) -> tables.merge(
-                SECTIONS.stream().filter(section -> name.matches(section.getValue())).findFirst().orElseThrow().getKey(),
+                SECTIONS.stream().filter(section -> name.matches(section.getValue())).findFirst().orElseThrow()
+                        .getKey(),
                 row, String::concat));
 
         Path file = Path.of("../docs/metrics.md");

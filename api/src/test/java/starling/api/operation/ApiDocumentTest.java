@@ -106,7 +106,8 @@ class ApiDocumentTest {
     private static String row(Operation operation) {
         Map<Boolean, String> byRequired = operation.parameters().members().stream()
                 .collect(Collectors.partitioningBy(Parameters.Parameter::required, Collectors
-                        .mapping(parameter -> "`" + parameter.name() + "`" + type(parameter), Collectors.joining(", "))));
+                        .mapping(parameter -> "`" + parameter.name() + "`" + type(parameter),
+                                Collectors.joining(", "))));
         return "| `" + operation.target() + "` | " + byRequired.get(true) + " | " + byRequired.get(false) + " |\n";
     }
 

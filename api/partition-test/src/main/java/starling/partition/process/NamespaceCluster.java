@@ -43,7 +43,8 @@ final class NamespaceCluster implements ClusterUnderTest, AutoCloseable {
     }
 
     /** Starts the nodes and makes them a cluster: with a secret if their number is odd, so that both kinds are tried. */
-    static NamespaceCluster start(int nodes, boolean relay, boolean standby, boolean regions, String namespacePrefix, Path root,
+    static NamespaceCluster start(int nodes, boolean relay, boolean standby, boolean regions, String namespacePrefix,
+            Path root,
             Path directory)
             throws IOException, InterruptedException {
         NamespaceCluster cluster = new NamespaceCluster(namespacePrefix);

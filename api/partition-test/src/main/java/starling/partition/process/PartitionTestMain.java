@@ -86,7 +86,8 @@ public final class PartitionTestMain implements Callable<Integer> {
     private int runAll(int size, long firstSeed, int count) throws IOException, InterruptedException {
         int broken = 0;
         OUT.println("Starting " + size + " nodes");
-        try (NamespaceCluster cluster = NamespaceCluster.start(size, relay, standby, regions, namespaces, root, directory)) {
+        try (NamespaceCluster cluster = NamespaceCluster.start(size, relay, standby, regions, namespaces, root,
+                directory)) {
             for (int i = 0; i < count; i++) {
                 OUT.println("seed " + (firstSeed + i) + ", " + size + " nodes");
                 Report report = run(cluster, firstSeed + i);
