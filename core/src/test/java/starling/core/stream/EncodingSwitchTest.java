@@ -258,8 +258,9 @@ class EncodingSwitchTest {
         assertEquals(sentSecond, hex(sentSecond.length() / 2));
     }
 
+    /** The second case is encrypted VP8: only its dependency descriptor has marked the key frame. */
     @ParameterizedTest
-    @CsvSource({"VP8, true, 10 50", "VP8, false, 10 51", "VP9, true, 08 00", "VP9, false, 48 00", "AV1, true, 18 0a",
+    @CsvSource({"VP8, true, 10 50", "VP8, true, 10 51", "VP9, true, 08 00", "VP9, false, 48 00", "AV1, true, 18 0a",
             "AV1, false, 10 0a", "H264, true, 67 42", "H264, true, 78 0002 6742 0002 68ce 0002 6588",
             "H264, false, 65 88", "H264, false, 78 0002 06aa 0002 6588", "H264, false, 7c 85 88",
             "H265, true, 40 01 0c", "H265, true, 60 01 0003 460150 0003 40010c", "H265, false, 42 01 0c",
