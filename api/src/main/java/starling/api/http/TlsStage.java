@@ -51,6 +51,11 @@ final class TlsStage extends GraphStage<BidiShape<ByteString, ByteString, ByteSt
     }
 
     @Override
+    public boolean hasUnsent() {
+        return tls.hasUnsent();
+    }
+
+    @Override
     public void end() {
         lent = false;
         encrypted.bypass(null);

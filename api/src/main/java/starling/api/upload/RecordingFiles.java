@@ -24,7 +24,7 @@ import starling.api.archive.ArchiveNames;
 import starling.core.json.JsonText;
 
 /**
- * The finished files of one recording ({@code docs/recording.md}, "When a file is there"). Whatever else lies there, links included, is neither
+ * The finished files of one recording ({@code docs/recording.md}, "When a file is complete"). Whatever else lies there, links included, is neither
  * uploaded nor deleted.
  */
 record RecordingFiles(Path archives, String id) {

@@ -3,13 +3,14 @@ package starling.api.websocket;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
+import java.nio.channels.SocketChannel;
 import java.util.Arrays;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import starling.core.agent.AgentLink;
 import starling.media.port.SignalingInput;
-import starling.media.tls.TlsBytes;
 
 /**
  * An agent's WebSocket while its media loop reads and writes it. The {@link WebSocketStage} serves it before and after, so admission and
@@ -39,7 +40,7 @@ final class LentWebSocket implements AgentLink, FrameDecoder.Events {
     }
 
     /** What belongs to the loop during the loan. */
-    record Parts(ByteChannel channel, FrameDecoder decoder, SignalingInput input) {}
+    record Parts(ByteChannel channel, BooleanSupplier hasUnsent, FrameDecoder decoder, SignalingInput input) {}
 
     private final WebSocketPeer peer;
     private final Lender lender;
@@ -107,7 +108,7 @@ final class LentWebSocket implements AgentLink, FrameDecoder.Events {
         }
         in.flip();
         budget -= in.remaining();
-        drained = length < BUFFER_BYTES && !(channel instanceof TlsBytes);
+        drained = length < BUFFER_BYTES && channel instanceof SocketChannel;
         if (length < 0) {
             lose();
         }
@@ -173,7 +174,7 @@ final class LentWebSocket implements AgentLink, FrameDecoder.Events {
             reportedBytes = held;
             peer.held().reading(held);
         }
-        boolean unsent = out.position() > 0 || (lent.channel() instanceof TlsBytes tls && tls.hasUnsent());
+        boolean unsent = out.position() > 0 || lent.hasUnsent().getAsBoolean();
         if (unsent && !write(lent.channel())) {
             lose();
         } else if (peer.isToEnd()) {

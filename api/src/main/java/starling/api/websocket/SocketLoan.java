@@ -13,6 +13,11 @@ public interface SocketLoan {
     /** Akka stops reading. Returns the connection's decrypted bytes, which do not block. Until {@link #end}, push only empty elements. */
     ByteChannel begin();
 
+    /** Whether TLS holds a record that the next write, even an empty one, would send. Called by the borrower. */
+    default boolean hasUnsent() {
+        return false;
+    }
+
     /** Akka reads again. */
     void end();
 }

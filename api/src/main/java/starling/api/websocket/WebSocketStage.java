@@ -184,7 +184,7 @@ final class WebSocketStage extends GraphStage<FlowShape<ByteString, ByteString>>
                     decoder.limit(DataChannels.MAX_MESSAGE_BYTES);
                     decoder.keepBinary();
                     scheduleWithFixedDelay(LOAN_TIMER, LOAN_HEARTBEAT, LOAN_HEARTBEAT);
-                    to.open(new LentWebSocket.Parts(socket.begin(), decoder, input));
+                    to.open(new LentWebSocket.Parts(socket.begin(), socket::hasUnsent, decoder, input));
                 });
             }
 

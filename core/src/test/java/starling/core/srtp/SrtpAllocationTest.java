@@ -49,7 +49,7 @@ class SrtpAllocationTest {
         run(sender, receiver, rtp, rtcp, 0, packets / 5);
 
         int[] next = {packets / 5};
-        long limit = LIMIT * packets / 100_000L;
+        long limit = (long) LIMIT * packets / 100_000;
         long allocated = Allocated.leastBytes(limit, () -> {
             run(sender, receiver, rtp, rtcp, next[0], packets);
             next[0] += packets;

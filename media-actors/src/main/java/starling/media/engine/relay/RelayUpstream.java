@@ -311,7 +311,7 @@ final class RelayUpstream implements Upstream, TreePosition.Output, TimerWheel.E
         tellLimit(link());
     }
 
-    private void tellLimit(RelayLink link) {
+    private void tellLimit(@Nullable RelayLink link) {
         if (link != null && limited) {
             link.send(RelayBody.LIMIT, 0, 0,
                     RelayBody.writeLimit(tools.scratch(), RelayLink.BODY_AT, handle, feedback));
