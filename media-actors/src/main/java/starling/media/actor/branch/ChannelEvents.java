@@ -38,8 +38,6 @@ final class ChannelEvents {
     static final Duration LONGEST_WAIT = Duration.ofSeconds(1);
     /** At least, between two events that a crowd's audience hears of itself. */
     static final Duration AUDIENCE_INTERVAL = Duration.ofSeconds(1);
-    /** A single join notifies every viewer of the new count. This limits those notifications to 500 a second. */
-    private static final long AUDIENCE_NANOS_PER_MEMBER = 2_000_000;
 
     /** @param json written when it is sent: it may be long, and there may be many */
     private record Welcome(ConnectionId newcomer, Supplier<List<String>> json) {}
@@ -155,7 +153,7 @@ final class ChannelEvents {
             return;
         }
         if (isCrowd()) {
-            round.tellCrowd(members.listeners(), audienceIntervalNanos(members.announcedHere().size()),
+            round.tellCrowd(members.listeners(), Math.max(AUDIENCE_INTERVAL.toNanos(), toTellAllNanos()),
                     nowNanos);
         } else {
             round.tell(members.listeners());
@@ -169,10 +167,6 @@ final class ChannelEvents {
         return Math.min(round.waitNanos(nowNanos), round.isEmpty()
                 ? Long.MAX_VALUE
                 : Math.max(0, waitingSinceNanos + longest - nowNanos));
-    }
-
-    static long audienceIntervalNanos(int localMembers) {
-        return Math.max(AUDIENCE_INTERVAL.toNanos(), localMembers * AUDIENCE_NANOS_PER_MEMBER);
     }
 
     private long toTellAllNanos() {

@@ -142,10 +142,4 @@ class EventRoundTest {
         assertEquals(EventRound.MAX_OF_AUDIENCE + 1, heard.split("\\+").length);
         assertTrue(heard.startsWith("speaker+more") && heard.endsWith("+last"), heard);
     }
-
-    @Test
-    void shouldSendALargerAudienceItsCountLessOften() {
-        assertEquals(SECOND, ChannelEvents.audienceIntervalNanos(3));
-        assertEquals(20 * SECOND, ChannelEvents.audienceIntervalNanos(10_000));
-    }
 }
