@@ -18,7 +18,7 @@
 #include "srtp.h"
 
 enum { BATCH = 64, MTU = 1500, MAX_SEGMENTS = 40, MAX_ROOMS = 4096, TRACKS = 2 };
-enum { BUSY_DATAGRAMS = 10000, GATHER_MICROS = 300 }; /* as in Starling's Gathering */
+enum { BUSY_DATAGRAMS = 3000, GATHER_MICROS = 800 }; /* as in Starling's Gathering */
 
 /* A context for each key: the shared one of srtp.h would expand the key for every packet. */
 typedef struct { EVP_CIPHER_CTX *gcm; uint8_t salt[12]; } cipher;

@@ -5,13 +5,13 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * Lets a busy loop wait for a moment before each turn. In many small rooms each packet comes alone and goes to few, so that to wake up and to ask
- * the kernel costs more than the packet; several in one turn share that. Nobody hears or sees a delay that is a hundredth of the network's.
+ * the kernel costs more than the packet; several in one turn share that. The wait is short enough for a default socket buffer at 1 Gbit/s.
  * Used by the loop's thread alone.
  */
 final class Gathering {
-    /** In a second; with less a turn would rarely get a second one. */
-    static final long BUSY_DATAGRAMS = 10_000;
-    private static final long MOMENT_NANOS = TimeUnit.MICROSECONDS.toNanos(300);
+    /** In a second; a wait saves CPU only if more than two arrive during it. */
+    static final long BUSY_DATAGRAMS = 3_000;
+    private static final long MOMENT_NANOS = TimeUnit.MICROSECONDS.toNanos(800);
 
     private long receivedBefore;
     private boolean busy;
