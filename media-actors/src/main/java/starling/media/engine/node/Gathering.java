@@ -5,7 +5,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * Lets a busy loop wait for a moment before each turn. In many small rooms each packet comes alone and goes to few, so that to wake up and to ask
- * the kernel costs more than the packet; several in one turn share that. The wait is short enough for a default socket buffer at 1 Gbit/s.
+ * the kernel costs more than the packet; several in one turn share that. A longer wait would distort the arrival times that senders use to estimate bandwidth.
  * Used by the loop's thread alone.
  */
 final class Gathering {
