@@ -425,7 +425,22 @@ final class Participant implements AutoCloseable {
 
     /** Waits until so many frames of somebody's picture were decoded. */
     JsonNode untilSees(Participant other, int frames, Duration limit) {
-        return until("decodes(r, '" + other.connectionId() + "', " + frames + ")", limit);
+        try {
+            return until("decodes(r, '" + other.connectionId() + "', " + frames + ")", limit);
+        } catch (AssertionError e) {
+            throw new AssertionError("sender: " + other.videoState() + "; receiver: " + e.getMessage(), e);
+        }
+    }
+
+    /** Tells a stalled camera from video that the node did not forward. */
+    private String videoState() {
+        try {
+            JsonNode report = report();
+            return report.path("made").asInt() + " frames captured, "
+                    + report.path("outbound").findValuesAsText("framesSent") + " sent";
+        } catch (AssertionError e) {
+            return "no statistics";
+        }
     }
 
     /** Waits until somebody's sound, and not only silence, has arrived. */

@@ -3,7 +3,7 @@ package starling.browser;
 import java.util.concurrent.atomic.AtomicInteger;
 import starling.partition.FreePorts;
 
-/** What all browser tests share, those that run side by side, too: clusters, one driver, one browser. Everything ends after the last test. */
+/** What all browser tests share, those that run side by side, too: clusters and one driver. Everything ends after the last test. */
 final class SharedStage implements AutoCloseable {
     /** Twice as patient as usual: nodes must not lose each other because tests have the processors. */
     private static final String PATIENT = """
@@ -32,7 +32,6 @@ final class SharedStage implements AutoCloseable {
     private final OneAttempt<Cluster> spread;
     private final PageServer pages;
     private final Driver driver;
-    private final Browser browser;
 
     SharedStage() throws Exception {
         backend = new Backend(question -> question.path("metadata").isObject()
@@ -43,8 +42,6 @@ final class SharedStage implements AutoCloseable {
                 () -> Cluster.start("spread", "127.0.42.", SPREAD.formatted(backend.url(), gatewayPort)));
         pages = PageServer.start();
         driver = Driver.start();
-        browser = launch(Browser.Kind.CHROMIUM, "shared",
-                "--allow-loopback-in-peer-connection");
     }
 
     /** A channel of it lives on one node, to which the others redirect. */
@@ -64,10 +61,6 @@ final class SharedStage implements AutoCloseable {
 
     PageServer pages() {
         return pages;
-    }
-
-    Browser browser() {
-        return browser;
     }
 
     Browser launch(Browser.Kind kind, String name, String... arguments) {

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -27,11 +26,6 @@ class SimulcastTest {
     private static final String RPC = "2025.2.0/RequestSimulcastRid";
     private static final String CALLER = "{\"allowed\":true,\"data_channel_signaling\":true,\"rpc_methods\":[\"" + RPC
             + "\"]%s}";
-
-    @BeforeEach
-    void filmInKnownSizes(Stage stage) {
-        stage.ownCamera();
-    }
 
     private static Participant.Join send(Stage stage, String channel, int node) {
         return Participant.options("sendonly", channel, stage.spread().signalingUrl(node)).codec("VP8").bitRate(1_500)

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -17,11 +16,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class SpotlightTest {
     private static final Duration LIMIT = Duration.ofMinutes(1);
     private static final Duration TURN = Duration.ofSeconds(6);
-
-    @BeforeEach
-    void filmInKnownSizes(Stage stage) {
-        stage.ownCamera();
-    }
 
     private static Participant join(Stage stage, String channel, int node) {
         return stage.participant().join(Participant.options("sendrecv", channel, stage.spread().signalingUrl(node))

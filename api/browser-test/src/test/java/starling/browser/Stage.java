@@ -19,15 +19,17 @@ final class Stage implements AutoCloseable {
 
     private Stage(SharedStage shared) {
         this.shared = shared;
-        this.browser = shared.browser();
     }
 
     /**
-     * Gives the test a Chromium of its own, and so a camera: all pages of a browser get the camera's picture in the size that the first one
-     * has asked for. For tests that look at sizes.
+     * Each test has its own Chromium, because all pages of a browser share one camera: they get the size that the first page asked for,
+     * and a camera that stalls would fail other tests too.
      */
-    void ownCamera() {
-        browser = launch("camera", "--allow-loopback-in-peer-connection");
+    private synchronized Browser browser() {
+        if (browser == null) {
+            browser = launch("test", "--allow-loopback-in-peer-connection");
+        }
+        return browser;
     }
 
     /** Three nodes; a channel lives on one of them, to which the others redirect. */
@@ -43,7 +45,7 @@ final class Stage implements AutoCloseable {
         return shared.spread();
     }
 
-    /** Somebody in the test's browser, which is the shared one if it has no {@link #ownCamera}; gone after the test. */
+    /** A participant in the test's browser; closed after the test. */
     Participant participant() {
         return new Participant(page(shared.pages().url()));
     }
@@ -64,7 +66,7 @@ final class Stage implements AutoCloseable {
 
     /** A page in the test's browser; closed after the test. */
     Page page(String url) {
-        return closeAfterTest(browser.open(url));
+        return closeAfterTest(browser().open(url));
     }
 
     /** A Chromium of the test's own; ended after the test. */
@@ -116,7 +118,7 @@ final class Stage implements AutoCloseable {
         return shared.channel();
     }
 
-    <T extends AutoCloseable> T closeAfterTest(T resource) {
+    synchronized <T extends AutoCloseable> T closeAfterTest(T resource) {
         closedAfterTest.add(resource);
         return resource;
     }
