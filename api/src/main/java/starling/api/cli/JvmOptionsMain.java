@@ -45,7 +45,7 @@ public final class JvmOptionsMain {
         compiler(own, JvmOptionsMain::isKnown).forEach(System.out::println);
     }
 
-    /** A new node forwards at a third of its speed until the JIT compiler has caught up, and less inlining shortens that (ADR 62). */
+    /** A new node forwards slowly until the JIT compiler has caught up, and less inlining shortens that (ADR 62). */
     static List<String> compiler(List<String> own, Predicate<String> known) {
         return wanted(own, known).test("FreqInlineSize") ? List.of("-XX:FreqInlineSize=100") : List.of();
     }

@@ -9,7 +9,7 @@ import java.util.concurrent.locks.LockSupport;
  * Used by the loop's thread alone.
  */
 final class Gathering {
-    /** In a second; a wait saves CPU only if more than two arrive during it. */
+    /** Datagrams per second; a wait saves CPU only if more than two arrive during it. */
     static final long BUSY_DATAGRAMS = 3_000;
     private static final long MOMENT_NANOS = TimeUnit.MICROSECONDS.toNanos(800);
 
