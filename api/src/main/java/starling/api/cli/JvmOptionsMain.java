@@ -42,12 +42,6 @@ public final class JvmOptionsMain {
         collector.forEach(System.out::println);
         heap(memory, own, collector).forEach(System.out::println);
         restful(own, JvmOptionsMain::isKnown).forEach(System.out::println);
-        compiler(own, JvmOptionsMain::isKnown).forEach(System.out::println);
-    }
-
-    /** A new node forwards slowly until the JIT compiler has caught up, and less inlining shortens that (ADR 62). */
-    static List<String> compiler(List<String> own, Predicate<String> known) {
-        return wanted(own, known).test("FreqInlineSize") ? List.of("-XX:FreqInlineSize=100") : List.of();
     }
 
     /**

@@ -67,13 +67,6 @@ class JvmOptionsMainTest {
         assertEquals(expected, String.join(" ", options));
     }
 
-    @ParameterizedTest
-    @CsvSource({"FreqInlineSize, -Xmx4g, -XX:FreqInlineSize=100", "FreqInlineSize, -XX:FreqInlineSize=325, ''",
-            "none, '', ''"})
-    void shouldLimitInliningUnlessTheOperatorSetsIt(String known, String own, String expected) {
-        assertEquals(words(expected), JvmOptionsMain.compiler(words(own), known::equals));
-    }
-
     /** Or the JVM would not start. */
     @Test
     void shouldGiveAJvmOnlyWhatItKnows() {
