@@ -104,9 +104,12 @@ final class MovingNodes implements AutoCloseable {
         private Node(int number) {
             this.number = number;
             this.ref = new NodeRef("node-" + number + "@127.0.0.1", ++lives);
+            ConnectionLimit limit = new ConnectionLimit(1000);
+            // Pacing measures real time, which a simulation must not depend on.
+            limit.joins().disablePacing();
             actor = kit.spawn(NodeActor.create(new NodeContext(
                     new NodeContext.Settings(key(), signaling, SESSION_IDLE, ReportIntervals.STANDARD),
-                    new Clocks(time::nanos, MovingNodes.this::now), random, media, this, new ConnectionLimit(1000),
+                    new Clocks(time::nanos, MovingNodes.this::now), random, media, this, limit,
                     NodeEvents.all(registry, this), new Approval(MovingNodes::authorize, application),
                     (caller, method, params) -> new CompletableFuture<>(), RecorderPort.NONE), registry))
                     .unsafeUpcast();

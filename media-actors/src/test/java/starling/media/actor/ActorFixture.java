@@ -160,6 +160,8 @@ public final class ActorFixture {
     }
 
     public NodeContext node(ConnectionLimit limit) {
+        // Pacing measures real time: after a pause of the JVM it would begin a join later, on another thread.
+        limit.joins().disablePacing();
         SignalingSettings settings = new SignalingSettings("2026.1.0", ClientDefaults.STANDARD,
                 new ConnectRules(true, 16_384, false, false, false, false), true, false, true, true,
                 KeepAliveSettings.STANDARD, SignalingLimits.STANDARD);
