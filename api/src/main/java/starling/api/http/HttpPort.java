@@ -111,10 +111,11 @@ final class HttpPort {
                 .mapAsync(1, request -> answer(request.addAttribute(AttributeKeys.remoteAddress, peer)
                         .addAttribute(Exchange.ATTRIBUTE, exchange).addAttribute(SocketLoan.ATTRIBUTE, loan), exchange))
                 .join(http);
-        tcp.join(server.join(bytes)).run(materializer);
+        // Before the stream runs: afterwards it may hold a request that came before terminate and must be answered.
         if (closing) {
             guard.end(Duration.ZERO);
         }
+        tcp.join(server.join(bytes)).run(materializer);
     }
 
     private CompletionStage<HttpResponse> answer(HttpRequest request, Exchange exchange) throws Exception {
