@@ -49,7 +49,8 @@ final class HttpPort {
     private final Set<ConnectionGuard> connections = ConcurrentHashMap.newKeySet();
     @SuppressWarnings("NullAway.Init") // set by bind before anybody gets the port
     private volatile Acceptor binding;
-    private volatile boolean closing;
+    /** How long a request may still take; null until {@link #terminate}. */
+    private volatile @Nullable Duration gracePeriod;
 
     private HttpPort(ActorSystem<?> system, ServerSettings settings, ConnectionGuard.Limits limits, Entrance entrance,
             @Nullable Supplier<SSLContext> tls, Function<HttpRequest, CompletionStage<HttpResponse>> route) {
@@ -111,18 +112,19 @@ final class HttpPort {
                 .mapAsync(1, request -> answer(request.addAttribute(AttributeKeys.remoteAddress, peer)
                         .addAttribute(Exchange.ATTRIBUTE, exchange).addAttribute(SocketLoan.ATTRIBUTE, loan), exchange))
                 .join(http);
-        // Before the stream runs: afterwards it may hold a request that came before terminate and must be answered.
-        if (closing) {
-            guard.end(Duration.ZERO);
-        }
         tcp.join(server.join(bytes)).run(materializer);
+        // terminate may have missed this connection, which may already have a request in progress.
+        Duration grace = gracePeriod;
+        if (grace != null) {
+            guard.end(grace);
+        }
     }
 
     private CompletionStage<HttpResponse> answer(HttpRequest request, Exchange exchange) throws Exception {
         exchange.requested();
         return route.apply(request).thenApply(response -> {
             exchange.responded(response.status().equals(StatusCodes.SWITCHING_PROTOCOLS));
-            return closing ? response.addHeader(Connection.create("close")) : response;
+            return gracePeriod != null ? response.addHeader(Connection.create("close")) : response;
         });
     }
 
@@ -133,7 +135,7 @@ final class HttpPort {
 
     /** Ends all connections: at once where nobody waits for an answer, the others after this time at the latest. */
     CompletionStage<Void> terminate(Duration atLatest) {
-        closing = true;
+        gracePeriod = atLatest;
         return unbind().thenCompose(done -> CompletableFuture.allOf(connections.stream()
                 .map(guard -> guard.end(atLatest).toCompletableFuture()).toArray(CompletableFuture[]::new)));
     }
