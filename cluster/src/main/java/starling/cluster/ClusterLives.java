@@ -191,7 +191,9 @@ final class ClusterLives implements ClusteredHalf {
 
     /** Leaves the cluster and starts no more; completes when the last life has ended. */
     CompletionStage<Void> stop() {
-        stopping = true;
+        synchronized (this) { // a launch that has passed its check must be queued before the task below
+            stopping = true;
+        }
         try {
             return CompletableFuture.supplyAsync(this::current, launcher).thenCompose(last -> {
                 launcher.shutdown();
