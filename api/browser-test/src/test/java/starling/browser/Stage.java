@@ -14,7 +14,7 @@ import starling.partition.FreePorts;
 final class Stage implements AutoCloseable {
     private final SharedStage shared;
     private final List<AutoCloseable> closedAfterTest = new ArrayList<>();
-    /** Of its people and pages. */
+    /** This test's Chromium; null until its first use. */
     private Browser browser;
 
     private Stage(SharedStage shared) {
