@@ -99,6 +99,22 @@ want_client_python() {
     say "Not installed: Python with pydantic 2 (expected: micromamba on the PATH, or CLIENT_PYTHON naming it); the test of its client is skipped."
 }
 
+# Unpacks the oldest Chromium that apt offers into the user's cache, for the client matrix. It uses the libraries of the installed one.
+want_old_chromium() {
+    prefix=${XDG_CACHE_HOME:-${HOME:-/root}/.cache}/starling/old-chromium
+    if [ -x "${OLD_CHROMIUM:-$prefix/usr/lib/chromium/chromium}" ]; then
+        return 0
+    fi
+    version=$(apt-cache madison chromium 2>/dev/null | awk '/Packages$/ { print $3 }' | uniq | sed 1d | tail -n 1)
+    if [ -n "$version" ]; then
+        say "Unpacking Chromium $version into $prefix"
+        mkdir -p "$prefix"
+        (cd "$prefix" && apt-get download -q "chromium-common=$version" "chromium=$version" &&
+            dpkg-deb -x chromium-common_*.deb . && dpkg-deb -x chromium_*.deb . && rm ./*.deb) && return 0
+    fi
+    say "Not installed: an older Chromium (expected: two versions in apt, or OLD_CHROMIUM naming one); the client matrix leaves it out."
+}
+
 # Installs the tools named in the arguments if that is possible, starting none as a service. Nothing depends on them.
 want() {
     packages=$(missing_packages "$@")

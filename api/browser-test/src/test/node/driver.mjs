@@ -127,6 +127,11 @@ const commands = {
     return channels[method](argument);
   },
 
+  /** Calls a method of the client matrix's native engine. */
+  async native({ method, argument }) {
+    return (await import('./native.mjs')).clients[method](argument);
+  },
+
   async fill({ page: name, selector, text }) {
     await page(name).fill(selector, text);
   },

@@ -44,8 +44,13 @@ final class Browser implements AutoCloseable {
 
     /** Starts a browser that takes the arguments. */
     static Browser launch(Driver driver, Kind kind, String name, String... arguments) {
+        return launch(driver, kind, kind.executable(), name, arguments);
+    }
+
+    /** Starts another version of the browser. */
+    static Browser launch(Driver driver, Kind kind, Path executable, String name, String... arguments) {
         ObjectNode parameters = Driver.parameters().put("browser", name)
-                .put("kind", kind.name().toLowerCase(Locale.ROOT)).put("executable", kind.executable().toString());
+                .put("kind", kind.name().toLowerCase(Locale.ROOT)).put("executable", executable.toString());
         parameters.putArray("args");
         for (String argument : arguments) {
             parameters.withArray("args").add(argument);

@@ -45,8 +45,14 @@ final class Cluster implements AutoCloseable {
     /** @param state where the nodes have their files */
     static Cluster start(Path state, String hosts, String more, Path program)
             throws IOException, InterruptedException {
+        return start(state, hosts, more, program, List.of());
+    }
+
+    /** @param prefix of each node's command at its first start */
+    static Cluster start(Path state, String hosts, String more, Path program, List<String> prefix)
+            throws IOException, InterruptedException {
         delete(state);
-        Cluster cluster = launch(state, hosts, more, program);
+        Cluster cluster = launch(state, hosts, more, program, prefix);
         cluster.node(1).initCluster(cluster.nodes);
         return cluster.awaitReady();
     }
@@ -57,10 +63,10 @@ final class Cluster implements AutoCloseable {
      * @param state has a directory for each node
      */
     static Cluster resume(Path state, String hosts, String more) throws IOException, InterruptedException {
-        return launch(state, hosts, more, Directories.root()).awaitReady();
+        return launch(state, hosts, more, Directories.root(), List.of()).awaitReady();
     }
 
-    private static Cluster launch(Path state, String hosts, String more, Path program)
+    private static Cluster launch(Path state, String hosts, String more, Path program, List<String> prefix)
             throws IOException, InterruptedException {
         List<NodeProcess> nodes = new CopyOnWriteArrayList<>();
         int clusterPort = FreePorts.freePorts(PORTS, hosts + 1, hosts + 2, hosts + 3);
@@ -70,7 +76,7 @@ final class Cluster implements AutoCloseable {
                     FreePorts.freePorts(1, host), clusterPort,
                     FreePorts.freePorts(NodeAddress.MEDIA_LOOPS, host), more);
             nodes.add(NodeProcess.start(address, state.resolve(String.format("node-%02d", number)),
-                    program));
+                    program, prefix));
         }
         try {
             for (NodeProcess node : nodes) {

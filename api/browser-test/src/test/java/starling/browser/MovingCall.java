@@ -91,7 +91,7 @@ final class MovingCall {
                 .toList();
     }
 
-    private static double standbys(String apiUrl) {
+    static double standbys(String apiUrl) {
         return assertDoesNotThrow(() -> NodeProcess.get(apiUrl + "metrics")).body().lines()
                 .filter(line -> line.startsWith("starling_standby_connections"))
                 .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ')))).sum();

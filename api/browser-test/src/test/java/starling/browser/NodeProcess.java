@@ -19,6 +19,8 @@ import java.util.concurrent.TimeUnit;
 
 /** One Starling node: a process started with scripts/starling, as an operator starts it. */
 final class NodeProcess {
+    /** A command prefix that removes the tests' JVM options, so that the node runs with the shipped ones. */
+    static final List<String> SHIPPED_JVM_OPTIONS = List.of("env", "-u", "STARLING_JAVA_OPTS");
     private static final Duration START_LIMIT = Duration.ofMinutes(5);
     private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
             .connectTimeout(Duration.ofSeconds(5)).build();

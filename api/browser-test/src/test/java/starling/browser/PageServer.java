@@ -72,7 +72,7 @@ final class PageServer implements AutoCloseable {
                         .resolve("target/npm/node_modules").resolve(installed.substring(NPM.length()))));
                 return;
             }
-            String file = FILES.get(path);
+            String file = path.startsWith("/matrix/") ? "/page" + path : FILES.get(path);
             if (file == null) {
                 exchange.sendResponseHeaders(404, -1);
                 return;

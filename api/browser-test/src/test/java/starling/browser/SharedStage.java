@@ -6,7 +6,7 @@ import starling.partition.FreePorts;
 /** What all browser tests share, those that run side by side, too: clusters and one driver. Everything ends after the last test. */
 final class SharedStage implements AutoCloseable {
     /** Twice as patient as usual: nodes must not lose each other because tests have the processors. */
-    private static final String PATIENT = """
+    static final String PATIENT = """
             cluster_failure_detection = 8 s
             cluster_stable_after = 6 s
             """;

@@ -1,0 +1,130 @@
+package starling.browser;
+
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static starling.browser.MatrixClient.Signaling.DATA_CHANNEL;
+import static starling.browser.MatrixClient.Signaling.WEBSOCKET;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Isolated;
+import starling.browser.MatrixClient.Signaling;
+
+/** Plays each {@link Scenario} with each {@link Engine} and both kinds of signaling. docs/testing.md lists the system properties. */
+@Isolated("changes the addresses of this machine")
+@ExtendWith(Stage.Extension.class)
+class ClientMatrixTest {
+    /** This machine as the clients see it. The nodes' addresses have one more digit. */
+    private static final String HOST = "10.79.0.1";
+    private static final int PARALLEL_CELLS = Integer.getInteger("matrix.parallel", 8);
+
+    @Test
+    @Tag("slow")
+    void shouldKeepCallsInTheCoreScenarios(Stage stage) throws Exception {
+        Map<Scenario, Signaling> core = Map.of(Scenario.LEAVE, WEBSOCKET, Scenario.MOVE, DATA_CHANNEL, Scenario.OUTAGE,
+                DATA_CHANNEL);
+        run(cells(stage, List.of(Engine.CHROMIUM, Engine.FIREFOX, Engine.NATIVE),
+                (scenario, signaling) -> core.get(scenario) == signaling));
+    }
+
+    @Test
+    @Tag("trial")
+    @Tag("clients")
+    void shouldKeepCallsInAllScenarios(Stage stage) throws Exception {
+        List<Scenario> scenarios = selected("matrix.scenarios", Scenario.class);
+        List<Signaling> signalings = selected("matrix.signaling", Signaling.class);
+        List<MatrixCell> cells = cells(stage, selected("matrix.engines", Engine.class),
+                (scenario, signaling) -> scenarios.contains(scenario) && signalings.contains(signaling));
+        run(cells);
+        new MatrixTable(cells).compareWithDocs();
+    }
+
+    private static <E extends Enum<E>> List<E> selected(String property, Class<E> type) {
+        String names = System.getProperty(property);
+        return names == null
+                ? List.of(type.getEnumConstants())
+                : Stream.of(names.split(",", -1)).map(name -> Enum.valueOf(type, name.toUpperCase(Locale.ROOT)))
+                        .toList();
+    }
+
+    private static List<MatrixCell> cells(Stage stage, List<Engine> engines, BiPredicate<Scenario, Signaling> selected)
+            throws Exception {
+        assumeTrue(TestNetwork.isPossible("roaming"), "needs root, ip and iptables");
+        TestNetwork network = stage.closeAfterTest(TestNetwork.add("roaming"));
+        IntStream.rangeClosed(1, 3).forEach(node -> network.tell("plug", HOST + node));
+        PageServer pages = stage.closeAfterTest(PageServer.start(HOST));
+        MatrixCell.Setup setup = new MatrixCell.Setup(startCluster(stage), network,
+                Engine.NATIVE.start(stage, "starling-router", pages));
+        List<MatrixCell> cells = new ArrayList<>();
+        for (Engine engine : engines) {
+            if (!engine.isInstalled()) {
+                System.out.println("matrix: " + engine + " is not installed");
+                continue;
+            }
+            Engine.Running process = engine.start(stage, "starling-phone", pages);
+            for (Scenario scenario : Scenario.values()) {
+                Stream.of(Signaling.values())
+                        .filter(signaling -> selected.test(scenario, signaling)
+                                && scenario.appliesTo.test(engine, signaling))
+                        .forEach(signaling -> cells.add(new MatrixCell(setup, scenario, process, signaling)));
+            }
+        }
+        assertFalse(cells.isEmpty(), "no cell is selected");
+        cells.sort(Comparator.comparing(cell -> cell.scenario));
+        return cells;
+    }
+
+    private static Cluster startCluster(Stage stage) throws Exception {
+        Backend backend = stage.closeAfterTest(new Backend(
+                request -> request.path("metadata").isObject()
+                        ? request.get("metadata").toString()
+                        : "{\"allowed\":true}"));
+        String settings = SharedStage.PATIENT + """
+                api_loopback_address_only = false
+                cluster_affinity = false
+                cluster_standby = %s
+                default_spotlight_number = 2
+                auth_webhook_url = %s
+                """.formatted(System.getProperty("matrix.standby", "true"), backend.url());
+        Cluster cluster = Cluster.start(Directories.module().resolve("target/matrix"), HOST, settings,
+                Path.of(System.getProperty("matrix.tree", Directories.root().toString())),
+                NodeProcess.SHIPPED_JVM_OPTIONS);
+        IntStream.rangeClosed(1, 3).forEach(node -> stage.<AutoCloseable>closeAfterTest(cluster.node(node)::kill));
+        return cluster;
+    }
+
+    private static void run(List<MatrixCell> cells) {
+        List<AssertionError> failures = new ArrayList<>();
+        cells.stream().collect(Collectors.groupingBy(cell -> cell.scenario.round, TreeMap::new, Collectors.toList()))
+                .forEach((round, members) -> {
+                    ExecutorService threads = Executors
+                            .newFixedThreadPool(round == Scenario.Round.UNDISTURBED ? PARALLEL_CELLS : members.size());
+                    MatrixCell.Barrier barrier = new MatrixCell.Barrier(members.size());
+                    members.stream().map(cell -> CompletableFuture.supplyAsync(() -> cell.run(barrier), threads))
+                            .toList()
+                            .forEach(result -> result.join().ifPresent(failures::add));
+                    threads.shutdown();
+                    members.get(0).network.tell("lossless");
+                });
+        System.out.println(new MatrixTable(cells));
+        assertAll(failures.stream().map(failure -> () -> {
+            throw failure;
+        }));
+    }
+}

@@ -1,0 +1,69 @@
+package starling.browser;
+
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiFunction;
+
+/** A WebRTC implementation in the client matrix. */
+enum Engine {
+    CHROMIUM("Chromium", Browser.Kind.CHROMIUM), //
+    OLD_CHROMIUM("Chromium", Browser.Kind.CHROMIUM), //
+    FIREFOX("Firefox", Browser.Kind.FIREFOX), //
+    /** See native.mjs. The version is the one in {@code @roamhq/wrtc}, which has no API that returns it. */
+    NATIVE("libwebrtc M106", null);
+
+    /**
+     * One process of an engine, which holds any number of clients.
+     *
+     * @param title the name and the major version
+     * @param methods calls a method of clients.mjs
+     */
+    record Running(Engine engine, String title, BiFunction<String, ObjectNode, JsonNode> methods) {}
+
+    private final String title;
+    /** Null if the engine is no browser. */
+    private final Browser.Kind kind;
+
+    Engine(String title, Browser.Kind kind) {
+        this.title = title;
+        this.kind = kind;
+    }
+
+    boolean isInstalled() {
+        return kind == null || Files.isExecutable(executable());
+    }
+
+    private Path executable() {
+        if (this != OLD_CHROMIUM) {
+            return kind.executable();
+        }
+        String cache = System.getenv().getOrDefault("XDG_CACHE_HOME", System.getProperty("user.home") + "/.cache");
+        return Path
+                .of(System.getenv().getOrDefault(name(), cache + "/starling/old-chromium/usr/lib/chromium/chromium"));
+    }
+
+    /** Starts the engine in a network namespace. It ends after the test. */
+    Running start(Stage stage, String namespace, PageServer pages, String... browserArguments) throws IOException {
+        Driver driver = stage.closeAfterTest(Driver.start(List.of("ip", "netns", "exec", namespace)));
+        if (kind == null) {
+            return new Running(this, title, (method, argument) -> driver.command("native",
+                    Driver.parameters().put("method", method).set("argument", argument)));
+        }
+        List<String> arguments = new ArrayList<>(List.of(browserArguments));
+        if (kind == Browser.Kind.CHROMIUM) {
+            arguments.add("--unsafely-treat-insecure-origin-as-secure=" + pages.url());
+        }
+        Browser browser = stage
+                .closeAfterTest(Browser.launch(driver, kind, executable(), name(), arguments.toArray(String[]::new)));
+        Page page = browser.open(pages.url() + "matrix/index.html");
+        return new Running(this, title + " " + browser.version().replaceAll("\\D*(\\d+).*", "$1"),
+                (method, argument) -> page.call("(argument) => clients." + method + "(argument)", argument));
+    }
+}

@@ -1,0 +1,89 @@
+package starling.browser;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.fail;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
+import java.util.function.Predicate;
+
+/** One connection of any {@link Engine}. */
+record MatrixClient(Engine.Running process, String name, String role, String id) {
+    static final int FPS = 5;
+    /** The smallest video of which libwebrtc sends two simulcast encodings. */
+    static final int SIMULCAST_WIDTH = 480;
+    private static final int WIDTH = 96;
+    /** Only catches hangs. */
+    static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    enum Signaling {
+        WEBSOCKET,
+        /** With {@code ignore_disconnect_websocket}. */
+        DATA_CHANNEL
+    }
+
+    /** @param connect the fields of Sora's {@code connect} message */
+    static MatrixClient join(Engine.Running process, String url, ObjectNode connect) {
+        int width = connect.path("simulcast").asBoolean() ? SIMULCAST_WIDTH : WIDTH;
+        ObjectNode options = Driver.parameters().put("url", url).set("connect", connect);
+        options.putObject("video").put("width", width).put("height", width * 2 / 3).put("fps", FPS);
+        return new MatrixClient(process, connect.get("client_id").asText(), connect.get("role").asText(),
+                process.methods().apply("join", options).asText());
+    }
+
+    boolean receivesFrom(MatrixClient sender) {
+        return !equals(sender) && !role.equals("sendonly") && !sender.role.equals("recvonly");
+    }
+
+    /** Returns the report of clients.mjs, and fails if the connection has ended. */
+    JsonNode report() {
+        return reportAfter(Duration.ZERO);
+    }
+
+    JsonNode reportAfter(Duration delay) {
+        JsonNode report = read(delay);
+        assertFalse(report.has("ended"), () -> this + " was disconnected: " + report.get("ended").asText());
+        return report;
+    }
+
+    JsonNode await(String what, Predicate<JsonNode> condition) {
+        long start = System.nanoTime();
+        JsonNode report = read(Duration.ZERO);
+        while (!condition.test(report)) {
+            if (report.has("ended") || System.nanoTime() - start > TIMEOUT.toNanos()) {
+                fail(this + " waited in vain for " + what + ": " + report);
+            }
+            report = read(Duration.ofMillis(500));
+        }
+        return report;
+    }
+
+    /** Waits until the connection has ended, and returns the reason. */
+    String awaitEnd() {
+        return await("the end of its connection", report -> report.has("ended")).get("ended").asText();
+    }
+
+    /** The address of the node on the selected path. */
+    String node() {
+        return await("a path", report -> report.at("/path/remote").isTextual()).at("/path/remote").asText();
+    }
+
+    void awaitOtherNodeThan(String host) {
+        await("a path to another node", report -> !report.at("/path/remote").asText(host).equals(host));
+    }
+
+    private JsonNode read(Duration delay) {
+        return process.methods().apply("report",
+                Driver.parameters().put("id", id).put("afterMillis", delay.toMillis()));
+    }
+
+    void leave() {
+        process.methods().apply("leave", Driver.parameters().put("id", id));
+    }
+
+    @Override
+    public String toString() {
+        return name + " (" + process.title() + ", " + id + ")";
+    }
+}

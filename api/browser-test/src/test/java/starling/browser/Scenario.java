@@ -1,0 +1,310 @@
+package starling.browser;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static starling.browser.MatrixCall.DEFAULTS;
+import static starling.browser.MatrixClient.Signaling.DATA_CHANNEL;
+import static starling.browser.MatrixClient.Signaling.WEBSOCKET;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import starling.browser.MatrixClient.Signaling;
+import starling.testing.Timing;
+
+/** The rows of the client matrix. */
+enum Scenario {
+    LEAVE("One of two senders leaves", Round.UNDISTURBED) {
+        @Override
+        void play(MatrixCell cell) {
+            MatrixClient sender = cell.joinSender("sender");
+            cell.start();
+            cell.call.leave(sender);
+            cell.call.watch("the leave");
+        }
+    },
+    CHURN("Senders join and leave in mixed order", Round.UNDISTURBED) {
+        @Override
+        void play(MatrixCell cell) {
+            cell.start();
+            MatrixClient first = cell.joinSender("first");
+            MatrixClient second = cell.joinSender("second");
+            cell.call.watch("two joins");
+            cell.call.leave(first);
+            MatrixClient third = cell.joinSender("third");
+            cell.call.watch("a leave and a join");
+            cell.call.leave(third);
+            cell.call.leave(second);
+            cell.call.watch("two leaves in reverse order");
+        }
+    },
+    REFILL("The channel empties and fills again", Round.UNDISTURBED) {
+        @Override
+        void play(MatrixCell cell) {
+            refill(cell, DEFAULTS);
+        }
+    },
+    VIEWER("The same for a `recvonly` client", Round.UNDISTURBED) {
+        @Override
+        void play(MatrixCell cell) {
+            refill(cell, connect -> connect.put("role", "recvonly"));
+        }
+    },
+    MUTE("`Mute` and `Unmute`", Round.UNDISTURBED) {
+        @Override
+        void play(MatrixCell cell) throws Exception {
+            cell.start();
+            muteAndUnmute(cell, Map.of(cell.client, "audio", cell.peer, "video"));
+            muteAndUnmute(cell, Map.of(cell.client, "video", cell.peer, "audio"));
+            cell.call.watch("the unmute");
+        }
+    },
+    SIMULCAST("Simulcast switch, as sender and receiver", Round.UNDISTURBED) {
+        @Override
+        void play(MatrixCell cell) throws Exception {
+            cell.start(encodings("simulcast", 2, 1), encodings("simulcast", 2, 1));
+            switchTo(cell, "r0", MatrixClient.SIMULCAST_WIDTH / 2);
+            switchTo(cell, "r1", MatrixClient.SIMULCAST_WIDTH);
+        }
+    },
+    ONE_SIMULCAST_ENCODING("`simulcast_encodings` with one entry", Round.UNDISTURBED) {
+        @Override
+        void play(MatrixCell cell) {
+            cell.start(DEFAULTS, encodings("simulcast", 4));
+            cell.call.watch("the join");
+        }
+    },
+    ONE_SPOTLIGHT_ENCODING("`spotlight_encodings` with one entry", Round.UNDISTURBED) {
+        @Override
+        void play(MatrixCell cell) {
+            cell.start(encodings("spotlight", 4), encodings("spotlight", 4));
+            cell.call.watch("the join");
+        }
+    },
+    TURN_TCP_ONLY("`turn_tcp_only`", Round.UNDISTURBED) {
+        @Override
+        void play(MatrixCell cell) {
+            cell.start(DEFAULTS, connect -> authResponse(connect).put("turn_tcp_only", true));
+            cell.call.watch("the join");
+            assertEquals("tcp", cell.client.report().at("/path/turn").asText(), "TURN transport");
+        }
+    },
+    MOVE("`move`", Round.UNDISTURBED) {
+        @Override
+        void play(MatrixCell cell) throws Exception {
+            cell.start();
+            move(cell, cell.signaling == DATA_CHANNEL);
+        }
+    },
+    MOMO_MOVE("As Momo: `move`", Round.UNDISTURBED, Engine.NATIVE, DATA_CHANNEL) {
+        @Override
+        void play(MatrixCell cell) throws Exception {
+            JsonNode ufrag = startAsMomo(cell);
+            move(cell, false);
+            assertEquals(ufrag, cell.client.report().get("ufrag"), "an ICE restart crashes Momo");
+        }
+    },
+    FLUTTER("As the Flutter SDK: track ids name their sender", Round.UNDISTURBED, Engine.NATIVE, WEBSOCKET,
+            DATA_CHANNEL) {
+        @Override
+        void play(MatrixCell cell) {
+            List<MatrixClient> senders = refill(cell,
+                    connect -> connect.put("role", "recvonly").put("sora_client", "Sora Flutter SDK"));
+            assertEquals(
+                    senders.stream().flatMap(sender -> Stream.of(sender.id() + "-audio", sender.id() + "-video"))
+                            .sorted().toList(),
+                    StreamSupport.stream(cell.client.report().get("tracks").spliterator(), false).map(JsonNode::asText)
+                            .sorted().toList());
+        }
+    },
+    CLOSE_FRAME("An open WebSocket closes before the data channels", Round.UNDISTURBED, Engine.NATIVE, DATA_CHANNEL) {
+        @Override
+        void play(MatrixCell cell) throws Exception {
+            cell.start(DEFAULTS, connect -> connect.put("ignore_disconnect_websocket", false));
+            cell.api("Sora_20151104.DisconnectConnection", "connection_id", cell.client.id());
+            assertEquals("WebSocket closed: 1000 DISCONNECTED-API", cell.client.awaitEnd());
+        }
+    },
+    LOSS("5 % loss in both directions", Round.LOSS) {
+        @Override
+        void play(MatrixCell cell) throws Exception {
+            cell.start();
+            cell.together(() -> cell.network.tell("loss", "0.05"));
+            cell.call.watch("the start of the loss");
+        }
+    },
+    OUTAGE("4 s without network", Round.OUTAGE) {
+        @Override
+        void play(MatrixCell cell) throws Exception {
+            cell.start();
+            outage(cell);
+        }
+    },
+    MOMO_OUTAGE("As Momo: the same, without an ICE restart", Round.OUTAGE, Engine.NATIVE, DATA_CHANNEL) {
+        @Override
+        void play(MatrixCell cell) throws Exception {
+            JsonNode ufrag = startAsMomo(cell);
+            outage(cell);
+            assertEquals(ufrag, cell.client.report().get("ufrag"), "an ICE restart crashes Momo");
+        }
+    },
+    TWO_NETWORKS("With a standby, one of two networks fails", Round.TWO_NETWORKS, Engine.CHROMIUM, DATA_CHANNEL) {
+        @Override
+        void play(MatrixCell cell) throws Exception {
+            cell.network.tell("add-cable");
+            try {
+                cell.start();
+                awaitStandbys(cell);
+                // By then, pruned candidate pairs have timed out.
+                String inUse = cell.client.reportAfter(Duration.ofSeconds(100)).at("/path/local").asText();
+                cell.network.tell("fail", inUse);
+                long start = System.nanoTime();
+                cell.client.await("the other network", report -> !report.at("/path/local").asText(inUse).equals(inUse));
+                cell.call.awaitMedia("the failure");
+                Duration pause = Duration.ofNanos(System.nanoTime() - start);
+                Timing.judge(pause.toSeconds() < 10, "no media for " + pause);
+                cell.call.watch("the failure");
+                cell.call.leave(cell.client);
+            } finally {
+                cell.network.tell("remove-cable");
+            }
+        }
+    },
+    DRAIN("`drain --move`", Round.DRAIN) {
+        @Override
+        void play(MatrixCell cell) throws Exception {
+            cell.start();
+            cell.together(() -> cell.home().drain("--move", 20));
+            cell.together(() -> cell.home().command("drain", "--cancel").waitFor());
+            cell.awaitOtherNode(cell.signaling == DATA_CHANNEL);
+            cell.call.watch("the drain");
+        }
+    },
+    TAKEOVER("The node crashes, with `cluster_standby`", Round.CRASH) {
+        @Override
+        void play(MatrixCell cell) throws Exception {
+            cell.start();
+            cell.call.watch("the join");
+            cell.together(() -> {
+                cell.home().kill();
+                return cell.home().awaitExit();
+            });
+            cell.awaitOtherNode(cell.signaling == DATA_CHANNEL && cell.process.engine() != Engine.FIREFOX);
+            cell.call.watch("the crash");
+        }
+    };
+
+    /** Rounds run in this order. The cells of a round run side by side, and share what happens to the network or the node. */
+    enum Round {
+        UNDISTURBED, LOSS, OUTAGE, TWO_NETWORKS, DRAIN, CRASH
+    }
+
+    final String title;
+    final Round round;
+    @SuppressWarnings("ImmutableEnumChecker") // the predicates have no state
+    final BiPredicate<Engine, Signaling> appliesTo;
+
+    Scenario(String title, Round round) {
+        this(title, round, (engine, signaling) -> true);
+    }
+
+    Scenario(String title, Round round, Engine only, Signaling... signalings) {
+        this(title, round, (engine, signaling) -> engine == only && List.of(signalings).contains(signaling));
+    }
+
+    Scenario(String title, Round round, BiPredicate<Engine, Signaling> appliesTo) {
+        this.title = title;
+        this.round = round;
+        this.appliesTo = appliesTo;
+    }
+
+    abstract void play(MatrixCell cell) throws Exception;
+
+    /** The client joins an empty channel, and two peers join in turn. Returns the peers. */
+    private static List<MatrixClient> refill(MatrixCell cell, Consumer<ObjectNode> options) {
+        cell.join(options);
+        cell.joinPeer(DEFAULTS);
+        MatrixClient first = cell.peer;
+        cell.call.awaitMedia("the first join");
+        JsonNode sections = cell.client.report().get("sections");
+        cell.call.leave(first);
+        cell.call.watch("the leave");
+        cell.joinPeer(DEFAULTS);
+        cell.call.watch("the second join");
+        assertEquals(sections, cell.client.report().get("sections"), "m-lines are reused");
+        return List.of(first, cell.peer);
+    }
+
+    private static void muteAndUnmute(MatrixCell cell, Map<MatrixClient, String> kinds) throws Exception {
+        for (MatrixClient sender : kinds.keySet()) {
+            cell.api("Starling_20261226.Mute", "client_id", sender.name(), "kind", kinds.get(sender));
+        }
+        cell.call.expectMuted(kinds);
+        cell.call.watch("the mute");
+        for (MatrixClient sender : kinds.keySet()) {
+            cell.api("Starling_20261226.Unmute", "client_id", sender.name(), "kind", kinds.get(sender));
+        }
+        cell.call.expectMuted(Map.of());
+    }
+
+    /** The auth webhook responds with the client's metadata. */
+    private static ObjectNode authResponse(ObjectNode connect) {
+        return connect.putObject("metadata").put("allowed", true);
+    }
+
+    /** @param feature {@code simulcast} or {@code spotlight} */
+    private static Consumer<ObjectNode> encodings(String feature, int... scales) {
+        return connect -> {
+            ArrayNode encodings = authResponse(connect.put("simulcast", true).put(feature, true))
+                    .putArray(feature + "_encodings");
+            for (int i = 0; i < scales.length; i++) {
+                encodings.addObject().put("rid", "r" + i).put("active", true).put("scaleResolutionDownBy", scales[i]);
+            }
+        };
+    }
+
+    private static void switchTo(MatrixCell cell, String rid, int width) throws Exception {
+        for (MatrixClient receiver : List.of(cell.client, cell.peer)) {
+            cell.api("Sora_20251217.RequestSimulcastRid", "receiver_connection_id", receiver.id(), "rid", rid);
+        }
+        for (MatrixClient receiver : List.of(cell.client, cell.peer)) {
+            receiver.await("video of width " + width, report -> report.findPath("width").asInt() == width);
+        }
+        cell.call.watch("the switch to " + rid);
+    }
+
+    private static void move(MatrixCell cell, boolean canMove) throws Exception {
+        NodeAddress target = cell.cluster.node(3).address();
+        JsonNode result = cell.api("Starling_20261225.MoveChannel", "connection_id", cell.client.id(), "node_name",
+                target.name());
+        assertEquals(canMove ? 1 : 0, result.path("moved").asInt(-1), result::toString);
+        cell.call.watch("the move");
+        assertEquals((canMove ? target : cell.home().address()).host(), cell.client.node());
+        if (!canMove) {
+            cell.outcome = "stays";
+        }
+    }
+
+    /** Returns the node's ICE username fragment, which an ICE restart changes. */
+    private static JsonNode startAsMomo(MatrixCell cell) {
+        cell.start(DEFAULTS, connect -> connect.put("sora_client", "WebRTC Native Client Momo 2025.1.0 (00000000)"));
+        return cell.client.report().get("ufrag");
+    }
+
+    private static void outage(MatrixCell cell) throws Exception {
+        cell.together(() -> cell.network.tell("outage", "4"));
+        cell.call.watch("the outage");
+    }
+
+    private static void awaitStandbys(MatrixCell cell) throws Exception {
+        cell.home().await("get a standby", () -> IntStream.of(1, 3)
+                .anyMatch(node -> MovingCall.standbys(cell.cluster.node(node).address().apiUrl()) > 0));
+    }
+}

@@ -1,0 +1,182 @@
+// The client matrix's native engine: real libwebrtc under a model of the Sora C++ SDK's signaling (src/sora_signaling.cpp, 2026.2).
+// Like that SDK, it ignores iceTransportPolicy, applies offers unchanged, drops its WebSocket without a Close frame after `switched`, and
+// ends with the Close frame or with its last data channel, whichever comes first.
+
+import { createRequire } from 'node:module';
+import { deflateSync, inflateSync } from 'node:zlib';
+import { clientsOf, statsOf } from '../resources/page/matrix/clients.mjs';
+
+const load = createRequire(`${process.argv[2]}/`);
+const WebSocket = load('ws');
+const { MediaStream, RTCPeerConnection, nonstandard: { RTCAudioSource, RTCVideoSource } } = load('@roamhq/wrtc');
+
+const SORA_CLIENT = 'Sora C++ SDK 2026.2.0 (00000000)';
+// 10 ms of 400 Hz.
+const TONE = { sampleRate: 48_000, samples: Int16Array.from({ length: 480 }, (_, i) => 8000 * Math.sin(2 * Math.PI * i / 120)) };
+
+class NativeClient {
+  #channels = new Map();
+  #timers = [];
+  #messages = Promise.resolve();
+
+  constructor(options, observed, onConnected, onEnded) {
+    Object.assign(this, { options, observed, onConnected, onEnded });
+    this.#open(options.url, {});
+  }
+
+  #open(url, extra) {
+    const socket = new WebSocket(url);
+    this.socket = socket;
+    socket.on('open', () => this.#sendByWebSocket({ type: 'connect', sora_client: SORA_CLIENT, ...this.options.connect, ...extra }));
+    socket.on('message', (data) => this.#enqueue(data, (reply) => this.#sendByWebSocket(reply)));
+    socket.on('error', (error) => socket === this.socket && this.#end(`WebSocket failed: ${error.message}`));
+    socket.on('close', (code, reason) => socket === this.socket && this.#end(`WebSocket closed: ${code} ${reason}`));
+  }
+
+  #sendByWebSocket(message) {
+    this.socket?.send(JSON.stringify(message));
+  }
+
+  #sendByChannel(label, message) {
+    const bytes = Buffer.from(JSON.stringify(message));
+    const channel = this.#channels.get(label);
+    if (channel?.readyState === 'open') {
+      channel.send(new Uint8Array(this.#isCompressed(label) ? deflateSync(bytes) : bytes));
+    }
+  }
+
+  #isCompressed(label) {
+    return this.offer.data_channels.find((channel) => channel.label === label).compress;
+  }
+
+  #enqueue(data, reply) {
+    this.#messages = this.#messages.then(() => this.observed.ended || this.#handle(JSON.parse(data), reply))
+      .catch((error) => this.#end(`error: ${error.stack ?? error}`));
+  }
+
+  async #handle(message, reply) {
+    switch (message.type) {
+      case 'redirect':
+        this.socket.close();
+        this.#open(message.location, { redirect: true });
+        break;
+      case 'offer':
+        this.offer = message;
+        this.#createPeerConnection();
+        await this.pc.setRemoteDescription({ type: 'offer', sdp: message.sdp });
+        if (this.options.connect.role !== 'recvonly') {
+          this.#addTracks(this.options.video);
+        }
+        reply({ type: 'answer', sdp: await this.#answer() });
+        break;
+      case 're-offer':
+        await this.pc.setRemoteDescription({ type: 'offer', sdp: message.sdp });
+        reply({ type: 're-answer', sdp: await this.#answer() });
+        break;
+      case 'ping':
+        reply({ type: 'pong', stats: message.stats ? await statsOf(this.pc) : undefined });
+        break;
+      case 'req-stats':
+        reply({ type: 'stats', reports: await statsOf(this.pc) });
+        break;
+      case 'switched':
+        this.observed.switched = true;
+        if (message.ignore_disconnect_websocket) {
+          this.socket.terminate();
+          this.socket = null;
+        }
+        break;
+      case 'close':
+        this.closeMessage = message;
+        break;
+      default:
+    }
+  }
+
+  #createPeerConnection() {
+    const pc = new RTCPeerConnection({ iceServers: this.offer.config.iceServers, sdpSemantics: 'unified-plan' });
+    this.pc = pc;
+    pc.ontrack = ({ track }) => this.observed.tracks.push(track.id);
+    pc.onicecandidate = ({ candidate }) => candidate && this.#sendByWebSocket({ type: 'candidate', candidate: candidate.candidate });
+    pc.onconnectionstatechange = () => {
+      if (pc.connectionState === 'connected') {
+        this.onConnected({ id: this.offer.connection_id, pc, leave: () => this.#leave() });
+      } else if (pc.connectionState === 'failed') {
+        this.#end('peer connection failed');
+      }
+    };
+    pc.ondatachannel = ({ channel }) => {
+      const { label } = channel;
+      this.#channels.set(label, channel);
+      channel.onmessage = ({ data }) => this.#enqueue(this.#isCompressed(label) ? inflateSync(data) : Buffer.from(data),
+        (reply) => this.#sendByChannel(label, reply));
+      channel.onclose = () => {
+        this.#channels.delete(label);
+        if (this.#channels.size === 0 && this.closeMessage) {
+          this.#end(`data channels closed: ${this.closeMessage.code} ${this.closeMessage.reason}`);
+        }
+      };
+    };
+  }
+
+  #addTracks({ width, height, fps }) {
+    const [audio, video, stream] = [new RTCAudioSource(), new RTCVideoSource(), new MediaStream()];
+    this.tracks = [audio.createTrack(), video.createTrack()];
+    [, this.videoSender] = this.tracks.map((track) => this.pc.addTrack(track, stream));
+    let audioDueMillis = performance.now();
+    const data = new Uint8ClampedArray(width * height * 1.5);
+    this.#timers = [
+      setInterval(() => {
+        for (; audioDueMillis < performance.now(); audioDueMillis += 10) {
+          audio.onData(TONE);
+        }
+      }, 20),
+      setInterval(() => video.onFrame({ width, height, data: data.fill((data[0] + 5) % 256) }), 1000 / fps),
+    ];
+  }
+
+  async #answer() {
+    if (this.videoSender && this.offer.simulcast && this.offer.encodings) {
+      const parameters = this.videoSender.getParameters();
+      parameters.encodings = this.offer.encodings.map((encoding, i) => ({ ...parameters.encodings[i], ...encoding }));
+      // The SDK ignores the result, too.
+      await this.videoSender.setParameters(parameters).catch((error) => { this.observed.encodingsError = error.message; });
+    }
+    const answer = await this.pc.createAnswer();
+    await this.pc.setLocalDescription(answer);
+    return answer.sdp;
+  }
+
+  /** Waits up to 5 s for the server to close the connection. */
+  async #leave() {
+    if (this.observed.ended) {
+      return;
+    }
+    this.closeMessage = { type: 'disconnect', reason: 'NO-ERROR' };
+    if (this.observed.switched) {
+      this.#sendByChannel('signaling', this.closeMessage);
+    } else {
+      this.#sendByWebSocket(this.closeMessage);
+    }
+    this.#timers.push(setTimeout(() => this.#end('left'), 5000));
+    await new Promise((resolve) => { this.onEnded = resolve; });
+  }
+
+  #end(reason) {
+    if (this.observed.ended) {
+      return;
+    }
+    this.observed.ended = reason;
+    this.#timers.forEach(clearInterval);
+    this.socket?.terminate();
+    this.pc?.close();
+    this.onEnded(new Error(reason));
+  }
+}
+
+// The garbage collector must not free libwebrtc's objects while its threads still use them.
+const everCreated = [];
+
+export const clients = clientsOf((options, observed) => new Promise((resolve, reject) => {
+  everCreated.push(new NativeClient(options, observed, resolve, reject));
+}));

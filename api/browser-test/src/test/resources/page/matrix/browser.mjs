@@ -1,0 +1,52 @@
+// The client matrix's clients in a browser: the official SDK, unchanged. One page holds all of them.
+
+import Sora from '/sora.js';
+import { clientsOf } from './clients.mjs';
+
+const microphone = navigator.mediaDevices.getUserMedia({ audio: { echoCancellation: false, noiseSuppression: false, autoGainControl: false } });
+
+function camera({ width, height, fps }) {
+  const canvas = Object.assign(document.createElement('canvas'), { width, height });
+  const context = canvas.getContext('2d');
+  const [track] = canvas.captureStream().getTracks();
+  let frame = 0;
+  const timer = setInterval(() => {
+    context.fillStyle = `hsl(${frame++ * 10} 50% 50%)`;
+    context.fillRect(0, 0, width, height);
+    if (track.readyState === 'ended') {
+      clearInterval(timer);
+    }
+  }, 1000 / fps);
+  return track;
+}
+
+globalThis.clients = clientsOf(async ({ url, video, connect }, observed) => {
+  const sora = Sora.connection(url)[connect.role](connect.channel_id, connect.metadata, {
+    clientId: connect.client_id,
+    videoCodecType: connect.video?.codec_type,
+    simulcast: connect.simulcast,
+    spotlight: connect.spotlight,
+    dataChannelSignaling: connect.data_channel_signaling,
+    ignoreDisconnectWebSocket: connect.ignore_disconnect_websocket,
+  });
+  const players = [];
+  sora.on('track', ({ track }) => {
+    observed.tracks.push(track.id);
+    if (track.kind === 'audio') { // Only audio that is played gets decoded.
+      players.push(Object.assign(new Audio(), { srcObject: new MediaStream([track]), autoplay: true }));
+    }
+  });
+  sora.on('switched', () => { observed.switched = true; });
+  sora.on('disconnect', ({ title, reason }) => { observed.ended = `${title} ${reason ?? ''}`; });
+  const tracks = connect.role === 'recvonly' ? [] : [(await microphone).getTracks()[0].clone(), camera(video)];
+  await sora.connect(new MediaStream(tracks));
+  return {
+    id: sora.connectionId,
+    pc: sora.pc,
+    async leave() {
+      await sora.disconnect();
+      tracks.forEach((track) => track.stop());
+      players.forEach((player) => { player.srcObject = null; });
+    },
+  };
+});
