@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import starling.core.client.ClientQuirks;
 import starling.core.datachannel.ChannelOffer;
 import starling.core.datachannel.DataChannels;
 import starling.core.ice.IceCredentials;
@@ -88,7 +89,7 @@ final class EchoNode implements AutoCloseable {
             negotiation = new Negotiation(
                     new LocalTransport(transport.iceUfrag(), transport.icePassword(), transport.fingerprint(),
                             List.of(reached), List.of(), transport.turnUsername(), transport.turnPassword()),
-                    new OwnMedia(List.of(), false, false, 0, true, List.of()), RANDOM);
+                    new OwnMedia(List.of(), false, false, 0, true, List.of()), ClientQuirks.UNKNOWN, RANDOM);
             ObjectNode offer = Driver.parameters().put("sdp", negotiation.offer());
             ObjectNode configuration = offer.putObject("configuration");
             configuration.put("iceTransportPolicy", server.equals("turn") ? "relay" : "all");

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import starling.core.client.ClientQuirks;
 import starling.core.id.ConnectionId;
 import starling.core.media.Codec;
 import starling.core.media.LocalTransport;
@@ -79,7 +80,7 @@ class NegotiationTest {
     void shouldAgreeWithSenderOverManyChangesOfTheOthers(Codec own) {
         OwnMedia media = new OwnMedia(List.of(CodecFormat.standard(Codec.OPUS), CodecFormat.standard(own)), true, true,
                 500);
-        Negotiation negotiation = new Negotiation(TRANSPORT, media, random);
+        Negotiation negotiation = new Negotiation(TRANSPORT, media, ClientQuirks.UNKNOWN, random);
         NegotiatedMedia first = exchange(negotiation, true);
         assertEquals(2, first.receives().size(), "tracks the client sends");
         assertEquals(0, first.sends().size());
@@ -110,7 +111,8 @@ class NegotiationTest {
     @ParameterizedTest
     @EnumSource(value = Codec.class, names = {"VP8", "VP9", "AV1", "H264"})
     void shouldGiveTheFirstSectionsOfAReceiverToTheFirstTracks(Codec codec) {
-        Negotiation negotiation = new Negotiation(TRANSPORT, new OwnMedia(List.of(), true, true, 500), random);
+        Negotiation negotiation = new Negotiation(TRANSPORT, new OwnMedia(List.of(), true, true, 500),
+                ClientQuirks.UNKNOWN, random);
         exchange(negotiation, false);
         ConnectionId sender = ConnectionId.random(random, 0);
         negotiation.update(Map.of(new TrackKey(sender, MediaKind.AUDIO), CodecFormat.standard(Codec.OPUS),
@@ -131,7 +133,7 @@ class NegotiationTest {
                 new OfferedEncoding("r1", true, false), new OfferedEncoding("r2", false, false));
         Negotiation negotiation = new Negotiation(TRANSPORT, new OwnMedia(
                 List.of(CodecFormat.standard(Codec.OPUS), CodecFormat.standard(own)), true, true, 2500, false,
-                encodings), random);
+                encodings), ClientQuirks.UNKNOWN, random);
 
         NegotiatedMedia first = exchange(negotiation, true);
         negotiation.update(Map.of(new TrackKey(ConnectionId.random(random, 0), MediaKind.VIDEO),
@@ -146,7 +148,8 @@ class NegotiationTest {
     @EnumSource
     void shouldShowAViewerOfVideoAloneWhomTheBrowserCanPlay(Browser.Kind kind) {
         openWithoutH265(kind);
-        Negotiation negotiation = new Negotiation(TRANSPORT, new OwnMedia(List.of(), false, true, 500), random);
+        Negotiation negotiation = new Negotiation(TRANSPORT, new OwnMedia(List.of(), false, true, 500),
+                ClientQuirks.UNKNOWN, random);
         exchange(negotiation, false);
         Map<TrackKey, CodecFormat> wanted = new LinkedHashMap<>();
         wanted.put(new TrackKey(ConnectionId.random(random, 0), MediaKind.VIDEO), CodecFormat.standard(Codec.H265));
@@ -168,7 +171,8 @@ class NegotiationTest {
     void shouldKeepASenderWhoseCodecTheBrowserLacks(Browser.Kind kind) {
         openWithoutH265(kind);
         Negotiation negotiation = new Negotiation(TRANSPORT,
-                new OwnMedia(List.of(CodecFormat.standard(Codec.H265)), false, true, 500), random);
+                new OwnMedia(List.of(CodecFormat.standard(Codec.H265)), false, true, 500), ClientQuirks.UNKNOWN,
+                random);
         assertEquals(List.of(), exchange(negotiation, false).receives());
         negotiation.update(Map.of(new TrackKey(ConnectionId.random(random, 0), MediaKind.VIDEO),
                 CodecFormat.standard(Codec.VP8)));

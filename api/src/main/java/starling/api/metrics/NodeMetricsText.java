@@ -19,7 +19,7 @@ import starling.cluster.node.DifferentSetting;
 import starling.cluster.node.NodeMode;
 import starling.cluster.node.NodeStatus;
 import starling.core.allocation.PictureReason;
-import starling.core.terms.SoraClientType;
+import starling.core.client.SoraClientType;
 import starling.media.engine.LoopCounter;
 import starling.media.engine.LoopHistogram;
 import starling.media.engine.NodeMediaStats;

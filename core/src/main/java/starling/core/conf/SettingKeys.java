@@ -252,6 +252,9 @@ final class SettingKeys {
             "Enables messages between clients by data channel. false = data_channels in connect and from the auth"
                     + " webhook is ignored.",
             Agreement.SAME_VALUE);
+    static final SettingKey<Boolean> SENDRECV_RECEIVES_ALL = key("sendrecv_receives_all", SettingTypes.bool(), "false",
+            "true = a sendrecv client with video: false still receives video, and one with audio: false still receives audio,"
+                    + " also if the auth webhook set that value. A client with both false receives neither.");
     static final SettingKey<Boolean> SIGNALING_BUNDLE_ID = key("signaling_bundle_id", SettingTypes.bool(), "false",
             "Accepts bundle_id in the connect message. false = it is ignored.");
     static final SettingKey<Boolean> SIGNALING_NOTIFY = key("signaling_notify", SettingTypes.bool(), "true",

@@ -321,7 +321,8 @@ public final class SettingsReader {
                         conf.get(SettingKeys.AUDIO_RED_FROM_SENDERS), conf.get(SettingKeys.RTP_HDREXT_ABS_CAPTURE_TIME),
                         Optional.empty()),
                 conf.get(SettingKeys.RTP_HDREXT_PLAYOUT_DELAY),
-                ScalabilityMode.valueOf(conf.get(SettingKeys.DEFAULT_SCALABILITY_MODE)));
+                ScalabilityMode.valueOf(conf.get(SettingKeys.DEFAULT_SCALABILITY_MODE)),
+                conf.get(SettingKeys.SENDRECV_RECEIVES_ALL));
         ConnectRules connect = new ConnectRules(conf.get(SettingKeys.SIGNALING_BUNDLE_ID),
                 conf.get(SettingKeys.SIGNALING_METADATA_MAX_BYTES), conf.get(SettingKeys.SIGNALING_VP9_PARAMS),
                 conf.get(SettingKeys.SIGNALING_AV1_PARAMS), conf.get(SettingKeys.SIGNALING_H264_PARAMS),

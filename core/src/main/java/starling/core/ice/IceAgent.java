@@ -1,8 +1,10 @@
 package starling.core.ice;
 
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import starling.core.stun.StunAttribute;
 import starling.core.stun.StunHeader;
 import starling.core.stun.StunType;
@@ -29,6 +31,7 @@ public abstract sealed class IceAgent permits ServerIceAgent, ClientIceAgent {
     private long heldUntilNanos = Long.MAX_VALUE;
     /** Whether all requests wait, for as long as it takes. */
     private boolean withholds;
+    private int acceptedNetwork;
 
     /** Called from within the agent's methods; must not call the agent back. */
     public interface Output {
@@ -191,24 +194,49 @@ public abstract sealed class IceAgent permits ServerIceAgent, ClientIceAgent {
     }
 
     /** What the peer will be named and know us by after a restart that it has asked for. */
-    final void await(IceCredentials local, IceCredentials remote) {
+    final void await(IceCredentials local, IceCredentials remote, long nowNanos) {
         codec.await(local, remote);
+        if (codec.isOfferAnswered() && IntStream.range(0, pairs.size()).anyMatch(i -> pairs.get(i).early)) {
+            completeRestart(nowNanos);
+            updateDeadline();
+        }
     }
 
-    /** Null: as {@link #local}. */
-    final IceCredentials awaited() {
-        return codec.awaited();
+    /** An offer with these credentials goes to the peer. The current ones stay valid until the restart is complete. */
+    public final void offerRestart(IceCredentials local) {
+        codec.offer(local);
+    }
+
+    /** The local user name fragments that the peer may use now: one, or more during a restart. */
+    public final List<String> ufrags() {
+        return codec.ufrags();
+    }
+
+    /** libwebrtc's number for the peer's network, such as cable or Wi-Fi, on the selected path; 0 if unknown. */
+    public final int peerNetwork() {
+        IcePair selected = selection.selected();
+        return selected == null ? 0 : selected.network;
+    }
+
+    /** Ignores checks from other networks than this {@link #peerNetwork}; 0 accepts all. */
+    public final void acceptOnly(int network) {
+        acceptedNetwork = network;
     }
 
     /** Media stays where it is until the peer nominates another path (RFC 8445 section 9). */
-    private boolean restarts(long nowNanos) {
+    private void completeRestart(long nowNanos) {
         IceCredentials former = codec.local();
-        if (!codec.isFirstAfterRestart()) {
-            return false;
-        }
+        boolean offered = codec.isOfferAnswered();
+        codec.completeRestart();
         out.renamed(former);
+        for (int i = 0; i < pairs.size(); i++) {
+            IcePair pair = pairs.get(i);
+            pair.interim = null;
+            if (pair.early && offered) {
+                answer(pair);
+            }
+        }
         checkAll(nowNanos);
-        return true;
     }
 
     /** A path to a candidate of the peer, to be checked without waiting for a request. */
@@ -226,9 +254,17 @@ public abstract sealed class IceAgent permits ServerIceAgent, ClientIceAgent {
     }
 
     private boolean onRequest(IcePath path, InetSocketAddress source, long nowNanos) {
-        if (!codec.isAuthenticRequest() && !restarts(nowNanos)) {
-            counters.notAuthentic++;
+        if (acceptedNetwork != 0 && codec.networkOfRequest() != acceptedNetwork) {
             return false;
+        }
+        IceNames interim = null;
+        if (codec.isFirstAfterRestart()) {
+            completeRestart(nowNanos);
+        } else if (!codec.isAuthenticRequest()) {
+            interim = codec.interimOfRequest();
+            if (interim == null) {
+                return holdIfEarly(path, source, nowNanos);
+            }
         }
         if (codec.reader.hasUnknownRequired()) {
             codec.writeUnknownAttributes();
@@ -239,18 +275,13 @@ public abstract sealed class IceAgent permits ServerIceAgent, ClientIceAgent {
         if (settleRoles(path, nowNanos)) {
             return true;
         }
-        IcePair pair = pairs.find(path);
-        if (pair == null) {
-            pair = learn(path, source, nowNanos);
-        }
-        pair.source = source;
-        pair.lastRequestNanos = nowNanos;
+        IcePair pair = noteRequest(path, source, nowNanos);
+        boolean replaced = interim != null && pair.interim == null; // checks in flight will fail there
+        pair.interim = interim;
         if (server && (!withholds || remote != null)) {
             selection.onClientCheck(nowNanos);
         }
         pair.waits = true;
-        pair.waitingHigh = codec.reader.transactionHigh();
-        pair.waitingLow = codec.reader.transactionLow();
         if (selection.isHeld(pair, nowNanos)) {
             heldUntilNanos = selection.heldUntilNanos();
             return true;
@@ -262,15 +293,42 @@ public abstract sealed class IceAgent permits ServerIceAgent, ClientIceAgent {
         if (nominating) {
             selection.onPeerNominated(pair, nowNanos);
         }
-        if (remote != null && selection.wantsTriggeredCheck(pair, nowNanos)) {
+        if (remote != null && (replaced || selection.wantsTriggeredCheck(pair, nowNanos))) {
             selection.checkNow(pair, nowNanos);
         }
         return true;
     }
 
+    /**
+     * A check that overtakes the peer's answer waits for it, as Firefox does not repeat one over TCP. An immediate response could make a migrating
+     * client choose the node that it is to leave.
+     */
+    private boolean holdIfEarly(IcePath path, InetSocketAddress source, long nowNanos) {
+        if (!codec.isEarlyRequest()) {
+            counters.notAuthentic++;
+            return false;
+        }
+        noteRequest(path, source, nowNanos).early = true;
+        return true;
+    }
+
+    private IcePair noteRequest(IcePath path, InetSocketAddress source, long nowNanos) {
+        IcePair pair = pairs.find(path);
+        if (pair == null) {
+            pair = learn(path, source, nowNanos);
+        }
+        pair.source = source;
+        pair.lastRequestNanos = nowNanos;
+        pair.network = codec.networkOfRequest();
+        pair.waitingHigh = codec.reader.transactionHigh();
+        pair.waitingLow = codec.reader.transactionLow();
+        return pair;
+    }
+
     private void answer(IcePair pair) {
+        pair.early = false;
         pair.waits = false;
-        codec.writeSuccess(pair.waitingHigh, pair.waitingLow, pair.source);
+        codec.writeSuccess(pair);
         send(pair.path);
     }
 
@@ -343,7 +401,7 @@ public abstract sealed class IceAgent permits ServerIceAgent, ClientIceAgent {
             counters.unknownTransactions++;
             return false;
         }
-        if (!codec.isAuthenticResponse()) {
+        if (!codec.isAuthenticResponse(asked.get().pair)) {
             counters.notAuthentic++;
             return false;
         }

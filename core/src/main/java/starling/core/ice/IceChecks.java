@@ -17,7 +17,7 @@ final class IceChecks {
     /** @param nominating tells the peer that media goes this way */
     void send(IcePair pair, boolean nominating, long nowNanos) {
         IceTransaction check = transactions.add(pair, nominating, role.isControlling(), nowNanos);
-        codec.writeCheck(check.high, check.low, role, nominating);
+        codec.writeCheck(pair, check.high, check.low, role, nominating);
         pair.onCheckSent(nowNanos);
         out.send(pair.path, codec.writer.bytes(), 0, codec.writer.length());
     }

@@ -1,6 +1,9 @@
 package starling.core.ice;
 
-import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import starling.core.stun.StunAttribute;
 import starling.core.stun.StunReader;
 import starling.core.stun.StunType;
@@ -16,6 +19,8 @@ final class IceCodec {
     private IceNames names;
     /** Once the peer uses them; null: it has not been told of others. */
     private IceNames next;
+    /** See {@link #offer}; null unless an offered restart is incomplete. */
+    private @Nullable IceNames interim;
     /** See {@link StunAttribute#NOMINATION}. */
     int nomination = 1;
 
@@ -29,11 +34,6 @@ final class IceCodec {
         return names.local;
     }
 
-    /** Null if the peer has not been told of others than {@link #local}. */
-    IceCredentials awaited() {
-        return next == null ? null : next.local;
-    }
-
     void setRemote(IceCredentials remote) {
         names = new IceNames(names.local, remote);
     }
@@ -41,6 +41,40 @@ final class IceCodec {
     /** These count from the peer's first request with them on; until then it uses those before. */
     void await(IceCredentials local, IceCredentials remote) {
         next = new IceNames(local, remote);
+    }
+
+    /**
+     * An offer restarts ICE. Up to M152, libwebrtc then replaces its working pair by one with our new credentials and its old ones. That pair has to
+     * work at once, because the answer may come through it by data channel.
+     */
+    void offer(IceCredentials local) {
+        interim = new IceNames(local, (next == null ? names : next).remote);
+    }
+
+    /** All local user name fragments that a request may have now. */
+    List<String> ufrags() {
+        return Stream.of(names, next, interim).filter(Objects::nonNull).map(each -> each.local.ufrag()).distinct()
+                .toList();
+    }
+
+    /** The interim credentials, if the request in the reader is authentic by them. */
+    @Nullable
+    IceNames interimOfRequest() {
+        return interim != null && isAuthenticRequest(interim) ? interim : null;
+    }
+
+    /** Whether the request proves the offered password, while the peer's new credentials are still unknown. */
+    boolean isEarlyRequest() {
+        return interim != null && !isOfferAnswered() && isAuthenticRequest(new IceNames(interim.local, null));
+    }
+
+    boolean isOfferAnswered() {
+        return interim != null && next != null && interim.local.equals(next.local);
+    }
+
+    /** libwebrtc's number for the network that the request in the reader came from; 0 if it names none. */
+    int networkOfRequest() {
+        return (int) (reader.number(StunAttribute.GOOG_NETWORK_INFO, 0) >>> 16);
     }
 
     boolean hasRemote() {
@@ -52,14 +86,20 @@ final class IceCodec {
         return isAuthenticRequest(names);
     }
 
-    /** The same for the credentials that are awaited, which have come into force then. */
+    /** The same for the credentials that are awaited. */
     boolean isFirstAfterRestart() {
-        if (next == null || !isAuthenticRequest(next)) {
-            return false;
-        }
+        return next != null && isAuthenticRequest(next);
+    }
+
+    /** The awaited credentials replace all earlier ones. */
+    void completeRestart() {
+        interim = isOfferAnswered() ? null : interim;
         names = next;
         next = null;
-        return true;
+    }
+
+    private IceNames namesOf(IcePair pair) {
+        return pair.interim == null ? names : pair.interim;
     }
 
     private boolean isAuthenticRequest(IceNames to) {
@@ -70,13 +110,13 @@ final class IceCodec {
     }
 
     /** Whether the response in the reader was made by the peer. */
-    boolean isAuthenticResponse() {
-        return hasRemote() && reader.hasValidFingerprint() && reader.isAuthentic(names.remoteKey);
+    boolean isAuthenticResponse(IcePair pair) {
+        return hasRemote() && reader.hasValidFingerprint() && reader.isAuthentic(namesOf(pair).remoteKey);
     }
 
-    void writeCheck(long transactionHigh, int transactionLow, IceRole role, boolean nominate) {
+    void writeCheck(IcePair pair, long transactionHigh, int transactionLow, IceRole role, boolean nominate) {
         writer.begin(StunType.BINDING_REQUEST, transactionHigh, transactionLow)
-                .value(StunAttribute.USERNAME, names.checkUsername).number(StunAttribute.PRIORITY, PRIORITY)
+                .value(StunAttribute.USERNAME, namesOf(pair).checkUsername).number(StunAttribute.PRIORITY, PRIORITY)
                 .number64(role.attribute(), role.tieBreaker());
         if (nominate) {
             writer.flag(StunAttribute.USE_CANDIDATE);
@@ -84,14 +124,14 @@ final class IceCodec {
         if (nominate && nomination > 1) {
             writer.number(StunAttribute.NOMINATION, nomination);
         }
-        writer.integrity(names.remoteKey).fingerprint();
+        writer.integrity(namesOf(pair).remoteKey).fingerprint();
     }
 
-    /** The answer to a request of the peer with this transaction id. */
-    void writeSuccess(long transactionHigh, int transactionLow, InetSocketAddress source) {
-        writer.begin(StunType.BINDING_SUCCESS, transactionHigh, transactionLow)
-                .xorAddress(StunAttribute.XOR_MAPPED_ADDRESS, source)
-                .integrity(names.localKey).fingerprint();
+    /** The answer to the request that waits on this path. */
+    void writeSuccess(IcePair pair) {
+        writer.begin(StunType.BINDING_SUCCESS, pair.waitingHigh, pair.waitingLow)
+                .xorAddress(StunAttribute.XOR_MAPPED_ADDRESS, pair.source)
+                .integrity(namesOf(pair).localKey).fingerprint();
     }
 
     void writeRoleConflict() {

@@ -10,6 +10,7 @@ final class IceNames {
     final StunKey localKey;
     /** Null before the peer's credentials are known, as is what follows. */
     final StunKey remoteKey;
+    final IceCredentials remote;
     /** Of the peer's requests; its begin if the rest is not known. */
     final byte[] requestUsername;
     /** Of our own. */
@@ -18,6 +19,7 @@ final class IceNames {
     /** @param remote null: not known yet */
     IceNames(IceCredentials local, IceCredentials remote) {
         this.local = local;
+        this.remote = remote;
         localKey = StunKey.shortTerm(local.password());
         remoteKey = remote == null ? null : StunKey.shortTerm(remote.password());
         requestUsername = (local.ufrag() + ':' + (remote == null ? "" : remote.ufrag())).getBytes(US_ASCII);

@@ -1,6 +1,7 @@
 package starling.core.ice;
 
 import java.net.InetSocketAddress;
+import org.jspecify.annotations.Nullable;
 
 /** What an agent knows of one path (a candidate pair of RFC 8445). Times are {@code nowNanos} values. */
 final class IcePair {
@@ -31,6 +32,14 @@ final class IcePair {
     boolean waits;
     long waitingHigh;
     int waitingLow;
+    /** The credentials that the peer uses here during a restart, see {@link IceCodec#offer}; null: the agent's current ones. */
+    @Nullable
+    IceNames interim;
+    /** The waiting request has credentials of the peer that its answer has not announced yet. */
+    boolean early;
+    /** See {@link IceAgent#peerNetwork}. */
+    int network;
+
     private long retryNanos;
     private boolean fellSilent;
     private long fellSilentNanos;

@@ -1,6 +1,5 @@
 package starling.core.ice;
 
-import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
@@ -46,14 +45,8 @@ public final class ServerIceAgent extends IceAgent {
      * The client begins anew with these credentials (RFC 8445 section 9), perhaps from another network. Everything stays as it is until its
      * first check with them; it may never come.
      */
-    public void restart(IceCredentials local, IceCredentials remote) {
-        await(local, remote);
-    }
-
-    /** By which name fragments the client may call us now: one, or two while it is awaited to begin anew. */
-    public List<String> ufrags() {
-        IceCredentials awaited = awaited();
-        return awaited == null ? List.of(local().ufrag()) : List.of(local().ufrag(), awaited.ufrag());
+    public void restart(IceCredentials local, IceCredentials remote, long nowNanos) {
+        await(local, remote, nowNanos);
     }
 
     /**

@@ -18,11 +18,13 @@ import java.util.Optional;
  * @param e2ee its media is encrypted from client to client
  * @param speech what it brings for audio streaming; empty: nothing
  * @param regions those whose nodes may serve it; empty if all
+ * @param receivesAllKinds as {@code sendrecv} it receives audio and video, whichever of them it sends
  */
 public record Capabilities(boolean simulcast, boolean simulcastMulticodec, boolean spotlight,
         boolean dataChannelSignaling, boolean ignoreDisconnectWebSocket, boolean recordingBlock, boolean e2ee,
         @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<SpeechTerms> speech,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> regions) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> regions,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean receivesAllKinds) {
     /** Nothing of all that. */
     public static final Capabilities NONE = new Capabilities(false, false, false, false, false, false, false);
 
@@ -35,7 +37,7 @@ public record Capabilities(boolean simulcast, boolean simulcastMulticodec, boole
     public Capabilities(boolean simulcast, boolean simulcastMulticodec, boolean spotlight, boolean dataChannelSignaling,
             boolean ignoreDisconnectWebSocket, boolean recordingBlock, boolean e2ee) {
         this(simulcast, simulcastMulticodec, spotlight, dataChannelSignaling, ignoreDisconnectWebSocket, recordingBlock,
-                e2ee, Optional.empty(), List.of());
+                e2ee, Optional.empty(), List.of(), false);
     }
 
     /** The same with what is said for audio streaming, as far as anything is. */
@@ -44,42 +46,47 @@ public record Capabilities(boolean simulcast, boolean simulcastMulticodec, boole
         SpeechTerms after = new SpeechTerms(language.orElse(before.language()), !streamed.orElse(!before.blocked()));
         return new Capabilities(simulcast, simulcastMulticodec, spotlight, dataChannelSignaling,
                 ignoreDisconnectWebSocket, recordingBlock, e2ee,
-                Optional.of(after).filter(terms -> !terms.equals(SpeechTerms.NONE)), regions);
+                Optional.of(after).filter(terms -> !terms.equals(SpeechTerms.NONE)), regions, receivesAllKinds);
     }
 
     /** The same with other data channels; without signaling by them a connection ends with its WebSocket. */
     public Capabilities withDataChannels(boolean signaling, boolean ignoresDisconnectWebSocket) {
         return new Capabilities(simulcast, simulcastMulticodec, spotlight, signaling,
-                signaling && ignoresDisconnectWebSocket, recordingBlock, e2ee, speech, regions);
+                signaling && ignoresDisconnectWebSocket, recordingBlock, e2ee, speech, regions, receivesAllKinds);
     }
 
     /** The same, left out of recordings or not. */
     public Capabilities withRecordingBlock(boolean on) {
         return new Capabilities(simulcast, simulcastMulticodec, spotlight, dataChannelSignaling,
-                ignoreDisconnectWebSocket, on, e2ee, speech, regions);
+                ignoreDisconnectWebSocket, on, e2ee, speech, regions, receivesAllKinds);
     }
 
     public Capabilities withRegions(List<String> allowed) {
         return new Capabilities(simulcast, simulcastMulticodec, spotlight, dataChannelSignaling,
-                ignoreDisconnectWebSocket, recordingBlock, e2ee, speech, allowed);
+                ignoreDisconnectWebSocket, recordingBlock, e2ee, speech, allowed, receivesAllKinds);
+    }
+
+    public Capabilities withAllKinds(boolean on) {
+        return new Capabilities(simulcast, simulcastMulticodec, spotlight, dataChannelSignaling,
+                ignoreDisconnectWebSocket, recordingBlock, e2ee, speech, regions, on);
     }
 
     /** The same with or without end-to-end encryption. */
     public Capabilities withE2ee(boolean on) {
         return new Capabilities(simulcast, simulcastMulticodec, spotlight, dataChannelSignaling,
-                ignoreDisconnectWebSocket, recordingBlock, on, speech, regions);
+                ignoreDisconnectWebSocket, recordingBlock, on, speech, regions, receivesAllKinds);
     }
 
     /** The same with or without simulcast. */
     public Capabilities withSimulcast(boolean on) {
         return new Capabilities(on, simulcastMulticodec, spotlight, dataChannelSignaling, ignoreDisconnectWebSocket,
-                recordingBlock, e2ee, speech, regions);
+                recordingBlock, e2ee, speech, regions, receivesAllKinds);
     }
 
     /** The same with or without spotlight. */
     public Capabilities withSpotlight(boolean on) {
         return new Capabilities(simulcast, simulcastMulticodec, on, dataChannelSignaling, ignoreDisconnectWebSocket,
-                recordingBlock, e2ee, speech, regions);
+                recordingBlock, e2ee, speech, regions, receivesAllKinds);
     }
 
     /** Adds the two that webhooks, logs and lists tell of every connection. */

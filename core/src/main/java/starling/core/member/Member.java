@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
+import starling.core.client.ClientQuirks;
 import starling.core.id.BundleId;
 import starling.core.id.ChannelId;
 import starling.core.id.ClientId;
@@ -227,9 +228,17 @@ public record Member(Ids ids, Role role, boolean audio, boolean video, List<Code
         return details.map(Details::spotlight).orElse(SpotlightTerms.STANDARD);
     }
 
-    /** Whether the client takes part in this kind of media. */
-    public boolean wants(MediaKind kind) {
-        return kind == MediaKind.AUDIO ? audio : video;
+    /** As far as its {@code sora_client} shows them. */
+    public ClientQuirks quirks() {
+        return ClientQuirks.of(soraClient);
+    }
+
+    /** Whether the client gets this kind of media from others. A connection with neither audio nor video is for messaging only. */
+    public boolean receives(MediaKind kind) {
+        if (role == Role.SENDRECV && capabilities().receivesAllKinds()) {
+            return audio || video;
+        }
+        return role.receives() && (kind == MediaKind.AUDIO ? audio : video);
     }
 
     public boolean sends(MediaKind kind) {

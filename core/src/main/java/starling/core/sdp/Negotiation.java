@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import starling.core.client.ClientQuirks;
 import starling.core.ice.IceCredentials;
 import starling.core.media.LocalTransport;
 import starling.core.media.MediaKind;
@@ -20,13 +21,16 @@ import starling.core.media.TrackKey;
  */
 public final class Negotiation {
     /** The generations that fit into DTLS record numbers. */
-    private static final int MAX_STANDBYS = 4000;
+    private static final int MAX_STANDBYS = 3999;
+    /** In {@link NegotiationState#standbys}: the client is Firefox. Older nodes write and keep this value, but would drop a new field. */
+    private static final int FIREFOX = MAX_STANDBYS + 1;
 
     private LocalTransport transport;
     private final OwnMedia own;
     private final PayloadTypes payloadTypes;
     private final SectionPlan plan;
     private final long sessionId;
+    private ClientQuirks quirks;
     private long version;
     private int standbys;
     /** Of the standby whose priority the candidate in use has; 0 without a takeover. */
@@ -34,7 +38,8 @@ public final class Negotiation {
     private List<String> standbyCandidates = List.of();
     private Optional<RemoteTransport> established = Optional.empty();
 
-    public Negotiation(LocalTransport transport, OwnMedia own, RandomGenerator random) {
+    public Negotiation(LocalTransport transport, OwnMedia own, ClientQuirks quirks, RandomGenerator random) {
+        this.quirks = quirks;
         this.transport = transport;
         this.own = own;
         this.payloadTypes = new PayloadTypes(own.formats());
@@ -44,7 +49,8 @@ public final class Negotiation {
     }
 
     /** Goes on from what another node has negotiated. */
-    public Negotiation(LocalTransport transport, NegotiationState state) {
+    public Negotiation(LocalTransport transport, NegotiationState state, ClientQuirks quirks) {
+        this.quirks = state.standbys() == FIREFOX ? quirks.inFirefox() : quirks;
         this.transport = transport.showing(state.fingerprint());
         this.own = state.own();
         this.payloadTypes = PayloadTypes.resume(state.payloadTypes());
@@ -58,7 +64,11 @@ public final class Negotiation {
     /** Not before the first answer. If an offer is outstanding, the next node has to repeat it. */
     public NegotiationState state() {
         return new NegotiationState(transport.fingerprint(), own, payloadTypes.state(), plan.state(), sessionId,
-                version, established.orElseThrow(), standbys);
+                version, established.orElseThrow(), quirks.firefox() ? FIREFOX : standbys);
+    }
+
+    public ClientQuirks quirks() {
+        return quirks;
     }
 
     /** The mid of the section in which the client sends this kind; empty if it sends none. */
@@ -72,7 +82,7 @@ public final class Negotiation {
      * @param wanted all tracks the client shall receive, with their senders' formats
      */
     public boolean update(Map<TrackKey, CodecFormat> wanted) {
-        return plan.update(wanted);
+        return plan.update(wanted, quirks.canStopSections());
     }
 
     /** The client is to send none of these tracks of its own, and all others; true if that needs an offer. Answers go on naming them. */
@@ -103,7 +113,7 @@ public final class Negotiation {
 
     /** The server's credentials, which a standby shares; empty if the client cannot get another standby. */
     public Optional<IceCredentials> standbyCredentials() {
-        return standbys < MAX_STANDBYS ? Optional.of(transport.ice()) : Optional.empty();
+        return quirks.canUseStandby() && standbys < MAX_STANDBYS ? Optional.of(transport.ice()) : Optional.empty();
     }
 
     /** The following offers have the candidates of this standby, too. Returns its generation. */
@@ -169,9 +179,7 @@ public final class Negotiation {
     public Optional<Answer> answer(String sdp) {
         Optional<Answer> answer = SdpParser.parse(sdp)
                 .flatMap(said -> new AnswerReader(plan, payloadTypes, own, said, established).read());
-        if (sdp.startsWith("v=0\r\no=mozilla")) {
-            standbys = MAX_STANDBYS; // Firefox never sends to a second candidate
-        }
+        quirks = quirks.withAnswer(sdp);
         // Mostly it is as before: then others have what is there already.
         established = answer.map(Answer::transport).filter(now -> !established.equals(Optional.of(now)))
                 .or(() -> established);

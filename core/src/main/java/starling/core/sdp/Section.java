@@ -85,8 +85,8 @@ final class Section {
     }
 
     /** The remote track is gone, or not wanted by the client. */
-    void release() {
-        use = permanent ? Use.INACTIVE : Use.STOPPED;
+    void release(boolean canStop) {
+        use = permanent || !canStop ? Use.INACTIVE : Use.STOPPED;
         source = null;
         sourceFormat = null;
         settled = false;
@@ -94,11 +94,11 @@ final class Section {
 
     /** Whether a new remote track may go out here. */
     boolean isFree() {
-        return settled && (use == Use.INACTIVE || use == Use.STOPPED);
+        return settled && !permanent && (use == Use.INACTIVE || use == Use.STOPPED);
     }
 
     /**
-     * The client has answered. A stopped section that it keeps alive (Firefox cannot stop one from outside) is kept by
+     * The client has answered. A stopped section that it keeps alive is kept by
      * us, too; one that it refuses is stopped.
      */
     void settle(boolean accepted) {

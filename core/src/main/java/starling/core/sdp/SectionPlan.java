@@ -17,12 +17,14 @@ import starling.core.media.TrackKey;
 
 /**
  * The {@code m=} sections of one connection and who uses them ({@code docs/signaling.md}, "SDP"): audio first, then video, the client's
- * own or, for a client that only receives, inactive until the first remote tracks take them over; then one section per remote
+ * own or, for a client that only receives, inactive; then one section per remote
  * track. A section whose track has gone is used again, but not within the same offer: a client notices a new track only when the
  * section carried none before.
  *
- * <p>A browser gets no remote track in an inactive section of its first offer. Such a section creates a receiver without a {@code track} event,
- * and Chromium ignores an encoded transform that is set later than in the task that created the receiver.
+ * <p>No remote track goes into a section of the first offer. Such a section creates a receiver without a {@code track} event,
+ * and Chromium ignores an encoded transform that is set later than in the task that created the receiver. libwebrtc also gives its track a
+ * random id for good, while the Flutter SDK takes the sender from that id. Viewers other than web pages still get the unused video section, from which
+ * simple clients read the payload types and header extensions.
  */
 final class SectionPlan {
     /** Bound for what a channel can make of one client's SDP; a browser's answer to it is half of {@link SdpParser#MAX_LENGTH}. */
@@ -33,7 +35,6 @@ final class SectionPlan {
             .of(Codec.VP8, Codec.VP9, Codec.H264, Codec.AV1, Codec.H265).map(CodecFormat::standard).toList();
 
     private final PayloadTypes payloadTypes;
-    private final boolean browser;
     private final List<Section> sections = new ArrayList<>();
     private final Map<TrackKey, CodecFormat> refused = new HashMap<>();
     /** Odd, so that all numbers come before one comes again. */
@@ -42,7 +43,6 @@ final class SectionPlan {
     private int nextMid;
 
     SectionPlan(OwnMedia own, PayloadTypes payloadTypes, RandomGenerator random) {
-        this.browser = own.browser();
         this.latestSsrc = random.nextInt();
         this.ssrcStep = random.nextInt() | 1;
         this.payloadTypes = payloadTypes;
@@ -54,7 +54,7 @@ final class SectionPlan {
         for (CodecFormat format : own.formats()) {
             append(format.codec().kind(), Section.Use.OWN, List.of(format), true);
         }
-        if (own.formats().isEmpty() && own.receivesVideo() && !browser) {
+        if (own.formats().isEmpty() && own.receivesVideo() && !own.browser()) {
             append(MediaKind.VIDEO, Section.Use.INACTIVE, ANY_VIDEO, true);
         }
         if (own.dataChannels()) {
@@ -63,7 +63,6 @@ final class SectionPlan {
     }
 
     SectionPlan(NegotiationState.Plan state, OwnMedia own, PayloadTypes payloadTypes) {
-        this.browser = own.browser();
         this.payloadTypes = payloadTypes;
         this.ssrcStep = state.ssrcStep();
         this.latestSsrc = state.latestSsrc();
@@ -95,7 +94,7 @@ final class SectionPlan {
     }
 
     /** Moves the sections to these remote tracks; true if the client must be told. */
-    boolean update(Map<TrackKey, CodecFormat> wanted) {
+    boolean update(Map<TrackKey, CodecFormat> wanted, boolean canStop) {
         refused.entrySet().removeIf(entry -> !entry.getValue().equals(wanted.get(entry.getKey())));
         boolean changed = false;
         Set<TrackKey> carried = new HashSet<>();
@@ -106,7 +105,7 @@ final class SectionPlan {
             if (section.sourceFormat.equals(wanted.get(section.source))) {
                 carried.add(section.source);
             } else {
-                section.release();
+                section.release(canStop);
                 changed = true;
             }
         }
@@ -155,7 +154,7 @@ final class SectionPlan {
     /** The client does not take this track: not offered again while it stays as it is. */
     void refuse(Section section) {
         refused.put(section.source, section.sourceFormat);
-        section.release();
+        section.release(true); // the answer shows whether it stays alive
     }
 
     private boolean bind(TrackKey source, CodecFormat format) {
@@ -187,7 +186,7 @@ final class SectionPlan {
     private Section free(MediaKind kind) {
         Section stopped = null;
         for (Section section : sections) {
-            if (section.kind == kind && section.isFree() && !(browser && section.permanent)) {
+            if (section.kind == kind && section.isFree()) {
                 if (section.use == Section.Use.INACTIVE) {
                     return section;
                 }

@@ -70,6 +70,12 @@ public sealed interface Effect {
      */
     record Restart(IceCredentials own, IceCredentials client) implements Effect {}
 
+    /** The next offer restarts ICE: accept checks with these credentials of the server before the answer arrives. */
+    record OfferRestart(IceCredentials own) implements Effect {}
+
+    /** Refuse checks that do not come through TURN. The C++ SDK and Momo ignore {@code iceTransportPolicy}. */
+    record RequireTurn() implements Effect {}
+
     /** The client has answered the offer of {@link Movable#leadTo}, and looks for the other node under this name. */
     record Follows(IceCredentials client) implements Effect {}
 

@@ -1,9 +1,7 @@
 package starling.core.signaling;
 
 import starling.core.member.Member;
-import starling.core.terms.ReachOverrides;
 import starling.core.terms.SignalingSettings;
-import starling.core.terms.SoraClientType;
 import starling.core.terms.Terms;
 
 /** Whether a client could follow to another node now. */
@@ -15,6 +13,7 @@ public enum Mobility {
     NEEDS_WEBSOCKET("it needs its WebSocket: data_channel_signaling and ignore_disconnect_websocket are not both true"), //
     AGENT("it is an agent, whose audio goes over its WebSocket"), //
     NEEDS_TURN("the auth webhook has confined it to this node's TURN server (turn_tcp_only, turn_tls_only)"), //
+    NO_ICE_RESTART("its software (Momo) crashes on an ICE restart without a WebSocket"), //
     RELAY_ONLY("its SDK (Sora iOS SDK) connects only through this node's TURN server");
 
     private final String why;
@@ -25,22 +24,21 @@ public enum Mobility {
 
     /** What holds for a client that speaks by WebSocket for as long as it stays. */
     static Mobility of(Terms terms, Member member, SignalingSettings settings) {
-        ReachOverrides reached = terms.overrides().reached();
         if (!terms.request().capabilities().ignoreDisconnectWebSocket()) {
             return NEEDS_WEBSOCKET;
         }
-        if (reached.turnTcpOnly().orElse(false) || reached.turnTlsOnly().orElse(false)) {
+        if (terms.overrides().reached().requiresTurn()) {
             return NEEDS_TURN;
         }
-        if (isRelayOnly(member)) {
+        if (member.quirks().isRelayOnly()) {
             return RELAY_ONLY;
         }
         return settings.moves() ? READY : SWITCHED_OFF;
     }
 
-    /** The iOS SDK drops an offer whose {@code iceTransportPolicy} is missing or is not {@code relay}. */
-    static boolean isRelayOnly(Member member) {
-        return SoraClientType.of(member.soraClient()) == SoraClientType.SORA_IOS_SDK;
+    /** A takeover needs what a migration needs, except for the ICE restart. */
+    public boolean allowsStandby() {
+        return this == READY || this == NO_ICE_RESTART;
     }
 
     /** Why not, for operators. */

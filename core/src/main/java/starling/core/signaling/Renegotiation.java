@@ -87,9 +87,10 @@ final class Renegotiation implements StandbyOffers {
     void want(List<RemoteTrack> tracks, long nowNanos) {
         Map<TrackKey, CodecFormat> next = new LinkedHashMap<>();
         tracks.stream().filter(this::isWanted).forEach(track -> next.put(track.source(), track.format()));
-        changed |= !next.equals(wanted);
+        boolean differs = !next.equals(wanted);
+        changed |= differs;
         wanted = next;
-        if (changed && member.role().receives()) { // now it misses something
+        if (differs) { // now it misses something
             needAnswer(nowNanos);
         }
         schedule(nowNanos);
@@ -97,7 +98,7 @@ final class Renegotiation implements StandbyOffers {
 
     private boolean isWanted(RemoteTrack track) {
         boolean own = track.source().connection().equals(member.connectionId());
-        return member.role().receives() && !own && member.wants(track.source().kind());
+        return !own && member.receives(track.source().kind());
     }
 
     /** The client is to send none of these from now on, and all others. */
@@ -129,6 +130,17 @@ final class Renegotiation implements StandbyOffers {
     /** Somebody waits for a track that the client may have paused: the offer comes at once, and none may stay unanswered before it. */
     private boolean isResuming() {
         return !paused.containsAll(offeredPause) || !paused.containsAll(answeredPause);
+    }
+
+    /** Does not depend on whether the WebSocket is still open, because an offer can cross the client's closing it. */
+    boolean canRestartIce() {
+        return !negotiation.quirks().needsWebSocketForIceRestart()
+                || !member.capabilities().ignoreDisconnectWebSocket();
+    }
+
+    /** The server's new credentials, if the outstanding offer restarts ICE. */
+    Optional<IceCredentials> offeredIce() {
+        return offered;
     }
 
     /** The client is to begin ICE anew, with these credentials of the server. */
@@ -286,24 +298,27 @@ final class Renegotiation implements StandbyOffers {
             return Optional.of(offer(negotiation.offer(), nowNanos));
         }
         changed = false;
-        boolean due = negotiation.update(wanted) || next.isPresent() || probing;
+        boolean due = negotiation.update(wanted) || probing;
         offeredPause = relocation == null ? paused : List.of(); // the next node knows of no pause
         due |= negotiation.pause(offeredPause);
         if (relocation != null) {
             return Optional.of(offerTowards(relocation.offer(), nowNanos));
         }
         due |= negotiation.protectAudio(lossyUplink);
-        if (next.isPresent()) {
+        boolean restarts = next.isPresent();
+        if (restarts) {
             negotiation.restartIce(next.get());
             offered = next;
             owed = Optional.empty();
             next = Optional.empty();
         }
-        Optional<String> sdp = due || newStandby ? Optional.of(offer(negotiation.offer(), nowNanos)) : Optional.empty();
+        Optional<String> sdp = due || restarts || newStandby
+                ? Optional.of(offer(negotiation.offer(), nowNanos))
+                : Optional.empty();
         if (probing) {
             needAnswer(nowNanos);
         } else if (!due) {
-            answerBy = Long.MAX_VALUE; // no call ends for the sake of its standby
+            answerBy = Long.MAX_VALUE; // no call ends for the sake of a standby or a restart; ICE ends one whose path is dead
         }
         newStandby = false;
         probing = false;

@@ -5,7 +5,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import starling.core.buffer.SharedEncoding;
-import starling.core.terms.SoraClientType;
+import starling.core.client.ClientQuirks;
 
 /**
  * Rewrites valid JSON that a native SDK cannot parse. Metadata and push data come from other clients and from the application, and a
@@ -30,16 +30,12 @@ final class SdkJson {
         return json -> rewritten.of(json, rewrite);
     }
 
-    /** The rewrite that a client needs, by its {@code sora_client}. */
-    static UnaryOperator<String> of(String soraClient) {
-        return switch (SoraClientType.of(soraClient)) {
-            case SORA_CPP_SDK, SORA_FLUTTER_SDK, SORA_PYTHON_SDK, SORA_UNITY_SDK, WEBRTC_LOAD_TESTING_TOOL_ZAKURO,
-                    WEBRTC_NATIVE_CLIENT_MOMO ->
-                FOR_CPP;
-            case SORA_IOS_SDK -> UNESCAPED;
-            // The Rust SDK has no SoraClientType: statistics count it as unknown.
-            default -> soraClient.startsWith("Sora Rust SDK") ? UNESCAPED : UnaryOperator.identity();
-        };
+    /** The rewrite that a client needs. */
+    static UnaryOperator<String> of(ClientQuirks quirks) {
+        if (quirks.limitsJsonDepth()) {
+            return FOR_CPP;
+        }
+        return quirks.rejectsEscapedSurrogates() ? UNESCAPED : UnaryOperator.identity();
     }
 
     /** An unpaired half becomes U+FFFD. A pair becomes its character, because Rust's nojson before 0.3.14 rejects escaped pairs. */

@@ -17,7 +17,6 @@ import starling.core.terms.DeclaredChannels;
 import starling.core.terms.ScalabilityMode;
 import starling.core.terms.SignalingSettings;
 import starling.core.terms.SimulcastEncodings;
-import starling.core.terms.SoraClientType;
 import starling.core.terms.Terms;
 
 /** What the server says, except {@link Notify}. */
@@ -68,7 +67,7 @@ final class ServerMessages {
         } else if (mode != ScalabilityMode.L1T1) {
             offer.putArray("encodings").addObject().put("active", true).put("scalabilityMode", mode.name());
         } else if (member.video() && member.role().sends()
-                && SoraClientType.of(member.soraClient()) == SoraClientType.SORA_JS_SDK) {
+                && member.quirks().isWebPage()) {
             // Versions before 2024.2 that were started with simulcast apply these even if told that it is off, and fail
             // without. Other SDKs want a rid in each.
             offer.putArray("encodings").addObject().put("active", true);
@@ -126,7 +125,7 @@ final class ServerMessages {
         ObjectNode config = Json.object();
         ArrayNode servers = config.putArray("iceServers");
         if (transport.turnUrls().isEmpty()) {
-            return config.put("iceTransportPolicy", Mobility.isRelayOnly(member) ? "relay" : "all");
+            return config.put("iceTransportPolicy", member.quirks().isRelayOnly() ? "relay" : "all");
         }
         ObjectNode server = servers.addObject();
         ArrayNode urls = server.putArray("urls");

@@ -26,7 +26,6 @@ import starling.core.terms.ConnectReader;
 import starling.core.terms.Overrides;
 import starling.core.terms.ServiceOverrides;
 import starling.core.terms.SignalingSettings;
-import starling.core.terms.SoraClientType;
 import starling.core.terms.Terms;
 
 /** Signaling by WebSocket and data channels ({@code docs/signaling.md}). */
@@ -63,11 +62,12 @@ public final class SignalingSession extends ClientProtocol implements Movable {
         session.resume(member, state.lifetimeNanos(), nowNanos);
         session.service = state.service();
         session.mobility = Mobility.READY;
-        session.sdkJson = SdkJson.of(member.soraClient());
+        session.sdkJson = SdkJson.of(member.quirks());
         session.way = new SignalingWay(member.capabilities(), settings.closeMessage(), Optional.empty());
         session.way.open();
         session.calls = new RpcCalls(state.rpcMethods(), nowNanos);
-        session.renegotiation = new Renegotiation(new Negotiation(transport, state.negotiation()), member,
+        session.renegotiation = new Renegotiation(new Negotiation(transport, state.negotiation(), member.quirks()),
+                member,
                 settings.limits());
         session.peers = state.peers();
         session.renegotiation.resume(state.peers(), nowNanos);
@@ -79,8 +79,13 @@ public final class SignalingSession extends ClientProtocol implements Movable {
 
     @Override
     public Mobility mobility() {
-        boolean calm = isAnswered() && way.ignoresWebSocket() && renegotiation.isCalm();
-        return mobility == Mobility.READY && !calm ? Mobility.NOT_YET : mobility;
+        if (mobility != Mobility.READY) {
+            return mobility;
+        }
+        if (!isAnswered() || !way.ignoresWebSocket() || !renegotiation.isCalm()) {
+            return Mobility.NOT_YET;
+        }
+        return renegotiation.canRestartIce() ? Mobility.READY : Mobility.NO_ICE_RESTART;
     }
 
     @Override
@@ -177,17 +182,20 @@ public final class SignalingSession extends ClientProtocol implements Movable {
         Member member = arrival.member();
         service = terms.overrides().service();
         mobility = Mobility.of(terms, member, settings);
-        sdkJson = SdkJson.of(member.soraClient());
+        sdkJson = SdkJson.of(member.quirks());
         way = new SignalingWay(member.capabilities(), settings.closeMessage(), terms.messaging(settings));
         calls = new RpcCalls(terms.overrides().dataChannels().rpcMethods(), nowNanos);
         Negotiation negotiation = new Negotiation(transport,
-                terms.media(member, settings).startingAt(settings.defaults().videoStartBitRate()), random);
+                terms.media(member, settings).startingAt(settings.defaults().videoStartBitRate()), member.quirks(),
+                random);
         renegotiation = new Renegotiation(negotiation, member, settings.limits());
         String sdp = renegotiation.firstOffer(nowNanos);
         renegotiation.want(peers, nowNanos);
         keepAlive.start(service.rtcStats().orElse(true), nowNanos);
-        return List.of(new Effect.Send(Label.WEBSOCKET,
-                sdkJson.apply(ServerMessages.offer(terms, member, session, transport, negotiation, sdp, settings))));
+        Effect offer = new Effect.Send(Label.WEBSOCKET,
+                sdkJson.apply(ServerMessages.offer(terms, member, session, transport, negotiation, sdp, settings)));
+        boolean turnOnly = terms.overrides().reached().requiresTurn() && !transport.turnUrls().isEmpty();
+        return turnOnly ? List.of(new Effect.RequireTurn(), offer) : List.of(offer);
     }
 
     private List<Effect> onAnswer(Fields message, long nowNanos) {
@@ -235,7 +243,7 @@ public final class SignalingSession extends ClientProtocol implements Movable {
 
     @Override
     public List<Effect> onPathLost(long nowNanos) {
-        if (isAnswered()) {
+        if (isAnswered() && renegotiation.canRestartIce()) {
             renegotiation.restartIce(IceCredentials.random(random), nowNanos);
         }
         return List.of();
@@ -286,8 +294,7 @@ public final class SignalingSession extends ClientProtocol implements Movable {
     /** Browsers are known to go on after a pause. Other libraries may end an inactive section for good, as Pion does, or know no re-offer. */
     @Override
     public Sparing sparing() {
-        boolean browser = SoraClientType.of(arrival.member().soraClient()) == SoraClientType.SORA_JS_SDK;
-        return browser ? Sparing.PAUSE : Sparing.THROTTLE;
+        return arrival.member().quirks().isWebPage() ? Sparing.PAUSE : Sparing.THROTTLE;
     }
 
     @Override
@@ -354,8 +361,10 @@ public final class SignalingSession extends ClientProtocol implements Movable {
             return close(CloseReason.SIGNALING_TIMEOUT);
         }
         if (renegotiation != null) {
-            renegotiation.poll(nowNanos)
-                    .ifPresent(sdp -> effects.add(way.send(Label.SIGNALING, ServerMessages.reOffer(sdp))));
+            renegotiation.poll(nowNanos).ifPresent(sdp -> {
+                renegotiation.offeredIce().map(Effect.OfferRestart::new).ifPresent(effects::add);
+                effects.add(way.send(Label.SIGNALING, ServerMessages.reOffer(sdp)));
+            });
             if (!renegotiation.isDue()) {
                 effects.addAll(way.release());
             }

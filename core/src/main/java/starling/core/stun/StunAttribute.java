@@ -30,6 +30,8 @@ public final class StunAttribute {
     public static final int ICE_CONTROLLING = 0x802A;
     /** draft-thatcher-ice-renomination: libwebrtc takes the pair with the highest value. USE-CANDIDATE alone counts as 1. */
     public static final int NOMINATION = 0xC001;
+    /** draft-thatcher-ice-network-cost: the id and the cost of the sender's network, 16 bits each. */
+    public static final int GOOG_NETWORK_INFO = 0xC057;
 
     /** The types above that must be understood, as bits: all of them are less than 64. */
     private static final long KNOWN = bits(MAPPED_ADDRESS, USERNAME, MESSAGE_INTEGRITY, ERROR_CODE, UNKNOWN_ATTRIBUTES,

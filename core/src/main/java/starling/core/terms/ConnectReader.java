@@ -105,7 +105,8 @@ public final class ConnectReader {
         }
         return Optional.of(new ConnectRequest(role.orElseThrow(), new ChannelId(channelId.orElseThrow()),
                 new ClientId(clientId), new BundleId(bundleId), redirected, media,
-                capabilities.withE2ee(encrypted), simulcast, spotlight,
+                capabilities.withE2ee(encrypted).withAllKinds(settings.defaults().sendrecvReceivesAll()), simulcast,
+                spotlight,
                 metadata,
                 notifyMetadata, soraClient, filters, messaging));
     }

@@ -51,7 +51,8 @@ public record ConnectRequest(Role role, ChannelId channelId, ClientId clientId, 
                 media.videoParameters(),
                 media.videoBitRate());
         return new ConnectRequest(role, channelId, clientId, bundleId, redirected, audio,
-                capabilities.withDataChannels(true, false).withE2ee(false), simulcast, spotlight.ofAnySession(),
+                capabilities.withDataChannels(true, false).withE2ee(false).withAllKinds(false), simulcast,
+                spotlight.ofAnySession(),
                 metadata,
                 signalingNotifyMetadata, soraClient, filters, messaging);
     }

@@ -37,6 +37,10 @@ public record ReachOverrides(Optional<String> ipv4Address, Optional<String> ipv6
                 answer.flag("turn_tls_only"));
     }
 
+    public boolean requiresTurn() {
+        return turnTcpOnly.orElse(false) || turnTlsOnly.orElse(false);
+    }
+
     /** Of one of the addresses above; asks no name server, which the JDK never does for numbers and what stands in brackets. */
     public static Optional<InetAddress> address(String text) {
         try {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
+import starling.core.client.ClientQuirks;
 import starling.core.sdp.CodecFormat;
 
 /** The spatial (L) and temporal (T) layers that a sender is asked for, named as in the W3C's Scalable Video Coding extension for WebRTC. */
@@ -24,7 +25,7 @@ public enum ScalabilityMode {
      */
     ScalabilityMode supportedBy(SoraClient client, CodecFormat format, boolean simulcast) {
         Matcher chromium = CHROMIUM.matcher(client.environment());
-        if (SoraClientType.of(client.raw()) != SoraClientType.SORA_JS_SDK || !chromium.find()
+        if (!ClientQuirks.of(client.raw()).isWebPage() || !chromium.find()
                 || Integer.parseInt(chromium.group(1)) < FIRST_CHROMIUM) {
             return L1T1;
         }

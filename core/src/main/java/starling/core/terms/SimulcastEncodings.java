@@ -48,7 +48,25 @@ public record SimulcastEncodings(JsonText json, List<OfferedEncoding> offered) {
         if (offered.stream().noneMatch(OfferedEncoding::active)) {
             answer.blame(key, "none is active");
         }
-        return Optional.of(new SimulcastEncodings(normalize(encodings, json), offered));
+        SimulcastEncodings given = new SimulcastEncodings(normalize(encodings, json), offered);
+        return Optional.of(offered.size() == 1 ? given.withInactiveSecond() : given);
+    }
+
+    /**
+     * libwebrtc drops the rid of a single encoding and then rejects the SDK's parameters, while native SDKs require a rid. An inactive second
+     * encoding satisfies both. The first needs a scale then, or it would get half the width.
+     */
+    private SimulcastEncodings withInactiveSecond() {
+        ArrayNode encodings = Json.object().arrayNode();
+        for (JsonText given : json.objects(1)) {
+            ObjectNode first = given.members();
+            if (!first.has("scaleResolutionDownBy") && !first.has("scaleResolutionDownTo")) {
+                first.put("scaleResolutionDownBy", 1.0);
+            }
+            encodings.add(first).add(first.deepCopy().put("rid", Rid.of(1)).put("active", false));
+        }
+        return new SimulcastEncodings(JsonText.of(encodings),
+                List.of(offered.get(0), new OfferedEncoding(Rid.of(1), false, false)));
     }
 
     /** The C++ and Rust SDKs reject an offer with a null field here. Rust also rejects an integer written as {@code 500000.0}. */

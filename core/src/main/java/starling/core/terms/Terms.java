@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import starling.core.json.JsonText;
+import starling.core.media.MediaKind;
 import starling.core.media.MediaOptions;
 import starling.core.media.SourceKey;
 import starling.core.member.Capabilities;
@@ -40,15 +41,14 @@ public record Terms(ConnectRequest request, Overrides overrides) {
 
     /** What the first offer to the member is made of. */
     public OwnMedia media(Member member, SignalingSettings settings) {
-        boolean receives = member.role().receives();
         Optional<SimulcastEncodings> encodings = encodings(member, settings);
         boolean layered = encodings.map(SimulcastEncodings::hasLayers)
                 .orElseGet(() -> scalabilityMode(member, settings) != ScalabilityMode.L1T1);
-        return new OwnMedia(member.formats(), receives && member.audio(), receives && member.video(),
+        return new OwnMedia(member.formats(), member.receives(MediaKind.AUDIO), member.receives(MediaKind.VIDEO),
                 request.media().videoBitRate(), member.capabilities().dataChannelSignaling(),
                 encodings.map(SimulcastEncodings::offered).orElse(List.of()),
                 options(settings), layered, member.encrypted(),
-                SoraClientType.of(member.soraClient()) == SoraClientType.SORA_JS_SDK);
+                member.quirks().isWebPage());
     }
 
     private MediaOptions options(SignalingSettings settings) {

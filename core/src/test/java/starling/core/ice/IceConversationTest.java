@@ -460,7 +460,7 @@ class IceConversationTest {
     }
 
     private void restart(IceCredentials own, IceCredentials client) {
-        server.restart(own, client);
+        server.restart(own, client, net.now);
         net.runFor(20 * SECOND);
         assertEquals(IceState.CONNECTED, server.state(), "as before while the client has not begun");
         assertSame(first, server.selected());
@@ -491,7 +491,7 @@ class IceConversationTest {
         connect();
         IceCredentials given = IceCredentials.random(random);
         IceCredentials taken = IceCredentials.random(random);
-        server.restart(given, IceCredentials.random(random));
+        server.restart(given, IceCredentials.random(random), net.now);
         restart(taken, IceCredentials.random(random));
 
         ((ClientIceAgent) net.client).addPath(first, first.serverAddress, net.now);

@@ -27,6 +27,7 @@ class IceRequestTest {
 
     private final IceCredentials local = new IceCredentials("server00", "server-password-0123456789");
     private final IceCredentials remote = new IceCredentials("clnt", "client-password-0123456789");
+    private final IceCredentials offered = new IceCredentials("server01", "offered-password-0123456789");
     private final StunKey localKey = StunKey.shortTerm(local.password());
     private final StunKey remoteKey = StunKey.shortTerm(remote.password());
     private final List<byte[]> sent = new ArrayList<>();
@@ -326,6 +327,80 @@ class IceRequestTest {
 
         assertEquals(40 - IcePairs.CAPACITY, dropped.size());
         assertEquals("path 0", dropped.get(0).toString());
+    }
+
+    private StunKey offerRestart() {
+        agent.setRemote(remote, NOW);
+        nominate(path, NOW);
+        agent.offerRestart(offered);
+        sent.clear();
+        return StunKey.shortTerm(offered.password());
+    }
+
+    @Test
+    void shouldServeThePairThatLibwebrtcReplacesBeforeItAnswers() {
+        StunKey key = offerRestart();
+
+        assertTrue(handle(request("server01:clnt", key)));
+
+        assertTrue(answer(0).isAuthentic(key));
+        assertEquals("clnt:server01", answer(1).text(StunAttribute.USERNAME, 100));
+        assertTrue(handle(success(sent.get(1), remoteKey)));
+        assertEquals(List.of("server00", "server01"), agent.ufrags());
+    }
+
+    @Test
+    void shouldKeepTheOldCredentialsOnAPathThatStillUsesThem() {
+        assertTrue(handle(new Path("spare", 2), request("server01:clnt", offerRestart()), NOW));
+
+        for (long now = NOW; now < 60 * SECOND; now += SECOND / 10) {
+            sent.clear();
+            agent.onDeadline(now);
+            sent.removeIf(check -> !read(check).text(StunAttribute.USERNAME, 100).equals("clnt:server00"));
+            answerOn(path, now);
+            assertEquals(IceState.CONNECTED, agent.state());
+        }
+        assertTrue(handle(path, request("server00:clnt", localKey), 60 * SECOND));
+    }
+
+    @Test
+    void shouldHoldACheckWithNewClientCredentialsUntilTheAnswer() {
+        StunKey key = offerRestart();
+        assertTrue(handle(new Path("new", 2), request("server01:anew", key), NOW));
+        assertEquals(0, sent.size());
+
+        agent.restart(offered, new IceCredentials("anew", "another-password-0123456789"), NOW);
+
+        assertEquals(StunType.BINDING_SUCCESS, answer(0).type());
+        assertTrue(answer(0).isAuthentic(key));
+        assertEquals(List.of("server01"), agent.ufrags());
+        assertFalse(handle(request("server00:clnt", localKey)));
+    }
+
+    @Test
+    void shouldRefuseTheOfferedNameWithoutItsPassword() {
+        offerRestart();
+
+        for (String name : List.of("server01:clnt", "server01:anew")) {
+            assertFalse(handle(new Path("other", 2), request(name, localKey), NOW));
+        }
+
+        assertEquals(0, sent.size());
+        assertEquals(List.of(path), learned);
+    }
+
+    @Test
+    void shouldAnswerOnlyOnTheAcceptedNetwork() {
+        agent.setRemote(remote, NOW);
+        agent.acceptOnly(2);
+
+        for (int network = 1; network <= 2; network++) {
+            assertEquals(network == 2, handle(message(begin("server00:clnt")
+                    .number(StunAttribute.GOOG_NETWORK_INFO, (network << 16) | 10).integrity(localKey).fingerprint())));
+            assertEquals(network == 1, sent.isEmpty());
+        }
+        answerOn(path, NOW);
+        assertEquals(2, agent.peerNetwork());
     }
 
     @Test

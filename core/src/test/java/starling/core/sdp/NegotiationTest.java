@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import starling.core.client.ClientQuirks;
 import starling.core.id.ConnectionId;
 import starling.core.media.Codec;
 import starling.core.media.MediaKind;
@@ -164,24 +165,31 @@ class NegotiationTest {
     }
 
     @Test
-    void shouldLetTheFirstRemoteTracksTakeOverTheInactiveSections() {
+    void shouldGiveEachTrackOfAViewerANewMid() {
         Negotiation negotiation = negotiation(receiver());
         round(negotiation);
 
-        String offer = round(negotiation, tracks(ALICE, Codec.OPUS, ALICE, Codec.VP8, BOB, Codec.OPUS));
-
-        assertEquals(List.of("audio 9 sendonly 0", "video 9 sendonly 1", "audio 9 sendonly 2"), outline(offer));
+        assertEquals(List.of("audio 9 inactive 0", "video 9 inactive 1", "audio 9 sendonly 2", "video 9 sendonly 3"),
+                outline(round(negotiation, tracks(ALICE, Codec.OPUS, ALICE, Codec.VP8))));
+        round(negotiation, Map.of());
+        assertEquals(List.of("audio 9 inactive 0", "video 9 inactive 1", "audio 9 sendonly 4", "video 0 inactive 3"),
+                outline(round(negotiation, tracks(BOB, Codec.OPUS))));
     }
 
     @Test
-    void shouldKeepTheFirstSectionsOfAReceiverAliveWhenTheirTracksGo() {
-        Negotiation negotiation = negotiation(receiver());
-        round(negotiation);
-        round(negotiation, tracks(ALICE, Codec.OPUS, ALICE, Codec.VP8));
+    void shouldKeepFirefoxsEndedSectionsInTheBundleAlsoAfterAMigration() {
+        Negotiation here = negotiation(sender(Codec.OPUS));
+        here.answer(answer(here.offer()).replace("o=- ", "o=mozilla...THIS_IS_SDPARTA-99.0 "));
+        round(here, tracks(ALICE, Codec.VP8));
+        assertEquals(4000, here.state().standbys(), "how released nodes mark Firefox");
+        Negotiation there = new Negotiation(Sdps.transport(), here.state(), ClientQuirks.UNKNOWN);
 
-        assertEquals(List.of("audio 9 inactive 0", "video 9 inactive 1"), outline(round(negotiation, Map.of())));
-        assertEquals(List.of("audio 9 sendonly 0", "video 9 inactive 1"),
-                outline(round(negotiation, tracks(BOB, Codec.OPUS))));
+        for (Negotiation negotiation : List.of(here, there)) {
+            String offer = round(negotiation, Map.of());
+            assertEquals(List.of("audio 9 recvonly audio_0", "video 9 inactive 1"), outline(offer));
+            assertTrue(offer.contains("a=group:BUNDLE audio_0 1"), offer);
+            assertEquals(Optional.empty(), negotiation.standbyCredentials());
+        }
     }
 
     @Test
@@ -296,7 +304,7 @@ class NegotiationTest {
 
         SendTrack second = send(negotiation);
 
-        assertEquals(first.mid(), second.mid());
+        assertNotEquals(first.mid(), second.mid());
         assertNotEquals(first.media().ssrc(), second.media().ssrc());
         assertNotEquals(first.rtx().ssrc(), second.rtx().ssrc());
     }

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import starling.core.client.ClientQuirks;
 import starling.core.ice.IceCredentials;
 import starling.core.media.Codec;
 import starling.core.media.LocalTransport;
@@ -62,7 +63,7 @@ class OfferBuilderTest {
                 List.of(new InetSocketAddress("127.0.0.1", 3478)), one.turnUrls(), one.turnUsername(),
                 one.turnPassword()).named(new IceCredentials(one.iceUfrag(), one.icePassword()));
 
-        String offer = new Negotiation(both, sender(Codec.OPUS), new Random(1)).offer();
+        String offer = new Negotiation(both, sender(Codec.OPUS), ClientQuirks.UNKNOWN, new Random(1)).offer();
 
         assertTrue(offer.contains("a=candidate:1 1 udp 2130706431 127.0.0.1 40000 typ host\r\n"
                 + "a=candidate:2 1 tcp 1520435199 127.0.0.1 3478 typ host tcptype passive\r\na=end-of-candidates"),
@@ -77,7 +78,7 @@ class OfferBuilderTest {
                 List.of(one.candidates().get(0), new InetSocketAddress(InetAddress.getByName("2001:db8::5"), 40_000)),
                 one.turnUrls(), one.turnUsername(), one.turnPassword());
 
-        String offer = new Negotiation(both, sender(Codec.OPUS), new Random(1)).offer();
+        String offer = new Negotiation(both, sender(Codec.OPUS), ClientQuirks.UNKNOWN, new Random(1)).offer();
 
         assertTrue(offer.contains("a=candidate:1 1 udp 2130706175 127.0.0.1 40000 typ host\r\n"
                 + "a=candidate:2 1 udp 2130706431 2001:db8:0:0:0:0:0:5 40000 typ host\r\n"), offer);

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import starling.core.client.ClientQuirks;
 import starling.core.id.ConnectionId;
 import starling.core.media.Codec;
 import starling.core.media.LocalTransport;
@@ -58,7 +59,7 @@ public final class Sdps {
     }
 
     static Negotiation negotiation(OwnMedia own) {
-        return new Negotiation(transport(), own, new Random(1));
+        return new Negotiation(transport(), own, ClientQuirks.UNKNOWN, new Random(1));
     }
 
     static OwnMedia sender(Codec... codecs) {

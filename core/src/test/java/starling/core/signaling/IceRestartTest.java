@@ -24,13 +24,14 @@ class IceRestartTest {
     }
 
     @Test
-    void shouldOfferOtherCredentialsThatCountOnceAnswered() {
+    void shouldAnnounceNewCredentialsWithTheOfferAndTheAnswer() {
         Conversation client = stuck(Conversation.connected());
 
         assertEquals(List.of("re-offer"), client.sentTypes());
         String next = ufrag(client);
         assertNotEquals(Sdps.transport().iceUfrag(), next);
         assertEquals(List.of(), client.all(Effect.Restart.class));
+        assertEquals(next, ((Effect.OfferRestart) client.effects.get(0)).own().ufrag(), "before the offer");
 
         client.says(Conversation.message("re-answer",
                 Sdps.answer(client.last().get("sdp").textValue()).replace("a=ice-ufrag:clie", "a=ice-ufrag:anew")));
@@ -69,15 +70,18 @@ class IceRestartTest {
         assertEquals(ufrag(client), client.only(Effect.Restart.class).own().ufrag());
     }
 
-    /** Who only sends was never offered anything anew before, and may not know what that is. Its path may be back by itself. */
+    /** Its path may have recovered. Only a client that misses a track has to answer. */
     @ParameterizedTest
-    @CsvSource({"sendonly, 0", "sendrecv, 1"})
-    void shouldNotEndWhoOnlySendsAndDoesNotAnswer(String role, int ends) {
+    @CsvSource({"sendonly, true, 0", "sendrecv, false, 0", "sendrecv, true, 1"})
+    void shouldKeepAClientThatNeverAnswersARestart(String role, boolean senderJoins, int ends) {
         Conversation client = Conversation.answered(Conversation.CONNECT.replace("sendrecv", role));
         client.note(client.session.onMediaConnected(TransportKind.TURN_UDP, client.now));
         stuck(client);
         assertEquals("re-offer", client.last().get("type").textValue());
 
+        if (senderJoins) {
+            client.sees(Conversation.track(Sdps.ALICE, Codec.VP8));
+        }
         for (int i = 0; i < 8; i++) {
             client.waits(5_000).says("{\"type\":\"pong\"}");
         }

@@ -12,6 +12,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import starling.core.client.ClientQuirks;
 import starling.core.conf.SettingsReader;
 import starling.core.datachannel.DataChannels;
 import starling.core.media.Codec;
@@ -41,7 +42,7 @@ class MediaOptionsTest {
     private static Negotiation negotiation(MediaOptions options) {
         OwnMedia own = new OwnMedia(List.of(OpusParameters.STANDARD.withBitRate(32).format()), true, true, 500, false,
                 List.of(), options, false);
-        Negotiation negotiation = new Negotiation(Sdps.transport(), own, new Random(1));
+        Negotiation negotiation = new Negotiation(Sdps.transport(), own, ClientQuirks.UNKNOWN, new Random(1));
         negotiation.update(ALICE);
         return negotiation;
     }
@@ -121,7 +122,7 @@ class MediaOptionsTest {
         assertEquals("109 63", audioFormats(towards).get(0));
         here.answer(Sdps.answer(towards));
 
-        Negotiation there = new Negotiation(Sdps.transport(), here.state());
+        Negotiation there = new Negotiation(Sdps.transport(), here.state(), ClientQuirks.UNKNOWN);
         assertTrue(there.protectAudio(false));
         assertEquals("63 109", audioFormats(there.offer()).get(0));
     }

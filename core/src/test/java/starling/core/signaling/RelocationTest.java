@@ -18,16 +18,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 import starling.core.ice.IceCredentials;
 import starling.core.media.Codec;
 import starling.core.media.LocalTransport;
+import starling.core.media.MediaOptions;
 import starling.core.media.TransportKind;
 import starling.core.member.CloseReason;
 import starling.core.member.ConnectRules;
 import starling.core.member.MemberNames;
 import starling.core.member.RemoteTrack;
+import starling.core.member.SpotlightSettings;
 import starling.core.sdp.Sdps;
 import starling.core.terms.AuthAnswer;
 import starling.core.terms.AuthVerdict;
 import starling.core.terms.ClientDefaults;
 import starling.core.terms.KeepAliveSettings;
+import starling.core.terms.ScalabilityMode;
 import starling.core.terms.SignalingLimits;
 import starling.core.terms.SignalingSettings;
 
@@ -114,7 +117,45 @@ class RelocationTest {
 
         assertEquals(policy, client.last().at("/config/iceTransportPolicy").textValue());
         assertEquals(mobility, client.session.mobility());
+        assertEquals(mobility == Mobility.NEEDS_TURN, client.effects.contains(new Effect.RequireTurn()));
         assertEquals(mobility == Mobility.READY, client.session.leadTo(THERE, client.now));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"WebRTC Native Client Momo 2025.1.0 (abc1234), true, NO_ICE_RESTART, 0",
+            "WebRTC Native Client Momo 2025.1.0 (abc1234), false, NEEDS_WEBSOCKET, 1",
+            "Sora C++ SDK 2025.1.0, true, READY, 1", "'', true, READY, 1"})
+    void shouldRestartIceOnlyForClientsThatSurviveIt(String name, boolean leavesWebSocket, Mobility mobility,
+            int restarts) {
+        Conversation client = connected(settings(true),
+                CONNECT.replace("true}", leavesWebSocket + ",\"sora_client\":\"" + name + "\"}"), "");
+        client.note(client.session.onDataChannelsOpened(client.now));
+
+        for (Conversation each : leavesWebSocket ? List.of(client, arrives(client)) : List.of(client)) {
+            assertEquals(mobility, each.session.mobility());
+            assertEquals(leavesWebSocket, each.session.mobility().allowsStandby());
+            each.note(each.session.onPathLost(each.now));
+            assertEquals(restarts, offers(each.waits(20)));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, sendrecv, true, false, 2", "true, sendrecv, false, true, 2", "false, sendrecv, true, false, 1",
+            "true, recvonly, true, false, 1", "true, sendrecv, false, false, 0", "true, sendonly, true, false, 0"})
+    void shouldOfferBothKindsToSendrecvByTheSettingOfItsFirstNode(boolean setting, String role, boolean audio,
+            boolean video, int tracks) {
+        ClientDefaults defaults = new ClientDefaults(0, Codec.VP9, 500, 600, false, false, 2, true,
+                SpotlightSettings.STANDARD, MediaOptions.STANDARD, true, ScalabilityMode.L1T1, setting);
+        Conversation client = connected(
+                new SignalingSettings("2026.1.0", defaults, ConnectRules.STANDARD, true, false, true, true,
+                        KeepAliveSettings.STANDARD, SignalingLimits.STANDARD),
+                CONNECT.replace("sendrecv", role).replace("}", ",\"audio\":" + audio + ",\"video\":" + video + "}"),
+                "");
+
+        for (Conversation each : List.of(client, arrives(client))) {
+            each.sees(ALICE, track(Sdps.ALICE, Codec.OPUS)).waits(20);
+            assertEquals(tracks, offers(each) == 0 ? 0 : lines(sdp(each), "a=msid:").size());
+        }
     }
 
     @Test
@@ -149,6 +190,7 @@ class RelocationTest {
         String offer = sdp(led(client));
 
         assertEquals(List.of("a=ice-ufrag:there"), lines(offer, "a=ice-ufrag"));
+        assertEquals(THERE.ice(), client.only(Effect.OfferRestart.class).own());
         assertEquals(lines(before, "a=fingerprint"), lines(offer, "a=fingerprint"));
         assertEquals(Sdps.outline(before), Sdps.outline(offer));
         assertEquals(lines(before, "a=candidate").size() + 1, lines(offer, "a=candidate").size());

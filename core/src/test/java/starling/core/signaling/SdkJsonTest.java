@@ -9,10 +9,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import starling.core.client.ClientQuirks;
 
 @NullMarked
 class SdkJsonTest {
-    private static final UnaryOperator<String> CPP = SdkJson.of("WebRTC Native Client Momo 2025.1.0 (abc1234)");
+    private static final UnaryOperator<String> CPP = SdkJson
+            .of(ClientQuirks.of("WebRTC Native Client Momo 2025.1.0 (abc1234)"));
 
     @ParameterizedTest
     @CsvSource({"a\\uD83D\\ude00b, a\uD83D\uDE00b", "a\\ud83d, a\uFFFD", "\\ude00\\ud83d\\n, \uFFFD\uFFFD\\n",
@@ -38,7 +40,7 @@ class SdkJsonTest {
     void shouldRewriteOnceForAllReceivers() {
         String json = '"' + "\\ud83d\\ude00".repeat(100) + '"';
 
-        assertSame(CPP.apply(json), SdkJson.of("Sora Unity SDK 2025.2.0").apply(json));
+        assertSame(CPP.apply(json), SdkJson.of(ClientQuirks.of("Sora Unity SDK 2025.2.0")).apply(json));
     }
 
     @ParameterizedTest
@@ -46,7 +48,7 @@ class SdkJsonTest {
     void shouldChangeNothingForOtherClients(String soraClient) {
         String json = nested(40, "\"\\ud83d\"");
 
-        assertSame(json, SdkJson.of(soraClient).apply(json));
+        assertSame(json, SdkJson.of(ClientQuirks.of(soraClient)).apply(json));
     }
 
     private static String nested(int depth, String json) {

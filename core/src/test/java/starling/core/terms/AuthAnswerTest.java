@@ -54,10 +54,10 @@ public class AuthAnswerTest {
                 + "\"signaling_notify_ice_connection_state\":true,"
                 + "\"rpc_methods\":[\"2025.2.0/PutSignalingNotifyMetadata\",\"2030.1.0/Unknown\"],"
                 + "\"data_channels\":[{\"label\":\"#a\",\"direction\":\"sendrecv\"}],"
-                + "\"simulcast\":true,\"simulcast_encodings\":[{\"rid\":\"r0\"}],\"simulcast_rid\":\"r1\","
+                + "\"simulcast\":true,\"simulcast_encodings\":[{\"rid\":\"r0\"},{\"rid\":\"r1\"}],\"simulcast_rid\":\"r1\","
                 + "\"simulcast_request_rid\":\"none\",\"simulcast_rpc_rids\":[\"none\",\"r2\",\"auto\",\"r2\"],"
                 + "\"spotlight\":true,\"spotlight_number\":2,\"spotlight_focus_rid\":\"r2\","
-                + "\"spotlight_unfocus_rid\":\"none\",\"spotlight_encodings\":[{\"rid\":\"r0\"}],"
+                + "\"spotlight_unfocus_rid\":\"none\",\"spotlight_encodings\":[{\"rid\":\"r0\"},{\"rid\":\"r1\"}],"
                 + "\"rtp_packet_loss_simulator_incoming\":3,\"rtp_packet_loss_simulator_outgoing\":100,"
                 + "\"recording_block\":true");
 
@@ -66,8 +66,9 @@ public class AuthAnswerTest {
                 Optional.of(false), Optional.of(Codec.AV1),
                 new VideoParameters(Optional.of(2), Optional.of(1), Optional.of("640c1f"), Optional.of(120)),
                 Optional.of(700), Optional.empty(), Optional.empty());
-        SimulcastEncodings encodings = new SimulcastEncodings(JsonText.parse("[{\"rid\":\"r0\"}]").orElseThrow(),
-                List.of(new OfferedEncoding("r0", true, false)));
+        SimulcastEncodings encodings = new SimulcastEncodings(
+                JsonText.parse("[{\"rid\":\"r0\"},{\"rid\":\"r1\"}]").orElseThrow(),
+                List.of(new OfferedEncoding("r0", true, false), new OfferedEncoding("r1", true, false)));
         assertEquals(new Overrides(Optional.of(new ClientId("c")), Optional.of(new BundleId("b")), media,
                 new SimulcastOverrides(Optional.of(true), Optional.of(encodings), Optional.of("none"),
                         Optional.of(List.of("none", "r2"))),

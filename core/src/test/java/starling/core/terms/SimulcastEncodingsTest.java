@@ -50,12 +50,23 @@ class SimulcastEncodingsTest {
         assertTrue(client.last().get("sdp").textValue().contains("\r\na=simulcast:recv r0;r1;~r2\r\n"), offer);
     }
 
+    @Test
+    void shouldAddAnInactiveEncodingToASingleOne() {
+        ObjectNode offer = offered(",\"simulcast\":true",
+                "\"simulcast_encodings\":[{\"rid\":\"r0\",\"maxBitrate\":90000}]");
+
+        assertEquals("{\"rid\":\"r0\",\"maxBitrate\":90000,\"scaleResolutionDownBy\":1.0}",
+                offer.at("/encodings/0").toString());
+        assertEquals("false", offer.at("/encodings/1/active").toString());
+        assertTrue(offer.get("sdp").textValue().contains("\r\na=simulcast:recv r0;~r1\r\n"));
+    }
+
     /** Spotlight goes without saying {@code simulcast}, and has encodings of its own. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"true | '' | r0 r1 r2", "false | \"spotlight\":true | r0 r1 r2",
-            "true | \"simulcast\":false | r0 r1 r2", "true | \"spotlight_encodings\":[{\"rid\":\"r0\"}] | r0",
-            "true | \"simulcast_encodings\":[{\"rid\":\"r0\"}] | r0",
-            "true | \"simulcast_encodings\":[{\"rid\":\"r0\"}],\"spotlight_encodings\":[{\"rid\":\"r0\"},{\"rid\":\"r1\"}] | r0 r1",
+            "true | \"simulcast\":false | r0 r1 r2", "true | \"spotlight_encodings\":[{\"rid\":\"r0\"}] | r0 r1",
+            "true | \"simulcast_encodings\":[{\"rid\":\"r0\"}] | r0 r1",
+            "true | \"simulcast_encodings\":[{\"rid\":\"r0\"}],\"spotlight_encodings\":[{\"rid\":\"r0\"},{\"rid\":\"r1\"},{\"rid\":\"r2\"}] | r0 r1 r2",
             "false | \"simulcast\":true,\"spotlight_encodings\":[{\"rid\":\"r0\"}] | r0 r1 r2",
             "true | \"spotlight\":false | ''"})
     void shouldOfferTheEncodingsOfSpotlight(boolean asked, String items, String rids) {
@@ -82,7 +93,7 @@ class SimulcastEncodingsTest {
         ClientDefaults defaults = new ClientDefaults(0, Codec.VP9, 500, 600, false, false, 2, true,
                 new SpotlightSettings(1, SimulcastTerms.wanted(focused), SimulcastTerms.wanted(unfocused),
                         Duration.ZERO),
-                MediaOptions.STANDARD, true, ScalabilityMode.L1T1);
+                MediaOptions.STANDARD, true, ScalabilityMode.L1T1, false);
         SignalingSettings settings = new SignalingSettings("1", defaults, ConnectRules.STANDARD, true, false, true,
                 true, KeepAliveSettings.STANDARD, SignalingLimits.STANDARD);
 

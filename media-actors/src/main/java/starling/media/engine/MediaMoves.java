@@ -52,7 +52,7 @@ public interface MediaMoves {
      *
      * @throws IllegalStateException as {@link #expect} does
      */
-    LocalTransport standBy(ConnectionId connection, ChannelId channel, int turnPort, IceCredentials server,
+    LocalTransport standBy(ConnectionId connection, ChannelId channel, int turnPort, int network, IceCredentials server,
             IceCredentials client, MediaEvents events);
 
     /** There: nominates the path and continues the data channels. Media continues with the next {@link MediaNode#negotiate}; without one the session ends. */

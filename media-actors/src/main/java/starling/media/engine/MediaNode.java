@@ -75,6 +75,16 @@ public interface MediaNode extends AutoCloseable {
         return true;
     }
 
+    /** An offer restarts ICE with these credentials: checks with them count before the answer leads to {@link #restart}. */
+    default boolean offerRestart(ConnectionId connection, IceCredentials own) {
+        return true;
+    }
+
+    /** The session refuses checks that do not come through TURN. */
+    default boolean requireTurn(ConnectionId connection) {
+        return true;
+    }
+
     /** Without data channels. */
     default boolean connect(ConnectionId connection, RemoteTransport remote) {
         return connect(connection, remote, List.of());
@@ -174,6 +184,11 @@ public interface MediaNode extends AutoCloseable {
      * closed first, behind what was sent there, which takes three seconds at most.
      */
     boolean close(ConnectionId connection);
+
+    /** The same, but the data channels stay open for this part of the three seconds. */
+    default boolean close(ConnectionId connection, Duration channelDelay) {
+        return close(connection);
+    }
 
     /**
      * A connection that has moved is on the node with this key, which may be this one, whatever its id says: its tracks are fetched there.

@@ -5,12 +5,12 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
+import starling.core.client.SoraClientType;
 import starling.core.id.ChannelId;
 import starling.core.id.SessionId;
 import starling.core.media.TransportKind;
 import starling.core.member.CloseReason;
 import starling.core.member.Member;
-import starling.core.terms.SoraClientType;
 
 /** Counts sessions and connections since the start of the node. Thread safe. */
 public final class NodeCounters implements NodeEvents {

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import starling.core.id.BundleId;
 import starling.core.id.ConnectionId;
 import starling.core.json.JsonText;
+import starling.core.media.MediaKind;
 import starling.core.media.TransportKind;
 import starling.core.member.ChannelCounts;
 import starling.core.member.Member;
@@ -381,7 +382,7 @@ final class ChannelMembers implements Participants {
         if (!member.role().receives()) {
             return List.of();
         }
-        List<RemoteTrack> all = tracks.of(member.audio(), member.video());
+        List<RemoteTrack> all = tracks.of(member.receives(MediaKind.AUDIO), member.receives(MediaKind.VIDEO));
         if (!sendersByBundle.containsKey(member.bundleId())) {
             return all;
         }

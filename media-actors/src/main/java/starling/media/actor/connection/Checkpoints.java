@@ -32,6 +32,8 @@ final class Checkpoints {
     private final ConnectionParts parts;
     private final Appointment appointment;
     private final int generation;
+    /** The only network of the client on which the standby answers; 0: it answers on all. */
+    private final int network;
     private final Consumer<String> failed;
     private final Continuations steps;
     private final Continuations holdLimit;
@@ -43,10 +45,11 @@ final class Checkpoints {
     private boolean pausing;
     private boolean outdated;
 
-    Checkpoints(ConnectionParts parts, Appointment appointment, int generation, Consumer<String> failed) {
+    Checkpoints(ConnectionParts parts, Appointment appointment, int generation, int network, Consumer<String> failed) {
         this.parts = parts;
         this.appointment = appointment;
         this.generation = generation;
+        this.network = network;
         this.failed = failed;
         this.steps = new Continuations(parts.context());
         this.holdLimit = new Continuations(parts.context());
@@ -74,6 +77,11 @@ final class Checkpoints {
     }
 
     private void send(BranchCommand.Copied channel, MediaCheckpoint media) {
+        int current = media.expected().network();
+        if (network != 0 && current != 0 && current != network) {
+            failed.accept("the client has changed to another network");
+            return;
+        }
         long covered = offers;
         String to = appointment.standby().node();
         copied = Optional.of(new MovedConnection(channel.member(), channel.belonging(), to, TransportKind.DIRECT_UDP));

@@ -2,6 +2,7 @@ package starling.media.actor.connection;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,6 +60,8 @@ final class ConnectionEffects {
     record Called(Effect.Call call, RpcResult result) implements ConnectionCommand {}
 
     private static final int MAX_AWAITING = 16;
+    /** The C++ SDK ends with its last data channel, and ignores a Close frame that comes later. This leaves time for one TCP retransmission. */
+    private static final Duration CLOSE_FRAME_LEAD = Duration.ofMillis(500);
 
     private final ActorContext<ConnectionCommand> context;
     private final NodeContext node;
@@ -277,6 +280,11 @@ final class ConnectionEffects {
             media.attach(socket.agent().orElseThrow(), attach.messaging());
         } else if (effect instanceof Effect.Restart restart) {
             media.restart(restart);
+        } else if (effect instanceof Effect.OfferRestart offer) {
+            media.offerRestart(offer.own());
+        } else if (effect instanceof Effect.RequireTurn) {
+            media.requireTurn();
+            media.flush(now()); // before the offer gives the client the password
         } else if (effect instanceof Effect.Lose lose) {
             media.lose(lose.loss());
         } else if (effect instanceof Effect.Negotiate negotiate) {
@@ -413,6 +421,10 @@ final class ConnectionEffects {
         }
         ended = true;
         waiting.clear();
+        boolean byClient = how.cause() == CloseReason.TYPE_DISCONNECT || how.cause() == CloseReason.DATA_CHANNEL_CLOSED;
+        if (!byClient && member.filter(each -> !each.capabilities().ignoreDisconnectWebSocket()).isPresent()) {
+            media.delayChannelClose(CLOSE_FRAME_LEAD);
+        }
         media.close();
         media.flush(now());
         member.ifPresent(gone -> leave(gone, how));

@@ -17,6 +17,7 @@ import starling.core.agent.AgentFault;
 import starling.core.agent.AgentLink;
 import starling.core.datachannel.DataChannels;
 import starling.core.health.FlowHistory;
+import starling.core.ice.IceCredentials;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.media.LocalTransport;
@@ -107,6 +108,8 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
     private int maxMessageBytes;
     private final Queue<Message> messages = new ArrayDeque<>(1);
     private Effect.@Nullable Restart restart;
+    private @Nullable IceCredentials offerRestart;
+    private boolean requireTurn;
     private @Nullable RtpLoss lose;
     private @Nullable Set<TrackKey> block;
     private @Nullable WantedEncodings want;
@@ -116,6 +119,7 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
     private @Nullable NegotiatedMedia negotiate;
     private @Nullable List<TrackKey> probe;
     private boolean close;
+    private Duration channelDelay = Duration.ZERO;
     private long blockedSinceNanos = Long.MAX_VALUE;
 
     ConnectionMedia(MediaNode media, ConnectionId id, ActorRef<ConnectionCommand> owner, ConnectionInput input,
@@ -158,6 +162,7 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
     LocalTransport standBy(StandbyRequest.Opening opening) {
         ExpectedMedia expected = opening.connection().media();
         LocalTransport transport = moves().standBy(id, opening.connection().channel(), expected.turnPort(),
+                expected.network(),
                 opening.server(), opening.client(), this);
         open = true;
         standby = opening;
@@ -222,6 +227,19 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
     /** The latest counts: the client is told so. */
     void restart(Effect.Restart asked) {
         restart = asked;
+    }
+
+    void offerRestart(IceCredentials own) {
+        offerRestart = own;
+    }
+
+    void requireTurn() {
+        requireTurn = true;
+    }
+
+    /** {@link #close} keeps the data channels open for this long. */
+    void delayChannelClose(Duration delay) {
+        channelDelay = delay;
     }
 
     /** So many of its packets are dropped. */
@@ -293,6 +311,8 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
     private void forget() {
         connect = null;
         restart = null;
+        offerRestart = null;
+        requireTurn = false;
         lose = null;
         block = null;
         want = null;
@@ -306,9 +326,13 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
     /** Hands over what waits; false if some of it still does. */
     boolean flush(long nowNanos) {
         if (open) {
+            requireTurn = requireTurn && !media.requireTurn(id);
             restrict = restrict != null && media.restrict(id, restrict) ? null : restrict;
             connect = restrict == null && connect != null && connect.getAsBoolean() ? null : connect;
             restart = restart != null && media.restart(id, restart.own(), restart.client()) ? null : restart;
+            offerRestart = restart == null && offerRestart != null && media.offerRestart(id, offerRestart)
+                    ? null
+                    : offerRestart;
             lose = lose != null && media.lose(id, lose) ? null : lose;
             block = block != null && media.block(id, block) ? null : block;
             want = want != null && media.want(id, want) ? null : want;
@@ -320,7 +344,7 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
             while (!messages.isEmpty() && send(messages.peek())) {
                 messages.remove();
             }
-            if (close && messages.isEmpty() && media.close(id)) {
+            if (close && messages.isEmpty() && media.close(id, channelDelay)) {
                 ended();
             }
         }
@@ -335,7 +359,7 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
     private boolean isHandedOver() {
         return connect == null && restart == null && lose == null && block == null && want == null && limitVideo == null
                 && restrict == null && spare == null && negotiate == null && probe == null && messages.isEmpty()
-                && !close;
+                && offerRestart == null && !requireTurn && !close;
     }
 
     private boolean send(Message message) {

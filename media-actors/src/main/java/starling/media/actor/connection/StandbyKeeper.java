@@ -15,7 +15,6 @@ import starling.core.media.LocalTransport;
 import starling.core.media.RemoteTransport;
 import starling.core.member.CloseReason;
 import starling.core.signaling.Effect;
-import starling.core.signaling.Mobility;
 import starling.core.signaling.StandbyOffers;
 import starling.media.channel.NodeLife;
 import starling.media.engine.MediaCheckpoint;
@@ -93,7 +92,7 @@ final class StandbyKeeper {
 
     private boolean isReady() {
         return parts.effects().isConnected() && !parts.effects().hasEnded()
-                && parts.protocol().mobility() == Mobility.READY
+                && parts.protocol().mobility().allowsStandby()
                 && offers().standbyCredentials().isPresent();
     }
 
@@ -125,10 +124,10 @@ final class StandbyKeeper {
         phase = Phase.OPENING;
         steps.await(
                 next.ask(StandbyRequest.Step.OPEN, MoveForm.OPENING.write(opening)).thenApply(MoveForm.TRANSPORT::read),
-                there -> offer(next, there), this::fail);
+                there -> offer(next, there, media.expected().network()), this::fail);
     }
 
-    private void offer(Appointment next, LocalTransport there) {
+    private void offer(Appointment next, LocalTransport there, int network) {
         if (!isReady() || !offers().standbyCredentials().equals(Optional.of(there.ice()))) {
             release();
             return;
@@ -136,7 +135,7 @@ final class StandbyKeeper {
         int generation = offers().offerStandby(there, parts.now());
         phase = Phase.OFFERED;
         steps.await(next.ask(StandbyRequest.Step.REACH, new byte[0]), reached -> {
-            checkpoints = new Checkpoints(parts, next, generation, this::fail);
+            checkpoints = new Checkpoints(parts, next, generation, network, this::fail);
             checkpoints.changed();
             steps.after(Appointment.EXPIRY, () -> failures = 0);
         }, why -> fail("the client has not reached it over UDP"));

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -298,6 +299,16 @@ public final class EventLoopMediaNode implements MediaNode {
     }
 
     @Override
+    public boolean offerRestart(ConnectionId connection, IceCredentials own) {
+        return homes.command(connection, (loop, session) -> session.offerRestart(own));
+    }
+
+    @Override
+    public boolean requireTurn(ConnectionId connection) {
+        return homes.command(connection, (loop, session) -> session.requireTurn());
+    }
+
+    @Override
     public boolean send(ConnectionId connection, int channel, boolean text, byte[] message) {
         return homes.command(connection,
                 (loop, session) -> session.send(channel, text, message, loop.tools().nowNanos()));
@@ -388,7 +399,12 @@ public final class EventLoopMediaNode implements MediaNode {
 
     @Override
     public boolean close(ConnectionId connection) {
-        return homes.command(connection, (loop, session) -> loop.sessions().leave(session));
+        return close(connection, Duration.ZERO);
+    }
+
+    @Override
+    public boolean close(ConnectionId connection, Duration channelDelay) {
+        return homes.command(connection, (loop, session) -> loop.sessions().leave(session, channelDelay.toNanos()));
     }
 
     @Override

@@ -73,10 +73,11 @@ final class LoopMoves implements MediaMoves {
     }
 
     @Override
-    public LocalTransport standBy(ConnectionId connection, ChannelId channel, int turnPort, IceCredentials server,
+    public LocalTransport standBy(ConnectionId connection, ChannelId channel, int turnPort, int network,
+            IceCredentials server,
             IceCredentials client, MediaEvents events) {
         return opener.open(enter(connection, channel, turnPort), connection, channel, events,
-                (loop, session) -> session.standBy(server, client)).named(server);
+                (loop, session) -> session.standBy(server, client, network)).named(server);
     }
 
     private MediaLoop enter(ConnectionId connection, ChannelId channel, int turnPort) {

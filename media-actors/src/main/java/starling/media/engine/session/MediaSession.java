@@ -82,6 +82,7 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
     private @Nullable SessionMove move;
     /** Null unless the client is an agent. */
     private @Nullable AgentTransport agent;
+    private boolean turnOnly;
     private boolean heard;
     private boolean closed;
 
@@ -195,15 +196,15 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
     public SessionMove move() {
         if (move == null) {
             move = new SessionMove(new Moved(), out, ice, watch, dtls, orders, table.sources(),
-                    new SessionStandby(lent, end));
+                    new SessionStandby(lent, end, ice));
         }
         return move;
     }
 
     /** See {@code MediaMoves.standBy}. The ICE agent sends no check of its own until it is given the client's credentials. */
-    public void standBy(IceCredentials server, IceCredentials client) {
+    public void standBy(IceCredentials server, IceCredentials client, int network) {
         restart(server, client);
-        move().standby().begin();
+        move().standby().begin(network);
         reschedule();
     }
 
@@ -213,9 +214,21 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
 
     /** The client will begin ICE anew; DTLS and what it has brought stay. */
     public void restart(IceCredentials server, IceCredentials client) {
-        ice.restart(server, client);
+        ice.restart(server, client, tools.nowNanos());
         paths.name(ice.ufrags());
         watch.restart(tools.nowNanos());
+        reschedule();
+    }
+
+    /** See {@code MediaNode.offerRestart}. */
+    public void offerRestart(IceCredentials server) {
+        ice.offerRestart(server);
+        paths.name(ice.ufrags());
+    }
+
+    /** See {@code MediaNode.requireTurn}. */
+    public void requireTurn() {
+        turnOnly = true;
     }
 
     /** Whether the client has offered, in place of the server. */
@@ -246,6 +259,9 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
 
     @Override
     public boolean onStun(MediaPath from, PacketBuffer packet, long nowNanos) {
+        if (turnOnly && !from.isTurn()) {
+            return false;
+        }
         // An answer may be another session's, as long as several claim an address.
         boolean request = StunHeader.isRequest(packet.bytes, packet.offset);
         if (tap != null && request) {
@@ -377,7 +393,7 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
             ice.onDeadline(nowNanos);
             afterIce(nowNanos);
         }
-        boolean lost = watch.isLost(ice.state() == IceState.CONNECTED, nowNanos);
+        boolean lost = watch.isLost(ice.state(), nowNanos);
         // Who has offered begins ICE anew by himself.
         if (lost && media != null && !hasOffered()) {
             events.pathLost();
@@ -425,9 +441,9 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
     }
 
     /** Ends media, and begins to close data channels; false if there are none, or it has begun. */
-    boolean leave(long nowNanos) {
+    boolean leave(long delayNanos, long nowNanos) {
         if (dataChannels == null || move != null && move.isUnderWay() || end.isLeaving()
-                || !dataChannels.leave(nowNanos)) {
+                || !dataChannels.leave(delayNanos, nowNanos)) {
             return false;
         }
         endMedia();

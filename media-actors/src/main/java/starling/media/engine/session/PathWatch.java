@@ -1,5 +1,6 @@
 package starling.media.engine.session;
 
+import starling.core.ice.IceState;
 import starling.media.engine.way.ConnectionCounters;
 
 /**
@@ -57,17 +58,17 @@ final class PathWatch {
         return dueNanos;
     }
 
-    /**
-     * Whether it has not found one; said once.
-     *
-     * @param answers whether it answers checks
-     */
-    boolean isLost(boolean answers, long nowNanos) {
+    /** Whether it has not found one; said once. */
+    boolean isLost(IceState state, long nowNanos) {
         if (nowNanos < dueNanos) {
             return false;
         }
         dueNanos = Long.MAX_VALUE;
         long heard = counters.heard();
-        return !answers || heard == heardBefore && heard != heardUntilRestart;
+        if (state == IceState.CHECKING && heard != heardBefore) {
+            begin(nowNanos); // packets still arrive, so a few lost checks are no reason for a restart
+            return false;
+        }
+        return state != IceState.CONNECTED || (heard == heardBefore && heard != heardUntilRestart);
     }
 }

@@ -41,6 +41,8 @@ final class SessionDataChannels implements DataChannels.Output {
     private @Nullable SessionMessages messages;
     /** Null unless they stand still, as the client is between two nodes: nothing is sent, taken or told then. */
     private @Nullable Backlog backlog;
+    /** When a delayed {@link #leave} closes the channels. */
+    private long closeAtNanos = Long.MAX_VALUE;
     private int opened;
     private boolean ended;
 
@@ -214,15 +216,23 @@ final class SessionDataChannels implements DataChannels.Output {
     }
 
     /** Closes the channels behind what was sent; false if there is nothing to wait for. */
-    boolean leave(long nowNanos) {
+    boolean leave(long delayNanos, long nowNanos) {
         if (ended || opened == 0 || backlog != null) {
             return false;
         }
         end.leave(nowNanos);
         endMessages();
-        dataChannels.closeAll(nowNanos);
-        tally.settle();
+        closeAtNanos = nowNanos + delayNanos;
+        closeIfDue(nowNanos);
         return !dataChannels.isAllClosed();
+    }
+
+    private void closeIfDue(long nowNanos) {
+        if (nowNanos >= closeAtNanos) {
+            closeAtNanos = Long.MAX_VALUE;
+            dataChannels.closeAll(nowNanos);
+            tally.settle();
+        }
     }
 
     private void left() {
@@ -238,13 +248,14 @@ final class SessionDataChannels implements DataChannels.Output {
 
     void onTimer(long nowNanos) {
         if (nowNanos >= nextDeadlineNanos()) {
+            closeIfDue(nowNanos);
             dataChannels.onDeadline(nowNanos);
             tally.settle();
         }
     }
 
     long nextDeadlineNanos() {
-        return ended || backlog != null ? Long.MAX_VALUE : dataChannels.nextDeadlineNanos();
+        return ended || backlog != null ? Long.MAX_VALUE : Math.min(closeAtNanos, dataChannels.nextDeadlineNanos());
     }
 
     List<ChannelOffer> offers() {

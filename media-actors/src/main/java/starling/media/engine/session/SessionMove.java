@@ -99,7 +99,7 @@ public final class SessionMove {
 
     private ExpectedMedia expected(SessionDataChannels channels, List<ExpectedMedia.Picture> pictures) {
         return new ExpectedMedia(session.remote(), channels.offers(), channels.messaging(), pictures,
-                turnPort == null ? session.port() : turnPort);
+                turnPort == null ? session.port() : turnPort, ice.peerNetwork());
     }
 
     SessionStandby standby() {

@@ -1,6 +1,7 @@
 package starling.media.engine.session;
 
 import org.jspecify.annotations.NullMarked;
+import starling.core.ice.ServerIceAgent;
 import starling.media.engine.MediaCheckpoint;
 import starling.media.engine.track.SessionMedia;
 import starling.media.engine.way.SessionTools;
@@ -14,12 +15,15 @@ final class SessionStandby {
 
     private final SessionTools session;
     private final SessionDeadline end;
+    private final ServerIceAgent ice;
     private long duePackets = Long.MAX_VALUE;
     private int knownSsrcs;
+    private int knownNetwork;
     private boolean waiting;
     private long nextReportNanos = Long.MIN_VALUE;
 
-    SessionStandby(SessionTools session, SessionDeadline end) {
+    SessionStandby(SessionTools session, SessionDeadline end, ServerIceAgent ice) {
+        this.ice = ice;
         this.session = session;
         this.end = end;
     }
@@ -27,11 +31,13 @@ final class SessionStandby {
     void onCheckpoint(SessionMedia media, SessionDataChannels channels) {
         duePackets = packets(channels) + MediaCheckpoint.INTERVAL_PACKETS;
         knownSsrcs = media.clientSsrcs();
+        knownNetwork = ice.peerNetwork();
     }
 
     /** A new SSRC counts, too, because a browser names a simulcast encoding only in its first packets. */
     void onTimer(SessionMedia media, SessionDataChannels channels) {
-        if (duePackets != Long.MAX_VALUE && (packets(channels) >= duePackets || media.clientSsrcs() != knownSsrcs)) {
+        if (duePackets != Long.MAX_VALUE && (packets(channels) >= duePackets || media.clientSsrcs() != knownSsrcs
+                || ice.peerNetwork() != knownNetwork)) {
             duePackets = Long.MAX_VALUE;
             session.events().checkpointDue();
         }
@@ -42,8 +48,12 @@ final class SessionStandby {
         return session.out().sentPackets() + session.counters().heard() + channels.sentChunks();
     }
 
-    /** The session is a standby's, and waits for as long as its actor does. */
-    void begin() {
+    /**
+     * The session is a standby's, and waits for as long as its actor does. It answers only on the client's network in use. On any other, libwebrtc
+     * would prune the spare pair to the owner in favour of the standby's.
+     */
+    void begin(int network) {
+        ice.acceptOnly(network);
         waiting = true;
         end.setUpBy(Long.MAX_VALUE);
     }
@@ -59,6 +69,7 @@ final class SessionStandby {
 
     void onTakeOver(long nowNanos) {
         waiting = false;
+        ice.acceptOnly(0);
         end.setUpBy(nowNanos + ANSWER_NANOS);
     }
 }

@@ -95,8 +95,8 @@ public final class SessionTable {
     }
 
     /** As {@link #close}, but the client's data channels come first, so that it hears of the end. */
-    public void leave(MediaSession session) {
-        if (session.leave(tools.nowNanos())) {
+    public void leave(MediaSession session, long delayNanos) {
+        if (session.leave(delayNanos, tools.nowNanos())) {
             leaving.add(session);
         } else if (!leaving.contains(session)) {
             close(session, MediaCloseReason.CLOSED);

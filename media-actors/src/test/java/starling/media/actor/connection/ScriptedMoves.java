@@ -26,7 +26,7 @@ import starling.media.move.RecordedMoves;
 final class ScriptedMoves implements MediaMoves {
     private static final ExpectedMedia EXPECTED = new ExpectedMedia(
             new RemoteTransport("ufrag", "password", "sha-256", "AB", 5000, DataChannels.MAX_MESSAGE_BYTES), List.of(),
-            Optional.empty(), List.of(), 0);
+            Optional.empty(), List.of(), 0, 0);
     private static final MediaState STATE = RecordedMoves.handover().media();
 
     CompletableFuture<Optional<ExpectedMedia>> announced = CompletableFuture.completedFuture(Optional.of(EXPECTED));
@@ -35,6 +35,8 @@ final class ScriptedMoves implements MediaMoves {
     CompletableFuture<MediaState> frozen = CompletableFuture.completedFuture(STATE);
     /** Whether it was frozen, and not thawed since. */
     boolean silent;
+    /** The client's network in use; on a standby, the one on which it answers. */
+    int network = 1;
     private final ScriptedMediaNode node;
     private final String name;
 
@@ -100,12 +102,15 @@ final class ScriptedMoves implements MediaMoves {
 
     @Override
     public CompletionStage<MediaCheckpoint> checkpoint(ConnectionId connection, int generation) {
-        return CompletableFuture.completedStage(new MediaCheckpoint(EXPECTED, STATE));
+        return CompletableFuture.completedStage(new MediaCheckpoint(
+                new ExpectedMedia(EXPECTED.remote(), List.of(), Optional.empty(), List.of(), 0, network), STATE));
     }
 
     @Override
-    public LocalTransport standBy(ConnectionId connection, ChannelId channel, int turnPort, IceCredentials server,
+    public LocalTransport standBy(ConnectionId connection, ChannelId channel, int turnPort, int network,
+            IceCredentials server,
             IceCredentials client, MediaEvents events) {
+        this.network = network;
         return expect(connection, channel, EXPECTED, events).named(server);
     }
 

@@ -121,6 +121,18 @@ class StandbyConnectionTest extends TwoNodesAndACall {
     }
 
     @Test
+    void shouldAppointAnotherStandbyWhenTheClientChangesItsNetwork() throws InterruptedException {
+        callWithStandby();
+
+        a.moves.network = 2;
+        a.media.events(id).checkpointDue();
+        run(4_000);
+
+        assertStandby(c);
+        assertEquals(2, c.moves.network);
+    }
+
+    @Test
     void shouldKeepTheParticipantForOthersUntilItIsTakenOver() throws InterruptedException {
         callWithStandby();
         TestSocket viewer = new TestSocket();

@@ -342,11 +342,11 @@ class MessagingTest {
             MessagingClient.await("second", () -> here.heard.size() + sender.heard.size() == 3, sender, here, there);
             assertEquals("#chat 3 2 2 9 4 18 0 0, #other 0 1 1 12 0 0 0 0", labels());
 
-            otherLoop.loop().sessions().leave(there.transport.client.session());
+            otherLoop.loop().sessions().leave(there.transport.client.session(), 0);
             MessagingClient.pass(100, sender, here, there);
             assertEquals("#chat 2 1 2 9 4 18 0 0, #other 0 1 1 12 0 0 0 0", labels());
 
-            node.loop().sessions().leave(sender.transport.client.session());
+            node.loop().sessions().leave(sender.transport.client.session(), 0);
             MessagingClient.pass(100, sender, here, there);
             assertEquals("#chat 1 0 2 9 4 18 0 0", labels());
         }
@@ -398,10 +398,10 @@ class MessagingTest {
         MessagingClient gone = join(CHAT);
         assertEquals(1, routes.size());
 
-        node.loop().sessions().leave(gone.transport.client.session());
+        node.loop().sessions().leave(gone.transport.client.session(), 0);
         sender.say(0, "hello");
         MessagingClient.pass(1_000, sender, gone);
-        node.loop().sessions().leave(sender.transport.client.session());
+        node.loop().sessions().leave(sender.transport.client.session(), 0);
 
         assertEquals(List.of(), gone.texts());
         assertEquals(0, routes.size());

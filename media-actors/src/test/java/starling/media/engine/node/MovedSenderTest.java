@@ -107,7 +107,7 @@ class MovedSenderTest extends MovingRoom {
         show(twoLoops);
 
         new Move(sender, b).freeze().resume().tell().pass(100);
-        a.node.loop().sessions().leave(a.session(sender.client));
+        a.node.loop().sessions().leave(a.session(sender.client), 0);
         run(500);
 
         assertAllWhole();

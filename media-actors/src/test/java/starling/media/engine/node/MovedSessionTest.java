@@ -62,7 +62,7 @@ class MovedSessionTest extends MovingRoom {
     void shouldTakeTheNextAttemptOnceTheLoopHasClosedTheSessionOfTheLast() {
         ExpectedMedia expected = await(a.moves.announce(client.id)).orElseThrow();
         b.expect(client, expected);
-        b.node.loop().commands().offer(() -> b.node.loop().sessions().leave(b.session(client)));
+        b.node.loop().commands().offer(() -> b.node.loop().sessions().leave(b.session(client), 0));
 
         CompletionStage<?> vacated = b.moves.vacated(client.id);
         assertFalse(vacated.toCompletableFuture().isDone());
@@ -83,7 +83,7 @@ class MovedSessionTest extends MovingRoom {
         client.sendMedia(Tracks.opus(5));
         client.restart(a.newAddress()); // another path comes to work
         move.pass(3_000);
-        a.node.loop().sessions().leave(a.session(client));
+        a.node.loop().sessions().leave(a.session(client), 0);
         run(10);
 
         assertEquals("CLOSED", client.closed());

@@ -105,6 +105,31 @@ class MovingClientTest {
     }
 
     @Test
+    void shouldRestartLateIfChecksAreLostWhileMediaArrives() {
+        SimulatedClient sender = node.join(false).sends(Codec.OPUS);
+        talk(sender, SECOND);
+
+        sender.ignoresChecks = true;
+        talk(sender, 6 * SECOND);
+        assertEquals(0, sender.lost);
+        talk(sender, 4 * SECOND);
+        assertEquals(1, sender.lost, "only the downlink is dead");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldServeOnlyRelayedPathsIfTurnIsRequired(boolean relayed) {
+        SimulatedClient sender = node.join(false).sends(Codec.OPUS);
+        SimulatedClient receiver = node.join(relayed).receives(sender, Codec.OPUS);
+
+        receiver.session().requireTurn();
+        checkFromElsewhere(receiver);
+        talk(sender, SECOND);
+
+        assertEquals(relayed ? 50 : 0, heard(sender, receiver));
+    }
+
+    @Test
     void shouldSayNothingOfWhoFollows() {
         SimulatedClient sender = node.join(false).sends(Codec.OPUS);
         talk(sender, SECOND);

@@ -163,7 +163,7 @@ abstract class MovingRoom {
         }
 
         Move cancel() {
-            to.node.loop().sessions().leave(to.session(who.client));
+            to.node.loop().sessions().leave(to.session(who.client), 0);
             from.moves.thaw(id);
             network.settle();
             return this;

@@ -90,7 +90,7 @@ class SessionDataChannelsTest {
         heard.clear();
 
         say(0, "goodbye");
-        node.loop().sessions().leave(client.client.session());
+        node.loop().sessions().leave(client.client.session(), 0);
         await("end of the channels", () -> heard.size() == 3);
 
         assertEquals(List.of("1 goodbye", "closed 1", "closed 3"), heard);
@@ -99,10 +99,27 @@ class SessionDataChannelsTest {
         assertEquals("CLOSED", client.client.closed());
     }
 
+    @Test
+    void shouldCloseTheChannelsAfterTheDelay() {
+        heard.clear();
+        say(0, "goodbye");
+        long began = node.nowNanos();
+
+        node.loop().sessions().leave(client.client.session(), TimeUnit.MILLISECONDS.toNanos(500));
+
+        while (heard.size() < 2 && client.client.closed() == null) {
+            dataChannels.onDeadline(node.nowNanos());
+            client.deliver();
+            node.run(10);
+        }
+        assertEquals(List.of("1 goodbye", "closed 1", "closed 3"), heard);
+        assertEquals(5, TimeUnit.NANOSECONDS.toMillis(node.nowNanos() - began) / 100, "tenths of a second");
+    }
+
     /** What was to be sent may come a moment after the end was ordered. */
     @Test
     void shouldNotTakeWhatComesTooLateForTrouble() {
-        node.loop().sessions().leave(client.client.session());
+        node.loop().sessions().leave(client.client.session(), 0);
         say(0, "late");
 
         assertEquals(List.of("opened"), client.client.channelEvents);
@@ -114,8 +131,8 @@ class SessionDataChannelsTest {
             // it hears nothing any more
         };
 
-        node.loop().sessions().leave(client.client.session());
-        node.loop().sessions().leave(client.client.session());
+        node.loop().sessions().leave(client.client.session(), 0);
+        node.loop().sessions().leave(client.client.session(), 0);
         node.run(2_900);
         assertNull(client.client.closed());
         node.run(200);

@@ -154,7 +154,7 @@ final class SimulatedClient implements IcePath {
 
     /** Has that node open a standby session, and begins to check its candidate. Returns the client's credentials. */
     IceCredentials addStandby(MovingNode at) {
-        at.moves.standBy(id, new ChannelId("room"), 0, server, own, events());
+        at.moves.standBy(id, new ChannelId("room"), 0, 0, server, own, events());
         return new SimulatedClient(this, at.node, server, own, at.newAddress()).own;
     }
 

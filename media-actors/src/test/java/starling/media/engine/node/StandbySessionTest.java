@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import starling.core.client.ClientQuirks;
 import starling.core.ice.IceCredentials;
 import starling.core.media.Codec;
 import starling.core.media.LocalTransport;
@@ -70,7 +71,7 @@ class StandbySessionTest extends MovingRoom {
         viewer = c.node.join(false).receives(client, codec);
         transport = new LocalTransport("ufrag", "passwordOfMoreThan22Letters", "AB" + ":CD".repeat(31),
                 List.of(a.node.local()), List.of(), "user", "secret");
-        negotiation = new Negotiation(transport, new OwnMedia(List.of(), false, true, 0), random);
+        negotiation = new Negotiation(transport, new OwnMedia(List.of(), false, true, 0), ClientQuirks.UNKNOWN, random);
         subscribeAgain();
         owners.add(a);
         habits.add(traveller::retransmit);
@@ -127,7 +128,7 @@ class StandbySessionTest extends MovingRoom {
 
         standby.moves.takeOver(client.id, checkpoint, credentials);
         network.settle();
-        negotiation = new Negotiation(transport, copied);
+        negotiation = new Negotiation(transport, copied, ClientQuirks.UNKNOWN);
         negotiation.takeOver();
         traveller.at = standby;
         c.locate(client, standby);

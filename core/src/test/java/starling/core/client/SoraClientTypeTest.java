@@ -1,4 +1,4 @@
-package starling.core.terms;
+package starling.core.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,4 +1,4 @@
-package starling.core.terms;
+package starling.core.client;
 
 import java.util.Arrays;
 import java.util.Locale;
