@@ -253,7 +253,7 @@ final class SettingKeys {
                     + " webhook is ignored.",
             Agreement.SAME_VALUE);
     static final SettingKey<Boolean> SENDRECV_RECEIVES_ALL = key("sendrecv_receives_all", SettingTypes.bool(), "false",
-            "true = a sendrecv client with video: false still receives video, and one with audio: false still receives audio,"
+            "If on, a sendrecv client with video: false still receives video, and one with audio: false still receives audio,"
                     + " also if the auth webhook set that value. A client with both false receives neither.");
     static final SettingKey<Boolean> SIGNALING_BUNDLE_ID = key("signaling_bundle_id", SettingTypes.bool(), "false",
             "Accepts bundle_id in the connect message. false = it is ignored.");
