@@ -110,7 +110,7 @@ class NegotiationTest {
 
     @ParameterizedTest
     @EnumSource(value = Codec.class, names = {"VP8", "VP9", "AV1", "H264"})
-    void shouldGiveTheFirstSectionsOfAReceiverToTheFirstTracks(Codec codec) {
+    void shouldNameTheFirstTracksOfAViewerAfterTheirSender(Codec codec) {
         Negotiation negotiation = new Negotiation(TRANSPORT, new OwnMedia(List.of(), true, true, 500),
                 ClientQuirks.UNKNOWN, random);
         exchange(negotiation, false);
@@ -121,8 +121,8 @@ class NegotiationTest {
         NegotiatedMedia agreed = exchange(negotiation, false);
 
         assertEquals(2, agreed.sends().size());
-        assertEquals(2, page.call("() => pc.getTransceivers().length").intValue());
-        assertEquals(2, liveTracks().size());
+        assertEquals(4, page.call("() => pc.getTransceivers().length").intValue());
+        assertEquals(List.of(sender + "-audio", sender + "-video"), liveTracks());
         assertEquals(sender.value(), page.call("() => [...new Set(streams)].join()").textValue(), "stream ids");
     }
 

@@ -68,7 +68,7 @@ class Port443Test {
         assertMeet(ada, carol);
         Page withoutTurn = browser.open(stage.pages().url());
         withoutTurn.call(IceTcpTest.TCP_ALONE);
-        assertMeet(ada, join(new Participant(withoutTurn), channel, site, "turn_tcp_only"));
+        assertMeet(ada, join(new Participant(withoutTurn), channel, site, "audio"));
         assertEquals("relay tls, relay tls, relay tcp", way(ada) + ", " + way(bob) + ", " + way(carol));
         System.out.printf("set up through TURN with TLS in %d and %d ms, without in %d ms%n", ada.setUp().toMillis(),
                 bob.setUp().toMillis(), carol.setUp().toMillis());

@@ -228,7 +228,9 @@ public abstract sealed class IceAgent permits ServerIceAgent, ClientIceAgent {
         IceCredentials former = codec.local();
         boolean offered = codec.isOfferAnswered();
         codec.completeRestart();
-        out.renamed(former);
+        if (!former.equals(codec.local())) { // after a late answer only the peer's credentials change
+            out.renamed(former);
+        }
         for (int i = 0; i < pairs.size(); i++) {
             IcePair pair = pairs.get(i);
             pair.interim = null;

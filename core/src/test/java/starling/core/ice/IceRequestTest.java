@@ -33,6 +33,7 @@ class IceRequestTest {
     private final List<byte[]> sent = new ArrayList<>();
     private final List<IcePath> learned = new ArrayList<>();
     private final List<IcePath> dropped = new ArrayList<>();
+    private final List<IceCredentials> renamed = new ArrayList<>();
     private final Path path = new Path("path", 1);
     private final ServerIceAgent agent = new ServerIceAgent(local, IceTimers.DEFAULT, new Random(3),
             new IceAgent.Output() {
@@ -49,6 +50,11 @@ class IceRequestTest {
                 @Override
                 public void dropped(IcePath given) {
                     dropped.add(given);
+                }
+
+                @Override
+                public void renamed(IceCredentials former) {
+                    renamed.add(former);
                 }
             });
     private final StunWriter writer = new StunWriter(256);
@@ -375,6 +381,18 @@ class IceRequestTest {
         assertTrue(answer(0).isAuthentic(key));
         assertEquals(List.of("server01"), agent.ufrags());
         assertFalse(handle(request("server00:clnt", localKey)));
+    }
+
+    @Test
+    void shouldKeepItsNameWhenOneRestartIsAnsweredTwice() {
+        StunKey key = offerRestart();
+
+        for (String client : List.of("clnt", "anew")) {
+            agent.restart(offered, new IceCredentials(client, remote.password()), NOW);
+            assertTrue(handle(request("server01:" + client, key)));
+        }
+
+        assertEquals(List.of(local), renamed);
     }
 
     @Test
