@@ -7,7 +7,13 @@ const MIN_SECRET_CHARS = 22;
 /** A frame with an unknown key is tried with each of them. */
 const MAX_SECRETS = 4;
 
-export const isSupported = 'RTCRtpScriptTransform' in globalThis && crypto.subtle !== undefined;
+/**
+ * The worker needs each frame's `mimeType`, which cannot be tested without a frame. Chromium and Safari added it together with the frames'
+ * constructors, and Firefox later. The SDP is no substitute: the server writes it, and the wrong codec would leave parts of a frame clear.
+ */
+const framesHaveMimeType = globalThis.RTCEncodedVideoFrame?.length > 0 && !(navigator.userAgent.match(/Firefox\/(\d+)/)?.[1] < 153);
+
+export const isSupported = 'RTCRtpScriptTransform' in globalThis && framesHaveMimeType && crypto.subtle !== undefined;
 
 /** 128 random bits, as 32 hexadecimal digits. */
 export const randomSecret = () => [...crypto.getRandomValues(new Uint8Array(16))].map((byte) => byte.toString(16).padStart(2, '0')).join('');
@@ -44,7 +50,7 @@ export class Encryption {
   /** @param options `onStatus({ connectionId, kind, sending, error })`, called when a track begins to work or to fail */
   static async create(secret, { onStatus } = {}) {
     if (!isSupported) {
-      throw new Error('this page cannot encrypt (expected: https, and a browser with RTCRtpScriptTransform)');
+      throw new Error('this page cannot encrypt (expected: https, and a current Chrome or Edge, Firefox 153 or later, or Safari 26 or later)');
     }
     check([secret]);
     const encryption = new Encryption();
