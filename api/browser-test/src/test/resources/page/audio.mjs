@@ -51,19 +51,52 @@ async function speak({ wav }) {
   speech.start();
 }
 
+/** An application's own encryption: the clear bytes, AES-GCM of the others, and a random IV. It drops what it cannot decrypt. */
+const CIPHER = `
+const key = crypto.subtle.importKey('raw', new Uint8Array(16), 'AES-GCM', false, ['encrypt', 'decrypt']);
+onrtctransform = ({ transformer: { readable, writable, options: { sending, clearBytes } } }) => readable.pipeThrough(new TransformStream({
+  async transform(frame, output) {
+    const data = new Uint8Array(frame.data);
+    const iv = sending ? crypto.getRandomValues(new Uint8Array(12)) : data.subarray(-12);
+    const body = await crypto.subtle[sending ? 'encrypt' : 'decrypt']({ name: 'AES-GCM', iv }, await key,
+      data.subarray(clearBytes, sending ? data.length : -12)).catch(() => null);
+    if (body) {
+      frame.data = Uint8Array.from([...data.subarray(0, clearBytes), ...new Uint8Array(body), ...(sending ? iv : [])]).buffer;
+      output.enqueue(frame);
+    }
+  },
+})).pipeTo(writable);`;
+let worker = null;
+
+function encrypt(connection, clearBytes) {
+  worker ??= new Worker(URL.createObjectURL(new Blob([CIPHER], { type: 'text/javascript' })));
+  connection.on('timeline', ({ type }) => {
+    for (const sender of type === 'set-remote-description' ? connection.pc.getSenders() : []) {
+      sender.transform ??= new RTCRtpScriptTransform(worker, { sending: true, clearBytes });
+    }
+  });
+  connection.on('track', (event) => {
+    event.receiver.transform = new RTCRtpScriptTransform(worker, { sending: false, clearBytes });
+    play(event);
+  });
+}
+
 /** Resolves as soon as the SDK has made its RTCPeerConnection, so that the handshakes of many overlap. */
-function join(role, url, channel, turn) {
+function join(role, url, channel, turn, clearBytes) {
   return new Promise((made, failed) => {
     next = { turn, made };
     const connection = Sora.connection(url)[role](channel, undefined, { audio: true, video: false });
     connection.on('track', play);
+    if (clearBytes >= 0) {
+      encrypt(connection, clearBytes);
+    }
     connection.connect(role === 'sendonly' ? source.clone() : undefined).catch(failed);
   });
 }
 
-async function callThroughNode({ name, url, channel, lossyLeg, turn }) {
-  const sender = await join('sendonly', url, channel, lossyLeg === 'sender' && turn);
-  const receiver = await join('recvonly', url, channel, lossyLeg === 'receiver' && turn);
+async function callThroughNode({ name, url, channel, lossyLeg, turn, clearBytes }) {
+  const sender = await join('sendonly', url, channel, lossyLeg === 'sender' && turn, clearBytes);
+  const receiver = await join('recvonly', url, channel, lossyLeg === 'receiver' && turn, clearBytes);
   calls.set(name, { sender, receiver });
 }
 

@@ -22,10 +22,20 @@ final class AudioCalls implements AutoCloseable {
     private static final String TEXT = "Good morning everybody. Can you all hear me well. I am on a train today and the network is poor. "
             + "Let us begin with the figures of last week. We shipped seven orders more than we had planned.";
 
-    /** @param leg {@code sender} or {@code receiver}: whose link loses packets, in both directions */
-    record Link(String leg, int rttMillis, int burst, int lossPercent) {
+    /**
+     * @param leg {@code sender} or {@code receiver}: whose link loses packets, in both directions
+     * @param clearBytes how much of each frame the application's own encryption leaves clear; -1: no encryption
+     */
+    record Link(String leg, int rttMillis, int burst, int lossPercent, int clearBytes) {
+        Link(String leg, int rttMillis, int burst, int lossPercent) {
+            this(leg, rttMillis, burst, lossPercent, -1);
+        }
+
         String name() {
-            return lossPercent == 0 ? "clean" : leg + "-" + rttMillis + "ms-x" + burst + "-" + lossPercent;
+            return lossPercent == 0
+                    ? "clean"
+                    : leg + "-" + rttMillis + "ms-x" + burst + "-" + lossPercent
+                            + (clearBytes < 0 ? "" : "-clear" + clearBytes);
         }
     }
 
@@ -56,7 +66,7 @@ final class AudioCalls implements AutoCloseable {
         LossyRelay relay = relay(link, IntStream.range(0, NodeAddress.MEDIA_LOOPS)
                 .mapToObj(loop -> new InetSocketAddress(node.host(), node.mediaPort() + loop)).toList());
         ObjectNode argument = named(link).put("url", node.signalingUrl()).put("channel", channel).put("lossyLeg",
-                link.leg());
+                link.leg()).put("clearBytes", link.clearBytes());
         relay.addresses().forEach(argument.putObject("turn")::put);
         call("callThroughNode", argument);
     }

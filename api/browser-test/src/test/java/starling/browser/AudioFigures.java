@@ -15,6 +15,11 @@ record AudioFigures(JsonNode before, JsonNode after) {
                 / received("totalSamplesReceived");
     }
 
+    /** Concealment fades to silence when nothing can be decoded. */
+    double concealedOrSilentPercent() {
+        return 100 * received("concealedSamples") / received("totalSamplesReceived");
+    }
+
     double bufferMillis() {
         return 1000 * received("jitterBufferDelay") / received("jitterBufferEmittedCount");
     }
@@ -38,7 +43,7 @@ record AudioFigures(JsonNode before, JsonNode after) {
         return String.format(Locale.ROOT,
                 "| %s | %.2f | %.2f | %.0f | %.1f | %.1f | %.1f | %.0f | %.0f | %.0f | %.0f | %.0f | %.0f | %.0f | %s | %.0f |",
                 name,
-                concealedPercent(), 100 * received("concealedSamples") / received("totalSamplesReceived"),
+                concealedPercent(), concealedOrSilentPercent(),
                 bufferMillis(),
                 receivedKbps(), 8 * (sent("bytesSent") + sent("headerBytesSent")) / sent("timestamp"),
                 perSecond("packetsReceived"), playedPercent(),

@@ -22,7 +22,7 @@ import starling.partition.FreePorts;
  * How much speech a receiver has to invent on a lossy link: through a node without audio repair, through one with its defaults, and
  * without a server. Prints Markdown tables. System properties, each beginning with {@code starling.audio.}:
  * <ul>
- * <li>{@code columns}: some of {@code without,with,direct}
+ * <li>{@code columns}: some of {@code without,with,always,direct}; {@code always} asks senders for RED from the start
  * <li>{@code cases}: a regular expression found in names such as {@code sender-200ms-x3-10}; the case {@code clean} always runs
  * <li>{@code warmup}, {@code seconds}: how long the links lose packets before and during the measurement
  * <li>{@code pairs}: how many lossy calls run at the same time; lower it if {@code clean} conceals anything
@@ -35,6 +35,7 @@ import starling.partition.FreePorts;
 class AudioLossTest {
     private static final String WITHOUT = "without";
     private static final String WITH = "with";
+    private static final String ALWAYS = "always";
     private static final String DIRECT = "direct";
     private static final String REPAIR_OFF = """
             audio_nack = false
@@ -54,7 +55,7 @@ class AudioLossTest {
 
     @Test
     void shouldConcealLittleSpeechInChromium() throws Exception {
-        measure(Browser.Kind.CHROMIUM, "without,with,direct");
+        measure(Browser.Kind.CHROMIUM, "without,with,direct", links());
 
         results.getOrDefault(WITH, Map.of()).forEach((link, figures) -> checkBelow(link.name() + ": concealed %",
                 figures.concealedPercent(), concealedLimit(link)));
@@ -69,7 +70,7 @@ class AudioLossTest {
 
     @Test
     void shouldBeNoWorseThanWithoutServerInFirefox() throws Exception {
-        measure(Browser.Kind.FIREFOX, "with,direct");
+        measure(Browser.Kind.FIREFOX, "with,direct", links());
 
         if (results.containsKey(WITH) && results.containsKey(DIRECT)) {
             for (String leg : List.of("sender", "receiver")) {
@@ -77,6 +78,22 @@ class AudioLossTest {
                         meanConcealed(DIRECT, leg) + CONCEALED_NOISE_PERCENT);
             }
         }
+        assertAll(checks);
+    }
+
+    @Test
+    void shouldRepairAudioThatTheApplicationEncryptsWithoutTheMark() throws Exception {
+        int lossPercent = 5;
+        List<Link> links = new ArrayList<>();
+        for (int clearBytes : List.of(0, 1, 10)) {
+            links.add(new Link("sender", 50, 1, lossPercent, clearBytes));
+            links.add(new Link("receiver", 50, 1, lossPercent, clearBytes));
+        }
+        measure(Browser.Kind.CHROMIUM, "with,always", links);
+
+        results.forEach((column, calls) -> calls.forEach((link, figures) -> checkBelow(
+                column + ", " + link.name() + ": concealed or silent %", figures.concealedOrSilentPercent(),
+                lossPercent)));
         assertAll(checks);
     }
 
@@ -97,12 +114,13 @@ class AudioLossTest {
         checks.add(() -> assertTrue(value < limit, what + " is " + value + ", expected below " + limit));
     }
 
-    private void measure(Browser.Kind kind, String columns) throws Exception {
-        List<Link> links = links(Pattern.compile(property("cases", "")));
+    private void measure(Browser.Kind kind, String columns, List<Link> all) throws Exception {
+        Pattern wanted = Pattern.compile(property("cases", ""));
+        List<Link> links = all.stream().filter(link -> wanted.matcher(link.name()).find()).toList();
         try (Driver driver = Driver.start(); PageServer pages = PageServer.start()) {
             for (String column : property("columns", columns).split(",", -1)) {
-                assertTrue(List.of(WITHOUT, WITH, DIRECT).contains(column),
-                        "column " + column + ": expected without, with or direct");
+                assertTrue(List.of(WITHOUT, WITH, ALWAYS, DIRECT).contains(column),
+                        "column " + column + ": expected without, with, always or direct");
                 measureColumn(driver, pages, kind, column, links);
             }
         }
@@ -157,7 +175,7 @@ class AudioLossTest {
         results.computeIfAbsent(column, name -> new LinkedHashMap<>()).putAll(batch);
     }
 
-    private static List<Link> links(Pattern wanted) {
+    private static List<Link> links() {
         List<Link> links = new ArrayList<>();
         for (String leg : List.of("sender", "receiver")) {
             for (int rtt : List.of(50, 200)) {
@@ -167,14 +185,16 @@ class AudioLossTest {
                 }
             }
         }
-        return links.stream().filter(link -> wanted.matcher(link.name()).find()).toList();
+        return links;
     }
 
     /** Not on the {@link Stage}, whose cluster and browser would take processor time from the calls. */
     private static NodeProcess startNode(String column) throws IOException {
         Path directory = Directories.module().resolve("target/audio-" + column);
         Cluster.delete(directory);
-        String more = (column.equals(WITHOUT) ? REPAIR_OFF : "") + property("conf", "").replace(';', '\n') + "\n";
+        String more = (column.equals(WITHOUT) ? REPAIR_OFF : "")
+                + (column.equals(ALWAYS) ? "audio_red_from_senders = always\n" : "")
+                + property("conf", "").replace(';', '\n') + "\n";
         return NodeProcess.start(new NodeAddress(1, HOST, FreePorts.freePorts(1, HOST), FreePorts.freePorts(1, HOST),
                 FreePorts.freePorts(Cluster.PORTS, HOST), FreePorts.freePorts(NodeAddress.MEDIA_LOOPS, HOST), more),
                 directory);

@@ -14,6 +14,8 @@ import starling.core.stream.ReceiveStream;
 public final class RedReceiver {
     /** More than a second of audio, which is as late as a retransmission comes. */
     private static final int REMEMBERED = 128;
+    /** In a row. One odd packet does not cost a sender its RED. */
+    private static final int MAX_BAD_PACKETS = 3;
 
     private final RedReader reader = new RedReader();
     private final ReceiveStream stream;
@@ -21,6 +23,10 @@ public final class RedReceiver {
     private long received;
     private int newest;
     private int first;
+    /** Of the primary block of the previous RED packet. */
+    private int primaryTimestamp;
+    private int primaryHash;
+    private int badPackets;
 
     public RedReceiver(ReceiveStream stream) {
         this.stream = stream;
@@ -28,7 +34,22 @@ public final class RedReceiver {
 
     /** Parses a RED packet; false if it is malformed. Then call {@link #recover} until it returns false, and {@link #unwrap}. */
     public boolean read(PacketBuffer carrier, int opusPayloadType) {
-        return reader.read(carrier, opusPayloadType);
+        if (!reader.read(carrier, opusPayloadType)) {
+            boolean padding = RtpHeader.payloadLength(carrier.bytes, carrier.offset, carrier.length) == 0;
+            badPackets += padding ? 0 : 1;
+            return false;
+        }
+        if (reader.blocks() > 0 && reader.timestamp(carrier, 1) == primaryTimestamp) {
+            badPackets = reader.hash(carrier, 1) == primaryHash ? 0 : badPackets + 1;
+        }
+        primaryTimestamp = (int) RtpHeader.timestamp(carrier.bytes, carrier.offset);
+        primaryHash = reader.hash(carrier, 0);
+        return true;
+    }
+
+    /** Whether the sender seems to encrypt its RED: the headers are malformed, or they are clear but the blocks repeat nothing. */
+    public boolean looksEncrypted() {
+        return badPackets >= MAX_BAD_PACKETS;
     }
 
     /**

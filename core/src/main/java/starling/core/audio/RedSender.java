@@ -17,6 +17,7 @@ public final class RedSender {
     private final long[] sent = new long[REMEMBERED];
     /** Earlier packets stay plain and are never repeated as blocks: they may be from before the subscription. */
     private final long first;
+    private boolean paused;
 
     /** @param first the source's sequence number from which on all packets pass through here; above 0 */
     public RedSender(RedundancyControl control, RedBlocks blocks, int payloadType, long first) {
@@ -24,6 +25,11 @@ public final class RedSender {
         this.blocks = blocks;
         this.payloadType = payloadType;
         this.first = first;
+    }
+
+    /** While paused, new packets stay plain. Retransmissions keep their first form. */
+    public void setPaused(boolean paused) {
+        this.paused = paused;
     }
 
     /**
@@ -36,7 +42,7 @@ public final class RedSender {
         if (sequence < first || sent[slot(sequence)] >>> RedBlocks.REACH >= sequence) {
             return length;
         }
-        int depth = control.depthFor(original, nowNanos);
+        int depth = paused ? 0 : control.depthFor(original, nowNanos);
         int set = depth == 0 ? 0 : blocks.collect(original, RedBlocks.ALL);
         set &= (1 << (int) Math.min(sequence - first, RedBlocks.REACH)) - 1;
         while (Integer.bitCount(set) > depth) {

@@ -24,6 +24,10 @@ public record MediaOptions(boolean audioNack, boolean redToReceiver, SenderRed r
         return new MediaOptions(audioNack, redToReceiver, redFromSender, absCaptureTime, delay);
     }
 
+    public MediaOptions withoutRedFromSender() {
+        return new MediaOptions(audioNack, redToReceiver, SenderRed.NEVER, absCaptureTime, playoutDelay);
+    }
+
     public MediaOptions withoutRed() {
         return new MediaOptions(audioNack, false, SenderRed.NEVER, absCaptureTime, playoutDelay);
     }

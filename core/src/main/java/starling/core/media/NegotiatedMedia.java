@@ -11,12 +11,19 @@ import java.util.List;
  * @param receives tracks the client sends, at most one per kind
  * @param sends tracks the client receives
  * @param extensions the ids of header extensions in the client's packets; they never change
+ * @param encrypted whether the client has declared end-to-end encryption; it then has RED only if its format supports that
  */
-public record NegotiatedMedia(List<ReceiveTrack> receives, List<SendTrack> sends, ExtensionIds extensions) {
+public record NegotiatedMedia(List<ReceiveTrack> receives, List<SendTrack> sends, ExtensionIds extensions,
+        boolean encrypted) {
     public NegotiatedMedia {
         receives = List.copyOf(requireNonNull(receives, "receives"));
         sends = List.copyOf(requireNonNull(sends, "sends"));
         requireNonNull(extensions, "extensions");
+    }
+
+    /** Without declared encryption. */
+    public NegotiatedMedia(List<ReceiveTrack> receives, List<SendTrack> sends, ExtensionIds extensions) {
+        this(receives, sends, extensions, false);
     }
 
     /** With a client that uses our ids. */

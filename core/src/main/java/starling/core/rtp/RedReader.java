@@ -22,6 +22,7 @@ public final class RedReader {
     private final int[] starts = new int[MAX_BLOCKS + 1];
     private int headers;
     private int blocks;
+    private int end;
 
     /**
      * Parses a valid RTP packet.
@@ -31,7 +32,7 @@ public final class RedReader {
     public boolean read(PacketBuffer packet, int payloadType) {
         byte[] b = packet.bytes;
         headers = RtpHeader.payloadOffset(b, packet.offset);
-        int end = headers + RtpHeader.payloadLength(b, packet.offset, packet.length);
+        end = headers + RtpHeader.payloadLength(b, packet.offset, packet.length);
         int at = headers;
         for (blocks = 0; at < end && b[at] < 0; blocks++, at += BLOCK_HEADER_SIZE) {
             if (blocks == MAX_BLOCKS || (b[at] & 0x7F) != payloadType) {
@@ -56,6 +57,15 @@ public final class RedReader {
     /** @param back 1 for the newest redundant block, up to {@link #blocks} */
     public int length(int back) {
         return starts[blocks - back + 1] - starts[blocks - back];
+    }
+
+    /** @param back as for {@link #length}, or 0 for the primary block */
+    public int hash(PacketBuffer carrier, int back) {
+        int hash = 1;
+        for (int at = starts[blocks - back], to = back == 0 ? end : at + length(back); at < to; at++) {
+            hash = 31 * hash + carrier.bytes[at];
+        }
+        return hash;
     }
 
     /** The RTP timestamp of a redundant block. */

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import starling.core.media.ExtensionIds;
 import starling.core.media.MediaKind;
 import starling.core.media.NegotiatedMedia;
 import starling.core.media.ParameterSets;
@@ -65,7 +66,8 @@ final class AnswerReader {
             }
             section.settle(theirs.isPresent());
         }
-        return Optional.of(new Answer(transport.get(), new NegotiatedMedia(receives, sends), refused));
+        return Optional.of(new Answer(transport.get(),
+                new NegotiatedMedia(receives, sends, ExtensionIds.OURS, own.encrypted()), refused));
     }
 
     /** By mid; by place for answers without. A section that is missing counts as rejected. */

@@ -26,7 +26,7 @@ public final class Negotiation {
     private static final int FIREFOX = MAX_STANDBYS + 1;
 
     private LocalTransport transport;
-    private final OwnMedia own;
+    private OwnMedia own;
     private final PayloadTypes payloadTypes;
     private final SectionPlan plan;
     private final long sessionId;
@@ -97,6 +97,13 @@ public final class Negotiation {
      */
     public boolean protectAudio(boolean lossy) {
         return plan.preferRed(wantsRed(lossy));
+    }
+
+    /** Withdraws RED from the client's audio for good, unless the client has declared that it encrypts each block by itself. */
+    public void onEncryptedRed() {
+        if (!own.encrypted()) {
+            own = own.with(own.options().withoutRedFromSender());
+        }
     }
 
     /** Whether the settings ask the client for redundancy on such an uplink. */

@@ -47,6 +47,11 @@ public record OwnMedia(List<CodecFormat> formats, boolean receivesAudio, boolean
         this(formats, receivesAudio, receivesVideo, videoBitRateKbps, false, List.of());
     }
 
+    OwnMedia with(MediaOptions other) {
+        return new OwnMedia(formats, receivesAudio, receivesVideo, videoBitRateKbps, dataChannels, encodings, other,
+                layered, encrypted, browser);
+    }
+
     /** Whether there is anything but data channels. */
     boolean hasMedia() {
         return !formats.isEmpty() || receivesAudio || receivesVideo;

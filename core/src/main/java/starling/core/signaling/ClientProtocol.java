@@ -168,6 +168,11 @@ public abstract class ClientProtocol {
         return List.of();
     }
 
+    /** The client seems to encrypt its RED payloads. */
+    public List<Effect> onEncryptedRed(long nowNanos) {
+        return List.of();
+    }
+
     /** Who has the focus of the channel's spotlight; may come at any time. Most clients are told by {@link #onNotify} and choose themselves. */
     public List<Effect> onFocusChanged(Set<ConnectionId> speakers, long nowNanos) {
         return List.of();

@@ -120,6 +120,12 @@ final class Renegotiation implements StandbyOffers {
         schedule(nowNanos);
     }
 
+    void onEncryptedRed(long nowNanos) {
+        negotiation.onEncryptedRed();
+        changed = true;
+        schedule(nowNanos);
+    }
+
     /** An offer that could have stayed unanswered now holds up the next one. */
     private void needAnswer(long nowNanos) {
         if (outstanding) {

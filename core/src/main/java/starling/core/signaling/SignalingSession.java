@@ -306,9 +306,21 @@ public final class SignalingSession extends ClientProtocol implements Movable {
     }
 
     /** RED takes a re-offer, which a library that only sends may not know. */
+    private boolean canSwitchRed() {
+        return isAnswered() && (arrival.member().role().receives() || sparing() == Sparing.PAUSE);
+    }
+
+    @Override
+    public List<Effect> onEncryptedRed(long nowNanos) {
+        if (canSwitchRed()) {
+            renegotiation.onEncryptedRed(nowNanos);
+        }
+        return List.of();
+    }
+
     @Override
     public List<Effect> onLossyUplink(boolean lossy, long nowNanos) {
-        if (isAnswered() && (arrival.member().role().receives() || sparing() == Sparing.PAUSE)) {
+        if (canSwitchRed()) {
             renegotiation.onLossyUplink(lossy, nowNanos);
         }
         return List.of();

@@ -128,6 +128,32 @@ class MediaOptionsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"false, 109", "true, 63 109"})
+    void shouldWithdrawEncryptedRedForGoodUnlessTheClientIsMarked(boolean marked, String formats) {
+        MediaOptions always = new MediaOptions(true, true, SenderRed.ALWAYS, true, Optional.empty());
+        Negotiation here = new Negotiation(Sdps.transport(), new OwnMedia(List.of(OpusParameters.STANDARD.format()),
+                false, false, 500, false, List.of(), always, false, marked, true), ClientQuirks.UNKNOWN, new Random(1));
+        assertEquals(marked, here.answer(Sdps.answer(here.offer())).orElseThrow().media().encrypted());
+
+        here.onEncryptedRed();
+
+        assertEquals(!marked, here.protectAudio(true));
+        Negotiation there = new Negotiation(Sdps.transport(), here.state(), ClientQuirks.UNKNOWN);
+        there.protectAudio(true);
+        assertEquals(List.of(formats), audioFormats(there.offer()));
+    }
+
+    @Test
+    void shouldReOfferWithoutRedThatTheClientEncrypts() {
+        Conversation client = Conversation.answered(Conversation.CONNECT);
+        client.note(client.session.onLossyUplink(true, client.now));
+
+        client.waits(20).note(client.session.onEncryptedRed(client.now)); // media may overtake the answer
+
+        assertEquals("109", audioFormats(sdp(client.answers().waits(20))).get(0));
+    }
+
+    @ParameterizedTest
     @CsvSource({"sendrecv, '', true", "sendonly, Sora JavaScript SDK 2026.1.0, true",
             "sendonly, Sora C SDK 2024.1.0, false"})
     void shouldAskALossySenderForRedIfItKnowsReOffers(String role, String sdk, boolean asked) {

@@ -63,6 +63,9 @@ public interface MediaEvents {
     /** The client's uplink loses so much audio that it should add redundancy, or no longer does. */
     default void lossyUplink(boolean lossy) {}
 
+    /** The client seems to encrypt its RED payloads. */
+    default void encryptedRed() {}
+
     /** Nothing comes from the sender that a WHEP player is shown. Repeated until that sender is {@linkplain MediaNode#probe probed}. */
     default void senderStalled(ConnectionId sender) {}
 

@@ -122,6 +122,8 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
                 .on(ConnectionMedia.MessagesUnread.class, ConnectionActor::onMessagesUnread)
                 .on(ConnectionMedia.Untaken.class, ConnectionActor::onUntaken)
                 .on(ConnectionMedia.LossyUplink.class, ConnectionActor::onLossyUplink)
+                .on(ConnectionMedia.EncryptedRed.class,
+                        (actor, unused) -> actor.run(actor.protocol.onEncryptedRed(actor.now())))
                 .on(ConnectionMedia.AgentFailed.class,
                         (actor, failed) -> actor.run(actor.protocol.onAgentFailed(failed.fault())))
                 .on(ConnectionEffects.Called.class, ConnectionActor::onCalled)

@@ -89,6 +89,8 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
 
     record LossyUplink(boolean lossy) implements ConnectionCommand {}
 
+    record EncryptedRed() implements ConnectionCommand {}
+
     record Ended(MediaCloseReason reason) implements ConnectionCommand {}
 
     private final MediaNode media;
@@ -439,6 +441,11 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
     @Override
     public void lossyUplink(boolean lossy) {
         owner.tell(new LossyUplink(lossy));
+    }
+
+    @Override
+    public void encryptedRed() {
+        owner.tell(new EncryptedRed());
     }
 
     @Override

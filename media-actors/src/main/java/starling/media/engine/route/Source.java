@@ -1,6 +1,7 @@
 package starling.media.engine.route;
 
 import org.jspecify.annotations.Nullable;
+import starling.core.audio.PlainOpusDetector;
 import starling.core.audio.RedBlocks;
 import starling.core.buffer.PacketBuffer;
 import starling.core.codec.LayerReader;
@@ -33,6 +34,8 @@ public final class Source {
     private final SentPackets store;
     /** Null until a receiver of this audio needs redundancy. */
     private @Nullable RedBlocks redBlocks;
+    /** Null until this audio is lost on some leg. */
+    private @Nullable PlainOpusDetector opusDetector;
     private final LayerReader layerReader = new LayerReader();
     private final LayerMeter layers = new LayerMeter();
     /** Null for audio, and until the sender or a receiver has named the codec: layers are not read then. */
@@ -306,6 +309,14 @@ public final class Source {
             redBlocks = new RedBlocks(store::get);
         }
         return redBlocks;
+    }
+
+    /** See {@link PlainOpusDetector#isPlain}. */
+    public boolean isPlainOpus() {
+        if (opusDetector == null) {
+            opusDetector = new PlainOpusDetector(store::get);
+        }
+        return opusDetector.isPlain(highestSequence, tools.nowNanos());
     }
 
     /** Once a second. */

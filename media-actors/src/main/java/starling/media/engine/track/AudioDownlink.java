@@ -10,7 +10,7 @@ import starling.media.engine.way.ConnectionCounters;
 import starling.media.engine.way.SessionTools;
 
 /**
- * Protects the audio that one client receives while its downlink loses packets: with RED if it has accepted that, else by asking the senders for
+ * Protects the audio that one client receives while its downlink loses packets: with RED if it can decode that, else by asking the senders for
  * in-band FEC. Used by the loop's thread alone.
  */
 final class AudioDownlink {
@@ -29,8 +29,11 @@ final class AudioDownlink {
         this.session = session;
     }
 
-    /** @param queueing whether the bandwidth estimation sees a growing queue */
-    void onSecond(OutgoingTrack[] tracks, boolean queueing) {
+    /**
+     * @param queueing whether the bandwidth estimation sees a growing queue
+     * @param marked whether the client has declared encryption
+     */
+    void onSecond(OutgoingTrack[] tracks, boolean queueing, boolean marked) {
         measure(tracks, queueing);
         boolean lossy = loss.percent() >= RedundancyControl.PERCENT_PER_BLOCK;
         if (lossy && redundancy == null) {
@@ -43,11 +46,12 @@ final class AudioDownlink {
         control.onSecond(loss);
         boolean red = false;
         for (OutgoingTrack track : tracks) {
-            if (track.track().redPayloadType() > 0) {
-                red = true;
-                track.sender().addRedundancy(control);
-            } else if (!track.isVideo()) {
-                track.feedback(lossy ? Math.min(loss.percent(), MAX_FEC_PERCENT) : 0);
+            if (!track.isVideo()) {
+                boolean withRed = lossy && track.track().redPayloadType() > 0
+                        && (marked || track.sender().isPlainOpus());
+                red |= withRed;
+                track.sender().setRedundancy(control, withRed);
+                track.feedback(lossy && !withRed ? Math.min(loss.percent(), MAX_FEC_PERCENT) : 0);
             }
         }
         session.counters().set(ConnectionCounter.AUDIO_DOWNLINK_RED_DEPTH, red ? control.depth() : 0);

@@ -45,6 +45,7 @@ final class AudioUplink {
     private double recentlyLost;
     private double recentlyRecovered;
     private int recoveredThisSecond;
+    private boolean reportedEncryptedRed;
 
     AudioUplink(SessionTools session, ReceiveStream stream, Output output) {
         this.session = session;
@@ -58,7 +59,12 @@ final class AudioUplink {
     /** Takes a RED packet; true if the buffer is kept. */
     boolean onRed(PacketBuffer packet, int opusPayloadType, long nowNanos) {
         session.counters().increment(ConnectionCounter.RECEIVED_RTP_RED);
-        if (!red.read(packet, opusPayloadType)) {
+        boolean wellFormed = red.read(packet, opusPayloadType);
+        if (red.looksEncrypted() && !reportedEncryptedRed) {
+            reportedEncryptedRed = true;
+            session.events().encryptedRed();
+        }
+        if (!wellFormed) {
             tools.counters().increment(LoopCounter.MALFORMED);
             return onPlain(packet, nowNanos); // of another payload type, so it only fills its sequence number
         }

@@ -30,6 +30,8 @@ final class IncomingTracks {
     private int pausedKinds;
     /** How much longer the client is to send RED, in seconds. */
     private int redSeconds;
+    /** Whether the client has declared encryption. */
+    private boolean marked;
 
     /** @param offered whether the client has offered, in place of the server */
     IncomingTracks(SessionTools session, SourceTable sources, SpeechTable speech, boolean offered,
@@ -50,7 +52,8 @@ final class IncomingTracks {
     }
 
     /** @param before how far another node has come with them */
-    void negotiate(List<ReceiveTrack> tracks, List<MediaState.Incoming> before) {
+    void negotiate(List<ReceiveTrack> tracks, boolean encrypted, List<MediaState.Incoming> before) {
+        marked = encrypted;
         List<IncomingTrack> next = new ArrayList<>();
         for (ReceiveTrack track : tracks) {
             IncomingTrack in = Stream.of(all).filter(one -> one.goesOnAs(track)).findFirst()
@@ -92,7 +95,7 @@ final class IncomingTracks {
             if (audio != null) {
                 audio.onSecond();
                 in.stream().reportAtLeast(in.fecPercent());
-                red |= audio.needsRed();
+                red |= audio.needsRed() && (marked || in.source().isPlainOpus());
             }
         }
         boolean before = redSeconds > 0;

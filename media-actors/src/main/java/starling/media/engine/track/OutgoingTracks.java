@@ -30,6 +30,8 @@ final class OutgoingTracks {
     private final ToIntFunction<TrackKey> maxFrameRate;
     /** Null until it receives video. */
     private @Nullable Downlink line;
+    /** Whether the client has declared encryption. */
+    private boolean marked;
     private OutgoingTrack[] all = NONE;
     private final AudioDownlink audio;
 
@@ -59,7 +61,7 @@ final class OutgoingTracks {
     }
 
     void onSecond(long nowNanos) {
-        audio.onSecond(all, line != null && line.estimator().isQueueing(nowNanos));
+        audio.onSecond(all, line != null && line.estimator().isQueueing(nowNanos), marked);
     }
 
     /** What redundant audio takes of the downlink. */
@@ -68,7 +70,8 @@ final class OutgoingTracks {
     }
 
     /** @param before how far another node has come with them */
-    void negotiate(List<SendTrack> tracks, MediaState.Tracks before, long nowNanos) {
+    void negotiate(List<SendTrack> tracks, boolean encrypted, MediaState.Tracks before, long nowNanos) {
+        marked = encrypted;
         before.line().ifPresent(state -> {
             line = new Downlink(session, this);
             line.resume(state, nowNanos);

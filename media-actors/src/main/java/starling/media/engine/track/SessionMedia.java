@@ -140,9 +140,9 @@ public final class SessionMedia implements IncomingTrack.Feedback {
         extensionIds = ours ? null : media.extensions().toOurs();
         onTap();
         session.out().extensionIds(ours ? null : media.extensions().toTheirs());
-        incoming.negotiate(media.receives(), before.incoming());
+        incoming.negotiate(media.receives(), media.encrypted(), before.incoming());
         onRestricted();
-        outgoing.negotiate(media.sends(), before, nowNanos);
+        outgoing.negotiate(media.sends(), media.encrypted(), before, nowNanos);
         rtcp.onNegotiated(nowNanos);
         capVideo(nowNanos);
         watchSenders(nowNanos);
@@ -378,6 +378,6 @@ public final class SessionMedia implements IncomingTrack.Feedback {
             senders.close();
         }
         outgoing.close();
-        incoming.negotiate(List.of(), List.of());
+        incoming.negotiate(List.of(), false, List.of());
     }
 }

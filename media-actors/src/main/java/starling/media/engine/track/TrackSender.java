@@ -100,9 +100,15 @@ final class TrackSender {
         red = null;
     }
 
-    /** Lets the audio of the present source have as much redundancy as the control says. */
-    void addRedundancy(RedundancyControl control) {
-        if (red == null && source != null && control.depth() > 0) {
+    boolean isPlainOpus() {
+        return source != null && source.isPlainOpus();
+    }
+
+    /** Lets the audio of the present source have as much redundancy as the control says, or none. */
+    void setRedundancy(RedundancyControl control, boolean enabled) {
+        if (red != null) {
+            red.setPaused(!enabled);
+        } else if (enabled && source != null && control.depth() > 0) {
             red = new RedSender(control, source.redBlocks(), stream.track().redPayloadType(),
                     stream.nextSourceSequence());
         }

@@ -149,9 +149,71 @@ class AudioRepairTest extends MovingRoom {
         }
     }
 
+    private static SimulatedClient marked(SimulatedClient client) {
+        client.marked = true;
+        return client;
+    }
+
+    @Test
+    void shouldUseNackAndFecInsteadOfRedForUndeclaredCiphertext() {
+        speaker.encrypts = true;
+        speaker.loses = loss(5, 1, 1);
+        Traveller traveller = traveller(b);
+        Listener listener = listener(traveller.client, true);
+        listener.loses = loss(30, 1, 2);
+        run(4_000);
+        move(traveller, a);
+        run(7_000);
+
+        assertEquals(0, listener.redPackets);
+        assertEquals(0, counted(listener.client, ConnectionCounter.AUDIO_DOWNLINK_RED_DEPTH));
+        assertEquals(List.of(), speaker.client.lossyUplink);
+        assertEquals(20, speaker.reportedLossPercent);
+        assertTrue(listener.retransmissions > 0);
+    }
+
+    @Test
+    void shouldKeepRedOnlyForAMarkedReceiverWhenEncryptionStarts() {
+        Listener unmarked = listener(a.node.join(false), true);
+        Traveller traveller = traveller(b);
+        Listener marked = listener(marked(traveller.client), true);
+        unmarked.loses = loss(20, 3, 1);
+        marked.loses = loss(20, 3, 2);
+        run(3_000);
+        assertTrue(unmarked.redPackets > 0);
+
+        speaker.encrypts = true;
+        move(traveller, c);
+        run(2_000);
+        unmarked.redPackets = 0;
+        marked.redPackets = 0;
+        run(2_000);
+
+        assertEquals(0, unmarked.redPackets);
+        assertTrue(marked.redPackets > 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 1", "1, 1", "10, 1", "1000, 0"})
+    void shouldReportEncryptedRedOnce(int clearBytes, int reports) {
+        speaker.sendsRed = true;
+        speaker.clearRedBytes = clearBytes;
+        speaker.paddingPackets = 3;
+        run(110);
+        assertEquals(reports, speaker.client.encryptedRedReports);
+
+        speaker.loses = loss(30, 1, 1);
+        run(1_000);
+        assertEquals(reports, speaker.client.encryptedRedReports);
+    }
+
     @ParameterizedTest
     @CsvSource({"true, 0, 1, 0", "true, 2, 1, 0", "true, 0, 3, 200", "false, 0, 3, 200"})
     void shouldForwardWholePlainOpusFromALossySender(boolean takesRed, int padding, int burst, int leastDelayMillis) {
+        habits.clear();
+        speaker = new Speaker(marked(a.node.join(false)));
+        speaker.encrypts = true; // repair must not rely on the payload
+        habits.add(speaker::onMillisecond);
         Listener listener = listener(b.node.join(false), false);
         speaker.loses = loss(10, burst, 6);
         speaker.paddingPackets = padding;

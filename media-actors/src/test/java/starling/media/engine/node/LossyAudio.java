@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
@@ -45,10 +46,12 @@ final class LossyAudio {
         };
     }
 
-    private static byte[] frame(int number) {
+    private static byte[] frame(int number, boolean encrypted) {
         byte[] frame = new byte[FRAME_BYTES];
         Arrays.fill(frame, (byte) number);
-        ByteBuffer.wrap(frame).put((byte) 0x19).putInt(number); // claims 120 ms, as an encrypted frame of 20 ms may
+        // An encrypted frame of 20 ms may claim 120 ms.
+        ByteBuffer.wrap(frame).put((byte) (encrypted ? 0x19 : 0xFC)).putInt(number);
+        frame[FRAME_BYTES - 1] = (byte) new SplittableRandom(number).nextInt(encrypted ? 256 : 32);
         return frame;
     }
 
@@ -60,6 +63,9 @@ final class LossyAudio {
         final SimulatedClient client;
         BooleanSupplier loses = NO_LOSS;
         boolean sendsRed;
+        boolean encrypts;
+        /** From this byte on, a RED payload is encrypted as a whole. */
+        int clearRedBytes = Integer.MAX_VALUE;
         /** Between two frames. It is never retransmitted. */
         int paddingPackets;
         int rttMillis = 60;
@@ -95,14 +101,19 @@ final class LossyAudio {
                 payload.writeBytes(
                         ByteBuffer.allocate(5).putInt((0x80 | Tracks.AUDIO_PT) << 24 | SAMPLES << 10 | FRAME_BYTES)
                                 .put((byte) Tracks.AUDIO_PT).array());
-                payload.writeBytes(frame(frames - 1));
+                payload.writeBytes(frame(frames - 1, encrypts));
             }
-            payload.writeBytes(frame(frames));
-            byte[] sealed = seal(red ? RED_PT : Tracks.AUDIO_PT, payload.toByteArray());
+            payload.writeBytes(frame(frames, encrypts));
+            byte[] bytes = payload.toByteArray();
+            SplittableRandom keyStream = new SplittableRandom(frames);
+            for (int i = clearRedBytes; red && i < bytes.length; i++) {
+                bytes[i] ^= (byte) keyStream.nextInt();
+            }
+            byte[] sealed = seal(red ? RED_PT : Tracks.AUDIO_PT, bytes);
             sent.put(sequence & 0xFFFF, sealed);
             transmit(sealed);
             for (int i = 0; i < paddingPackets; i++) {
-                transmit(seal(Tracks.AUDIO_PT, new byte[0]));
+                transmit(seal(red ? RED_PT : Tracks.AUDIO_PT, new byte[0]));
             }
             frames++;
         }
@@ -241,7 +252,7 @@ final class LossyAudio {
             for (int offset : offsets) {
                 byte[] block = new byte[FRAME_BYTES];
                 payload.get(block);
-                assertArrayEquals(frame(primary - offset / SAMPLES), block);
+                assertArrayEquals(frame(primary - offset / SAMPLES, block[0] == 0x19), block);
                 heardAt.putIfAbsent(primary - offset / SAMPLES, millis);
             }
         }

@@ -22,6 +22,7 @@ import starling.core.ice.IceTimers;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.media.Codec;
+import starling.core.media.ExtensionIds;
 import starling.core.media.MediaKind;
 import starling.core.media.NegotiatedMedia;
 import starling.core.media.ReceiveTrack;
@@ -55,6 +56,9 @@ final class SimulatedClient implements IcePath {
     final List<List<MediaKind>> pauses = new ArrayList<>();
     /** Whether it was to add RED, each time that changed. */
     final List<Boolean> lossyUplink = new ArrayList<>();
+    int encryptedRedReports;
+    /** Whether its negotiations declare encryption. */
+    boolean marked;
     /** Hears of DTLS datagrams. */
     Consumer<byte[]> records = record -> {};
     /** How often the node said that the client has found it. */
@@ -279,7 +283,7 @@ final class SimulatedClient implements IcePath {
 
     /** Replaces its tracks. */
     void negotiate(List<ReceiveTrack> receives, List<SendTrack> sends) {
-        session.orders().negotiate(new NegotiatedMedia(receives, sends), node.nowNanos());
+        session.orders().negotiate(new NegotiatedMedia(receives, sends, ExtensionIds.OURS, marked), node.nowNanos());
     }
 
     /** Sends one track from now on, see {@link Tracks#sent}. */
@@ -482,6 +486,11 @@ final class SimulatedClient implements IcePath {
         @Override
         public void lossyUplink(boolean lossy) {
             lossyUplink.add(lossy);
+        }
+
+        @Override
+        public void encryptedRed() {
+            encryptedRedReports++;
         }
 
         @Override
