@@ -121,13 +121,14 @@ class NativeClient {
 
   #addTracks({ width, height, fps }) {
     const [audio, video, stream] = [new RTCAudioSource(), new RTCVideoSource(), new MediaStream()];
-    this.tracks = [audio.createTrack(), video.createTrack()];
+    this.tracks = (this.options.connect.video ? [audio, video] : [audio]).map((source) => source.createTrack());
     [, this.videoSender] = this.tracks.map((track) => this.pc.addTrack(track, stream));
     let audioDueMillis = performance.now();
     const data = new Uint8ClampedArray(width * height * 1.5);
     this.#timers = [
       setInterval(() => {
-        for (; audioDueMillis < performance.now(); audioDueMillis += 10) {
+        const now = performance.now();
+        for (audioDueMillis = Math.max(audioDueMillis, now - 200); audioDueMillis < now; audioDueMillis += 10) {
           audio.onData(TONE);
         }
       }, 20),

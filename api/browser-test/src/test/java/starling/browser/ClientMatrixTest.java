@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static starling.browser.MatrixClient.Signaling.DATA_CHANNEL;
 import static starling.browser.MatrixClient.Signaling.WEBSOCKET;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -69,7 +68,11 @@ class ClientMatrixTest {
         TestNetwork network = stage.closeAfterTest(TestNetwork.add("roaming"));
         IntStream.rangeClosed(1, 3).forEach(node -> network.tell("plug", HOST + node));
         PageServer pages = stage.closeAfterTest(PageServer.start(HOST));
-        MatrixCell.Setup setup = new MatrixCell.Setup(startCluster(stage), network,
+        // Older versions do not know this setting.
+        String more = Stream.of(Signaling.values()).anyMatch(signaling -> selected.test(Scenario.NO_CAMERA, signaling))
+                ? "sendrecv_receives_all = true\n"
+                : "";
+        MatrixCell.Setup setup = new MatrixCell.Setup(startCluster(stage, more), network,
                 Engine.NATIVE.start(stage, "starling-router", pages));
         List<MatrixCell> cells = new ArrayList<>();
         for (Engine engine : engines) {
@@ -90,12 +93,12 @@ class ClientMatrixTest {
         return cells;
     }
 
-    private static Cluster startCluster(Stage stage) throws Exception {
+    private static Cluster startCluster(Stage stage, String more) throws Exception {
         Backend backend = stage.closeAfterTest(new Backend(
                 request -> request.path("metadata").isObject()
                         ? request.get("metadata").toString()
                         : "{\"allowed\":true}"));
-        String settings = SharedStage.PATIENT + """
+        String settings = SharedStage.PATIENT + more + """
                 api_loopback_address_only = false
                 cluster_affinity = false
                 cluster_standby = %s
@@ -103,9 +106,10 @@ class ClientMatrixTest {
                 auth_webhook_url = %s
                 """.formatted(System.getProperty("matrix.standby", "true"), backend.url());
         Cluster cluster = Cluster.start(Directories.module().resolve("target/matrix"), HOST, settings,
-                Path.of(System.getProperty("matrix.tree", Directories.root().toString())),
+                MatrixCell.TREE,
                 NodeProcess.SHIPPED_JVM_OPTIONS);
-        IntStream.rangeClosed(1, 3).forEach(node -> stage.<AutoCloseable>closeAfterTest(cluster.node(node)::kill));
+        IntStream.rangeClosed(1, 3)
+                .forEach(node -> stage.<AutoCloseable>closeAfterTest(() -> cluster.node(node).kill()));
         return cluster;
     }
 

@@ -20,8 +20,10 @@ final class Cluster implements AutoCloseable {
     private static final int NODES = 3;
 
     private final List<NodeProcess> nodes;
+    private final List<String> prefix;
 
-    private Cluster(List<NodeProcess> nodes) {
+    private Cluster(List<NodeProcess> nodes, List<String> prefix) {
+        this.prefix = prefix;
         this.nodes = nodes;
     }
 
@@ -48,7 +50,7 @@ final class Cluster implements AutoCloseable {
         return start(state, hosts, more, program, List.of());
     }
 
-    /** @param prefix of each node's command at its first start */
+    /** @param prefix of each node's command */
     static Cluster start(Path state, String hosts, String more, Path program, List<String> prefix)
             throws IOException, InterruptedException {
         delete(state);
@@ -86,7 +88,7 @@ final class Cluster implements AutoCloseable {
             nodes.forEach(NodeProcess::kill);
             throw e;
         }
-        return new Cluster(nodes);
+        return new Cluster(nodes, prefix);
     }
 
     private Cluster awaitReady() throws IOException, InterruptedException {
@@ -144,7 +146,7 @@ final class Cluster implements AutoCloseable {
 
     /** Starts the process of a node that has ended, and does not wait for it. */
     NodeProcess launch(int number, Path program) throws IOException {
-        nodes.set(number - 1, NodeProcess.start(node(number).address(), node(number).directory(), program));
+        nodes.set(number - 1, NodeProcess.start(node(number).address(), node(number).directory(), program, prefix));
         return node(number);
     }
 

@@ -195,7 +195,7 @@ class DemoTest {
     }
 
     /** The demo's nodes of this source tree, as "process id, node name". */
-    private static List<String> demoProcesses() {
+    static List<String> demoProcesses() {
         String ours = Directories.root().resolve(".demo").toString();
         return ProcessHandle.allProcesses()
                 .filter(p -> p.info().commandLine().orElse("").contains("-Dstarling.node=node-0"))

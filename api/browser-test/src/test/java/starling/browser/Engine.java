@@ -40,6 +40,11 @@ enum Engine {
         return kind == null || Files.isExecutable(executable());
     }
 
+    /** The JavaScript SDK refuses it in Firefox. */
+    boolean sendsSimulcast() {
+        return this != FIREFOX;
+    }
+
     private Path executable() {
         if (this != OLD_CHROMIUM) {
             return kind.executable();
@@ -51,7 +56,9 @@ enum Engine {
 
     /** Starts the engine in a network namespace. It ends after the test. */
     Running start(Stage stage, String namespace, PageServer pages, String... browserArguments) throws IOException {
-        Driver driver = stage.closeAfterTest(Driver.start(List.of("ip", "netns", "exec", namespace)));
+        // One thread handles the packets of all clients of an engine. It must not starve while the nodes' JIT compilers are busy.
+        Driver driver = stage
+                .closeAfterTest(Driver.start(List.of("nice", "-n", "-10", "ip", "netns", "exec", namespace)));
         if (kind == null) {
             return new Running(this, title, (method, argument) -> driver.command("native",
                     Driver.parameters().put("method", method).set("argument", argument)));

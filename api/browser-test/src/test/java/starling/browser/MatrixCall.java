@@ -12,7 +12,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.Stream;
 import starling.browser.MatrixClient.Signaling;
 import starling.testing.Timing;
 
@@ -135,7 +134,7 @@ final class MatrixCall implements AutoCloseable {
 
     private List<Flow> flows() {
         return clients.stream().flatMap(receiver -> clients.stream().filter(receiver::receivesFrom)
-                .flatMap(sender -> Stream.of(new Flow(sender, "audio", receiver), new Flow(sender, "video", receiver))))
+                .flatMap(sender -> sender.kinds().stream().map(kind -> new Flow(sender, kind, receiver))))
                 .toList();
     }
 

@@ -3,6 +3,7 @@ package starling.browser;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
@@ -36,6 +37,9 @@ final class MatrixCell {
             task.get();
         }
     }
+
+    /** The built source tree whose nodes run. */
+    static final Path TREE = Path.of(System.getProperty("matrix.tree", Directories.root().toString()));
 
     final Scenario scenario;
     final Engine.Running process;
@@ -124,12 +128,12 @@ final class MatrixCell {
         outcome = "rejoin";
     }
 
-    /** Calls an API operation for the channel, with more parameters as pairs of name and value. */
-    JsonNode api(String target, String... parameters) throws IOException, InterruptedException {
+    /** Calls an API operation at the node that a client has joined, with more parameters as pairs of name and value. */
+    JsonNode api(MatrixClient about, String target, String... parameters) throws IOException, InterruptedException {
         ObjectNode body = Driver.parameters().put("channel_id", call.channel);
         for (int i = 0; i < parameters.length; i += 2) {
             body.put(parameters[i], parameters[i + 1]);
         }
-        return home().operation(target, body.toString());
+        return (about.equals(client) ? home() : cluster.node(1)).operation(target, body.toString());
     }
 }

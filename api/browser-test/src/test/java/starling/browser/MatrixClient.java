@@ -6,10 +6,11 @@ import static org.junit.jupiter.api.Assertions.fail;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Predicate;
 
 /** One connection of any {@link Engine}. */
-record MatrixClient(Engine.Running process, String name, String role, String id) {
+record MatrixClient(Engine.Running process, String name, String role, List<String> kinds, String id) {
     static final int FPS = 5;
     /** The smallest video of which libwebrtc sends two simulcast encodings. */
     static final int SIMULCAST_WIDTH = 480;
@@ -29,6 +30,7 @@ record MatrixClient(Engine.Running process, String name, String role, String id)
         ObjectNode options = Driver.parameters().put("url", url).set("connect", connect);
         options.putObject("video").put("width", width).put("height", width * 2 / 3).put("fps", FPS);
         return new MatrixClient(process, connect.get("client_id").asText(), connect.get("role").asText(),
+                connect.get("video").isObject() ? List.of("audio", "video") : List.of("audio"),
                 process.methods().apply("join", options).asText());
     }
 

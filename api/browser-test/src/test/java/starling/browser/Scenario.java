@@ -69,22 +69,48 @@ enum Scenario {
     SIMULCAST("Simulcast switch, as sender and receiver", Round.UNDISTURBED) {
         @Override
         void play(MatrixCell cell) throws Exception {
-            cell.start(encodings("simulcast", 2, 1), encodings("simulcast", 2, 1));
-            switchTo(cell, "r0", MatrixClient.SIMULCAST_WIDTH / 2);
-            switchTo(cell, "r1", MatrixClient.SIMULCAST_WIDTH);
+            boolean sends = cell.process.engine().sendsSimulcast();
+            cell.start(encodings("simulcast", 2, 1), sends ? encodings("simulcast", 2, 1) : DEFAULTS);
+            List<MatrixClient> receivers = sends ? List.of(cell.client, cell.peer) : List.of(cell.client);
+            switchTo(cell, receivers, "r0", MatrixClient.SIMULCAST_WIDTH / 2);
+            switchTo(cell, receivers, "r1", MatrixClient.SIMULCAST_WIDTH);
+            if (!sends) {
+                cell.outcome = "as receiver";
+            }
         }
     },
-    ONE_SIMULCAST_ENCODING("`simulcast_encodings` with one entry", Round.UNDISTURBED) {
+    ONE_SIMULCAST_ENCODING("`simulcast_encodings` with one entry", Round.UNDISTURBED,
+            (engine, signaling) -> engine.sendsSimulcast()) {
         @Override
         void play(MatrixCell cell) {
             cell.start(DEFAULTS, encodings("simulcast", 4));
             cell.call.watch("the join");
         }
     },
-    ONE_SPOTLIGHT_ENCODING("`spotlight_encodings` with one entry", Round.UNDISTURBED) {
+    ONE_VP9_ENCODING("The same with VP9", Round.UNDISTURBED, (engine, signaling) -> engine.sendsSimulcast()) {
         @Override
         void play(MatrixCell cell) {
-            cell.start(encodings("spotlight", 4), encodings("spotlight", 4));
+            cell.start(DEFAULTS,
+                    encodings("simulcast", 4).andThen(connect -> connect.putObject("video").put("codec_type", "VP9")));
+            cell.call.watch("the join");
+        }
+    },
+    ONE_SPOTLIGHT_ENCODING("`spotlight_encodings` with one entry", Round.UNDISTURBED,
+            (engine, signaling) -> engine.sendsSimulcast()) {
+        @Override
+        void play(MatrixCell cell) throws Exception {
+            cell.joinPeer(encodings("spotlight", 4));
+            cell.join(encodings("spotlight", 4));
+            // Chromium's fake microphone beeps too briefly to count as a speaker.
+            cell.client.await("the peer's video", report -> report.findPath("frames").asInt() > 0);
+            cell.api(cell.client, "Sora_20200807.FocusSpotlightFixed", "connection_id", cell.client.id());
+            cell.call.watch("the join");
+        }
+    },
+    NO_CAMERA("`video: false` with `sendrecv_receives_all`", Round.UNDISTURBED) {
+        @Override
+        void play(MatrixCell cell) {
+            cell.start(DEFAULTS, connect -> connect.put("video", false));
             cell.call.watch("the join");
         }
     },
@@ -128,8 +154,17 @@ enum Scenario {
         @Override
         void play(MatrixCell cell) throws Exception {
             cell.start(DEFAULTS, connect -> connect.put("ignore_disconnect_websocket", false));
-            cell.api("Sora_20151104.DisconnectConnection", "connection_id", cell.client.id());
+            cell.api(cell.client, "Sora_20151104.DisconnectConnection", "connection_id", cell.client.id());
             assertEquals("WebSocket closed: 1000 DISCONNECTED-API", cell.client.awaitEnd());
+        }
+    },
+    FAILED_MOVE("`move` to a node that the client cannot reach", Round.UNREACHABLE_NODE,
+            (engine, signaling) -> signaling == DATA_CHANNEL) {
+        @Override
+        void play(MatrixCell cell) throws Exception {
+            cell.start();
+            cell.together(() -> cell.network.tell("fail", cell.cluster.node(3).address().host()));
+            move(cell, false);
         }
     },
     LOSS("5 % loss in both directions", Round.LOSS) {
@@ -155,7 +190,7 @@ enum Scenario {
             assertEquals(ufrag, cell.client.report().get("ufrag"), "an ICE restart crashes Momo");
         }
     },
-    TWO_NETWORKS("With a standby, one of two networks fails", Round.TWO_NETWORKS, Engine.CHROMIUM, DATA_CHANNEL) {
+    TWO_NETWORKS("One of two networks fails, and then the node", Round.TWO_NETWORKS, Engine.CHROMIUM, DATA_CHANNEL) {
         @Override
         void play(MatrixCell cell) throws Exception {
             cell.network.tell("add-cable");
@@ -171,7 +206,15 @@ enum Scenario {
                 Duration pause = Duration.ofNanos(System.nanoTime() - start);
                 Timing.judge(pause.toSeconds() < 10, "no media for " + pause);
                 cell.call.watch("the failure");
-                cell.call.leave(cell.client);
+                crash(cell);
+                try {
+                    cell.awaitOtherNode(true);
+                    cell.call.watch("the crash");
+                    cell.call.close();
+                } finally {
+                    cell.cluster.restart(cell.home().address().number(), MatrixCell.TREE);
+                    cell.home().awaitConnected(3);
+                }
             } finally {
                 cell.network.tell("remove-cable");
             }
@@ -192,10 +235,7 @@ enum Scenario {
         void play(MatrixCell cell) throws Exception {
             cell.start();
             cell.call.watch("the join");
-            cell.together(() -> {
-                cell.home().kill();
-                return cell.home().awaitExit();
-            });
+            crash(cell);
             cell.awaitOtherNode(cell.signaling == DATA_CHANNEL && cell.process.engine() != Engine.FIREFOX);
             cell.call.watch("the crash");
         }
@@ -203,7 +243,7 @@ enum Scenario {
 
     /** Rounds run in this order. The cells of a round run side by side, and share what happens to the network or the node. */
     enum Round {
-        UNDISTURBED, LOSS, OUTAGE, TWO_NETWORKS, DRAIN, CRASH
+        UNDISTURBED, UNREACHABLE_NODE, LOSS, OUTAGE, TWO_NETWORKS, DRAIN, CRASH
     }
 
     final String title;
@@ -244,12 +284,12 @@ enum Scenario {
 
     private static void muteAndUnmute(MatrixCell cell, Map<MatrixClient, String> kinds) throws Exception {
         for (MatrixClient sender : kinds.keySet()) {
-            cell.api("Starling_20261226.Mute", "client_id", sender.name(), "kind", kinds.get(sender));
+            cell.api(sender, "Starling_20261226.Mute", "client_id", sender.name(), "kind", kinds.get(sender));
         }
         cell.call.expectMuted(kinds);
         cell.call.watch("the mute");
         for (MatrixClient sender : kinds.keySet()) {
-            cell.api("Starling_20261226.Unmute", "client_id", sender.name(), "kind", kinds.get(sender));
+            cell.api(sender, "Starling_20261226.Unmute", "client_id", sender.name(), "kind", kinds.get(sender));
         }
         cell.call.expectMuted(Map.of());
     }
@@ -270,11 +310,13 @@ enum Scenario {
         };
     }
 
-    private static void switchTo(MatrixCell cell, String rid, int width) throws Exception {
-        for (MatrixClient receiver : List.of(cell.client, cell.peer)) {
-            cell.api("Sora_20251217.RequestSimulcastRid", "receiver_connection_id", receiver.id(), "rid", rid);
+    private static void switchTo(MatrixCell cell, List<MatrixClient> receivers, String rid, int width)
+            throws Exception {
+        for (MatrixClient receiver : receivers) {
+            cell.api(receiver, "Sora_20251217.RequestSimulcastRid", "receiver_connection_id", receiver.id(), "rid",
+                    rid);
         }
-        for (MatrixClient receiver : List.of(cell.client, cell.peer)) {
+        for (MatrixClient receiver : receivers) {
             receiver.await("video of width " + width, report -> report.findPath("width").asInt() == width);
         }
         cell.call.watch("the switch to " + rid);
@@ -282,7 +324,8 @@ enum Scenario {
 
     private static void move(MatrixCell cell, boolean canMove) throws Exception {
         NodeAddress target = cell.cluster.node(3).address();
-        JsonNode result = cell.api("Starling_20261225.MoveChannel", "connection_id", cell.client.id(), "node_name",
+        JsonNode result = cell.api(cell.client, "Starling_20261225.MoveChannel", "connection_id", cell.client.id(),
+                "node_name",
                 target.name());
         assertEquals(canMove ? 1 : 0, result.path("moved").asInt(-1), result::toString);
         cell.call.watch("the move");
@@ -301,6 +344,13 @@ enum Scenario {
     private static void outage(MatrixCell cell) throws Exception {
         cell.together(() -> cell.network.tell("outage", "4"));
         cell.call.watch("the outage");
+    }
+
+    private static void crash(MatrixCell cell) throws Exception {
+        cell.together(() -> {
+            cell.home().kill();
+            return cell.home().awaitExit();
+        });
     }
 
     private static void awaitStandbys(MatrixCell cell) throws Exception {

@@ -23,7 +23,8 @@ function camera({ width, height, fps }) {
 globalThis.clients = clientsOf(async ({ url, video, connect }, observed) => {
   const sora = Sora.connection(url)[connect.role](connect.channel_id, connect.metadata, {
     clientId: connect.client_id,
-    videoCodecType: connect.video?.codec_type,
+    video: Boolean(connect.video),
+    videoCodecType: connect.video.codec_type,
     simulcast: connect.simulcast,
     spotlight: connect.spotlight,
     dataChannelSignaling: connect.data_channel_signaling,
@@ -38,7 +39,7 @@ globalThis.clients = clientsOf(async ({ url, video, connect }, observed) => {
   });
   sora.on('switched', () => { observed.switched = true; });
   sora.on('disconnect', ({ title, reason }) => { observed.ended = `${title} ${reason ?? ''}`; });
-  const tracks = connect.role === 'recvonly' ? [] : [(await microphone).getTracks()[0].clone(), camera(video)];
+  const tracks = connect.role === 'recvonly' ? [] : [(await microphone).getTracks()[0].clone(), ...connect.video ? [camera(video)] : []];
   await sora.connect(new MediaStream(tracks));
   return {
     id: sora.connectionId,
