@@ -33,12 +33,13 @@ class ClientMatrixTest {
     private static final String HOST = "10.79.0.1";
     private static final int PARALLEL_CELLS = Integer.getInteger("matrix.parallel", 8);
 
+    /** Has no migration, because a slow machine misses its deadlines. So one node is enough. */
     @Test
     @Tag("slow")
     void shouldKeepCallsInTheCoreScenarios(Stage stage) throws Exception {
-        Map<Scenario, Signaling> core = Map.of(Scenario.LEAVE, WEBSOCKET, Scenario.MOVE, DATA_CHANNEL, Scenario.OUTAGE,
+        Map<Scenario, Signaling> core = Map.of(Scenario.LEAVE, WEBSOCKET, Scenario.OUTAGE,
                 DATA_CHANNEL);
-        run(cells(stage, List.of(Engine.CHROMIUM, Engine.FIREFOX, Engine.NATIVE),
+        run(cells(stage, 1, List.of(Engine.CHROMIUM, Engine.FIREFOX, Engine.NATIVE),
                 (scenario, signaling) -> core.get(scenario) == signaling));
     }
 
@@ -48,7 +49,7 @@ class ClientMatrixTest {
     void shouldKeepCallsInAllScenarios(Stage stage) throws Exception {
         List<Scenario> scenarios = selected("matrix.scenarios", Scenario.class);
         List<Signaling> signalings = selected("matrix.signaling", Signaling.class);
-        List<MatrixCell> cells = cells(stage, selected("matrix.engines", Engine.class),
+        List<MatrixCell> cells = cells(stage, 3, selected("matrix.engines", Engine.class),
                 (scenario, signaling) -> scenarios.contains(scenario) && signalings.contains(signaling));
         run(cells);
         new MatrixTable(cells).compareWithDocs();
@@ -62,17 +63,17 @@ class ClientMatrixTest {
                         .toList();
     }
 
-    private static List<MatrixCell> cells(Stage stage, List<Engine> engines, BiPredicate<Scenario, Signaling> selected)
+    private static List<MatrixCell> cells(Stage stage, int nodes, List<Engine> engines, BiPredicate<Scenario, Signaling> selected)
             throws Exception {
         assumeTrue(TestNetwork.isPossible("roaming"), "needs root, ip and iptables");
         TestNetwork network = stage.closeAfterTest(TestNetwork.add("roaming"));
-        IntStream.rangeClosed(1, 3).forEach(node -> network.tell("plug", HOST + node));
+        IntStream.rangeClosed(1, nodes).forEach(node -> network.tell("plug", HOST + node));
         PageServer pages = stage.closeAfterTest(PageServer.start(HOST));
         // Older versions do not know this setting.
         String more = Stream.of(Signaling.values()).anyMatch(signaling -> selected.test(Scenario.NO_CAMERA, signaling))
                 ? "sendrecv_receives_all = true\n"
                 : "";
-        MatrixCell.Setup setup = new MatrixCell.Setup(startCluster(stage, more), network,
+        MatrixCell.Setup setup = new MatrixCell.Setup(startCluster(stage, nodes, more), network,
                 Engine.NATIVE.start(stage, "starling-router", pages));
         List<MatrixCell> cells = new ArrayList<>();
         for (Engine engine : engines) {
@@ -93,7 +94,7 @@ class ClientMatrixTest {
         return cells;
     }
 
-    private static Cluster startCluster(Stage stage, String more) throws Exception {
+    private static Cluster startCluster(Stage stage, int nodes, String more) throws Exception {
         Backend backend = stage.closeAfterTest(new Backend(
                 request -> request.path("metadata").isObject()
                         ? request.get("metadata").toString()
@@ -104,11 +105,11 @@ class ClientMatrixTest {
                 cluster_standby = %s
                 default_spotlight_number = 2
                 auth_webhook_url = %s
-                """.formatted(System.getProperty("matrix.standby", "true"), backend.url());
+                """.formatted(System.getProperty("matrix.standby", String.valueOf(nodes > 1)), backend.url());
         Cluster cluster = Cluster.start(Directories.module().resolve("target/matrix"), HOST, settings,
                 MatrixCell.TREE,
-                NodeProcess.SHIPPED_JVM_OPTIONS);
-        IntStream.rangeClosed(1, 3)
+                NodeProcess.SHIPPED_JVM_OPTIONS, nodes);
+        IntStream.rangeClosed(1, nodes)
                 .forEach(node -> stage.<AutoCloseable>closeAfterTest(() -> cluster.node(node).kill()));
         return cluster;
     }

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import starling.partition.FreePorts;
 
-/** Three node processes on loopback, joined through the HTTP API, with ports that were free. */
+/** Up to three node processes on loopback, joined through the HTTP API, with ports that were free. */
 final class Cluster implements AutoCloseable {
     /** Of cluster_listen_min_port to cluster_listen_max_port. */
     static final int PORTS = 11;
@@ -47,14 +47,14 @@ final class Cluster implements AutoCloseable {
     /** @param state where the nodes have their files */
     static Cluster start(Path state, String hosts, String more, Path program)
             throws IOException, InterruptedException {
-        return start(state, hosts, more, program, List.of());
+        return start(state, hosts, more, program, List.of(), NODES);
     }
 
     /** @param prefix of each node's command */
-    static Cluster start(Path state, String hosts, String more, Path program, List<String> prefix)
+    static Cluster start(Path state, String hosts, String more, Path program, List<String> prefix, int size)
             throws IOException, InterruptedException {
         delete(state);
-        Cluster cluster = launch(state, hosts, more, program, prefix);
+        Cluster cluster = launch(state, hosts, more, program, prefix, size);
         cluster.node(1).initCluster(cluster.nodes);
         return cluster.awaitReady();
     }
@@ -65,14 +65,14 @@ final class Cluster implements AutoCloseable {
      * @param state has a directory for each node
      */
     static Cluster resume(Path state, String hosts, String more) throws IOException, InterruptedException {
-        return launch(state, hosts, more, Directories.root(), List.of()).awaitReady();
+        return launch(state, hosts, more, Directories.root(), List.of(), NODES).awaitReady();
     }
 
-    private static Cluster launch(Path state, String hosts, String more, Path program, List<String> prefix)
+    private static Cluster launch(Path state, String hosts, String more, Path program, List<String> prefix, int size)
             throws IOException, InterruptedException {
         List<NodeProcess> nodes = new CopyOnWriteArrayList<>();
         int clusterPort = FreePorts.freePorts(PORTS, hosts + 1, hosts + 2, hosts + 3);
-        for (int number = 1; number <= NODES; number++) {
+        for (int number = 1; number <= size; number++) {
             String host = hosts + number;
             NodeAddress address = new NodeAddress(number, host, FreePorts.freePorts(1, host),
                     FreePorts.freePorts(1, host), clusterPort,
@@ -93,7 +93,7 @@ final class Cluster implements AutoCloseable {
 
     private Cluster awaitReady() throws IOException, InterruptedException {
         for (NodeProcess node : nodes) {
-            node.awaitConnected(NODES);
+            node.awaitConnected(size());
             node.awaitReady();
         }
         return this;
@@ -127,6 +127,10 @@ final class Cluster implements AutoCloseable {
                 Files.delete(file);
             }
         }
+    }
+
+    int size() {
+        return nodes.size();
     }
 
     /** Node 1, 2 or 3. */

@@ -88,8 +88,9 @@ final class MatrixCell {
         barrier.runOnce(event);
     }
 
+    /** The node that the client joins. The core of the matrix has only one. */
     NodeProcess home() {
-        return cluster.node(2);
+        return cluster.node(Math.min(2, cluster.size()));
     }
 
     void join(Consumer<ObjectNode> options) {

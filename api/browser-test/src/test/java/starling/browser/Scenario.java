@@ -28,6 +28,11 @@ enum Scenario {
             cell.start();
             cell.call.leave(sender);
             cell.call.watch("the leave");
+            if (cell.process.engine() != Engine.NATIVE) {
+                JsonNode report = cell.client.report();
+                assertEquals(2, report.path("removedTracks").asInt(), report::toString);
+                assertTrue(cell.signaling == DATA_CHANNEL || report.at("/path/turn").isTextual(), "uses TURN: " + report);
+            }
         }
     },
     CHURN("Senders join and leave in mixed order", Round.UNDISTURBED) {

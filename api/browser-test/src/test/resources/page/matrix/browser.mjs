@@ -37,6 +37,7 @@ globalThis.clients = clientsOf(async ({ url, video, connect }, observed) => {
       players.push(Object.assign(new Audio(), { srcObject: new MediaStream([track]), autoplay: true }));
     }
   });
+  sora.on('removetrack', () => { observed.removedTracks = (observed.removedTracks ?? 0) + 1; });
   sora.on('switched', () => { observed.switched = true; });
   sora.on('disconnect', ({ title, reason }) => { observed.ended = `${title} ${reason ?? ''}`; });
   const tracks = connect.role === 'recvonly' ? [] : [(await microphone).getTracks()[0].clone(), ...connect.video ? [camera(video)] : []];
