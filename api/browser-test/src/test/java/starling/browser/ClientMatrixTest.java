@@ -3,9 +3,13 @@ package starling.browser;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static starling.browser.MatrixCall.DEFAULTS;
 import static starling.browser.MatrixClient.Signaling.DATA_CHANNEL;
 import static starling.browser.MatrixClient.Signaling.WEBSOCKET;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -24,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
 import starling.browser.MatrixClient.Signaling;
+import starling.testing.Timing;
 
 /** Plays each {@link Scenario} with each {@link Engine} and both kinds of signaling. docs/testing.md lists the system properties. */
 @Isolated("changes the addresses of this machine")
@@ -31,7 +36,9 @@ import starling.browser.MatrixClient.Signaling;
 class ClientMatrixTest {
     /** This machine as the clients see it. The nodes' addresses have one more digit. */
     private static final String HOST = "10.79.0.1";
-    private static final int PARALLEL_CELLS = Integer.getInteger("matrix.parallel", 8);
+    /** The built source tree whose nodes run. */
+    private static final Path TREE = Path.of(System.getProperty("matrix.tree", Directories.root().toString()));
+    private static final int PARALLEL_CELLS = Integer.getInteger("matrix.parallel", 6);
 
     /** Has no migration, because a slow machine misses its deadlines. So one node is enough. */
     @Test
@@ -55,6 +62,45 @@ class ClientMatrixTest {
         new MatrixTable(cells).compareWithDocs();
     }
 
+    /** Not a scenario, because the second network would change the paths of all other cells. */
+    @Test
+    @Tag("trial")
+    @Tag("clients")
+    void shouldKeepASparePathAndAStandbyWithTwoNetworks(Stage stage) throws Exception {
+        MatrixCell.Setup setup = setUp(stage, 3, "");
+        Cluster cluster = setup.cluster();
+        NodeProcess owner = cluster.node(2);
+        setup.network().tell("add-cable");
+        MatrixCall call = new MatrixCall("two-networks");
+        call.join("peer", setup.peers(), WEBSOCKET, cluster.signalingUrl(1), DEFAULTS);
+        MatrixClient client = call.join("client", Engine.CHROMIUM.start(stage, "starling-phone", setup.pages()),
+                DATA_CHANNEL, cluster.signalingUrl(2), DEFAULTS);
+        owner.await("get a standby", () -> IntStream.of(1, 3)
+                .anyMatch(node -> MovingCall.standbys(cluster.node(node).address().apiUrl()) > 0));
+        // By then, pruned candidate pairs have timed out.
+        String inUse = networkInUse(client.reportAfter(Duration.ofSeconds(100)));
+
+        setup.network().tell("fail", inUse);
+        long start = System.nanoTime();
+        client.await("the other network", report -> !networkInUse(report).equals(inUse));
+        call.awaitMedia("the network failure");
+        Duration pause = Duration.ofNanos(System.nanoTime() - start);
+        System.out.println("matrix two-networks: media is back within " + pause.toMillis() + " ms");
+        Timing.judge(pause.toSeconds() < 10, "no media for " + pause);
+        call.watch("the network failure");
+
+        owner.kill();
+        client.awaitOtherNodeThan(owner.address().host());
+        call.watch("the crash");
+    }
+
+    /** Returns the client's own address on the selected path. A TURN candidate has the NAT's address instead. */
+    private static String networkInUse(JsonNode report) {
+        return List.of("10.79.3.2", "10.79.1.2").contains(report.at("/path/local").asText())
+                ? "10.79.3.2"
+                : "10.79.2.2";
+    }
+
     private static <E extends Enum<E>> List<E> selected(String property, Class<E> type) {
         String names = System.getProperty(property);
         return names == null
@@ -63,25 +109,21 @@ class ClientMatrixTest {
                         .toList();
     }
 
-    private static List<MatrixCell> cells(Stage stage, int nodes, List<Engine> engines, BiPredicate<Scenario, Signaling> selected)
+    private static List<MatrixCell> cells(Stage stage, int nodes, List<Engine> engines,
+            BiPredicate<Scenario, Signaling> selected)
             throws Exception {
-        assumeTrue(TestNetwork.isPossible("roaming"), "needs root, ip and iptables");
-        TestNetwork network = stage.closeAfterTest(TestNetwork.add("roaming"));
-        IntStream.rangeClosed(1, nodes).forEach(node -> network.tell("plug", HOST + node));
-        PageServer pages = stage.closeAfterTest(PageServer.start(HOST));
         // Older versions do not know this setting.
         String more = Stream.of(Signaling.values()).anyMatch(signaling -> selected.test(Scenario.NO_CAMERA, signaling))
                 ? "sendrecv_receives_all = true\n"
                 : "";
-        MatrixCell.Setup setup = new MatrixCell.Setup(startCluster(stage, nodes, more), network,
-                Engine.NATIVE.start(stage, "starling-router", pages));
+        MatrixCell.Setup setup = setUp(stage, nodes, more);
         List<MatrixCell> cells = new ArrayList<>();
         for (Engine engine : engines) {
             if (!engine.isInstalled()) {
                 System.out.println("matrix: " + engine + " is not installed");
                 continue;
             }
-            Engine.Running process = engine.start(stage, "starling-phone", pages);
+            Engine.Running process = engine.start(stage, "starling-phone", setup.pages());
             for (Scenario scenario : Scenario.values()) {
                 Stream.of(Signaling.values())
                         .filter(signaling -> selected.test(scenario, signaling)
@@ -90,8 +132,18 @@ class ClientMatrixTest {
             }
         }
         assertFalse(cells.isEmpty(), "no cell is selected");
-        cells.sort(Comparator.comparing(cell -> cell.scenario));
+        // Column by column, so that the cells with many clients do not run at the same time.
+        cells.sort(Comparator.comparing(cell -> cell.signaling));
         return cells;
+    }
+
+    private static MatrixCell.Setup setUp(Stage stage, int nodes, String more) throws Exception {
+        assumeTrue(TestNetwork.isPossible("roaming"), "needs root, ip and iptables");
+        TestNetwork network = stage.closeAfterTest(TestNetwork.add("roaming"));
+        IntStream.rangeClosed(1, nodes).forEach(node -> network.tell("plug", HOST + node));
+        PageServer pages = stage.closeAfterTest(PageServer.start(HOST));
+        return new MatrixCell.Setup(startCluster(stage, nodes, more), network, pages,
+                Engine.NATIVE.start(stage, "starling-router", pages));
     }
 
     private static Cluster startCluster(Stage stage, int nodes, String more) throws Exception {
@@ -104,10 +156,11 @@ class ClientMatrixTest {
                 cluster_affinity = false
                 cluster_standby = %s
                 default_spotlight_number = 2
+                websocket_stats_timer_interval = 60 s
                 auth_webhook_url = %s
                 """.formatted(System.getProperty("matrix.standby", String.valueOf(nodes > 1)), backend.url());
         Cluster cluster = Cluster.start(Directories.module().resolve("target/matrix"), HOST, settings,
-                MatrixCell.TREE,
+                TREE,
                 NodeProcess.SHIPPED_JVM_OPTIONS, nodes);
         IntStream.rangeClosed(1, nodes)
                 .forEach(node -> stage.<AutoCloseable>closeAfterTest(() -> cluster.node(node).kill()));

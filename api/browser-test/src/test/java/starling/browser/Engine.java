@@ -56,15 +56,17 @@ enum Engine {
 
     /** Starts the engine in a network namespace. It ends after the test. */
     Running start(Stage stage, String namespace, PageServer pages, String... browserArguments) throws IOException {
-        // One thread handles the packets of all clients of an engine. It must not starve while the nodes' JIT compilers are busy.
         Driver driver = stage
-                .closeAfterTest(Driver.start(List.of("nice", "-n", "-10", "ip", "netns", "exec", namespace)));
+                .closeAfterTest(Driver.start(List.of("ip", "netns", "exec", namespace)));
         if (kind == null) {
             return new Running(this, title, (method, argument) -> driver.command("native",
                     Driver.parameters().put("method", method).set("argument", argument)));
         }
         List<String> arguments = new ArrayList<>(List.of(browserArguments));
         if (kind == Browser.Kind.CHROMIUM) {
+            // The default microphone beeps too briefly to count as a speaker in a spotlight channel.
+            arguments.add("--use-file-for-fake-audio-capture="
+                    + FakeDevices.write(Directories.module().resolve("target/matrix-devices"), name(), 1).microphone());
             arguments.add("--unsafely-treat-insecure-origin-as-secure=" + pages.url());
         }
         Browser browser = stage

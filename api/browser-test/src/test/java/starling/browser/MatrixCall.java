@@ -76,8 +76,8 @@ final class MatrixCall implements AutoCloseable {
         mutedKinds = kinds;
     }
 
-    /** Waits for a second in which all media flows. Returns how long that took. */
-    Duration awaitMedia(String event) {
+    /** Waits for a second in which all media flows. */
+    void awaitMedia(String event) {
         long start = System.nanoTime();
         Map<MatrixClient, JsonNode> before = reportsAfter(Duration.ZERO);
         for (;;) {
@@ -85,7 +85,7 @@ final class MatrixCall implements AutoCloseable {
             List<String> problems = problems(before, after, 0);
             Duration waited = Duration.ofNanos(System.nanoTime() - start);
             if (problems.isEmpty()) {
-                return waited;
+                return;
             }
             assertTrue(waited.compareTo(MatrixClient.TIMEOUT) < 0,
                     () -> waited.toSeconds() + " s after " + event + ": " + problems + "\n" + after);

@@ -3,7 +3,6 @@ package starling.browser;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
@@ -21,7 +20,7 @@ import starling.browser.MatrixClient.Signaling;
  */
 final class MatrixCell {
     /** What all cells share. */
-    record Setup(Cluster cluster, TestNetwork network, Engine.Running peers) {}
+    record Setup(Cluster cluster, TestNetwork network, PageServer pages, Engine.Running peers) {}
 
     /** Lets cells that run side by side wait for each other, so that an event that hits all of them happens once. */
     static final class Barrier extends Phaser {
@@ -37,9 +36,6 @@ final class MatrixCell {
             task.get();
         }
     }
-
-    /** The built source tree whose nodes run. */
-    static final Path TREE = Path.of(System.getProperty("matrix.tree", Directories.root().toString()));
 
     final Scenario scenario;
     final Engine.Running process;

@@ -24,8 +24,12 @@ record MatrixClient(Engine.Running process, String name, String role, List<Strin
         DATA_CHANNEL
     }
 
-    /** @param connect the fields of Sora's {@code connect} message */
-    static MatrixClient join(Engine.Running process, String url, ObjectNode connect) {
+    /**
+     * Clients join one at a time, because a burst of joins overloads newly started nodes on two cores.
+     *
+     * @param connect the fields of Sora's {@code connect} message
+     */
+    static synchronized MatrixClient join(Engine.Running process, String url, ObjectNode connect) {
         int width = connect.path("simulcast").asBoolean() ? SIMULCAST_WIDTH : WIDTH;
         ObjectNode options = Driver.parameters().put("url", url).set("connect", connect);
         options.putObject("video").put("width", width).put("height", width * 2 / 3).put("fps", FPS);

@@ -47,7 +47,7 @@ record MatrixTable(List<MatrixCell> cells) {
     public String toString() {
         List<Engine.Running> engines = cells.stream().map(cell -> cell.process).distinct().toList();
         return row("scenario", engines.stream().map(Engine.Running::title)) + "|---".repeat(engines.size() + 1) + "|\n"
-                + cells.stream().map(cell -> cell.scenario).distinct()
+                + cells.stream().map(cell -> cell.scenario).distinct().sorted()
                         .map(scenario -> row(scenario.title,
                                 engines.stream().map(engine -> outcomes(scenario, engine))))
                         .collect(Collectors.joining());

@@ -57,6 +57,7 @@ record NodeAddress(int number, String host, int signalingPort, int apiPort, int 
         keys.put("cluster_signaling_url", signalingUrl());
         keys.put("cluster_api_url", apiUrl());
         keys.put("cluster_listen_min_port", clusterPort);
+        keys.keySet().removeIf(key -> more.lines().anyMatch(line -> line.startsWith(key + " =")));
         return keys.entrySet().stream().map(e -> e.getKey() + " = " + e.getValue() + "\n")
                 .collect(Collectors.joining("", "", more));
     }

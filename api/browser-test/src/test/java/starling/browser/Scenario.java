@@ -1,6 +1,7 @@
 package starling.browser;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static starling.browser.MatrixCall.DEFAULTS;
 import static starling.browser.MatrixClient.Signaling.DATA_CHANNEL;
 import static starling.browser.MatrixClient.Signaling.WEBSOCKET;
@@ -8,16 +9,13 @@ import static starling.browser.MatrixClient.Signaling.WEBSOCKET;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import starling.browser.MatrixClient.Signaling;
-import starling.testing.Timing;
 
 /** The rows of the client matrix. */
 enum Scenario {
@@ -31,7 +29,8 @@ enum Scenario {
             if (cell.process.engine() != Engine.NATIVE) {
                 JsonNode report = cell.client.report();
                 assertEquals(2, report.path("removedTracks").asInt(), report::toString);
-                assertTrue(cell.signaling == DATA_CHANNEL || report.at("/path/turn").isTextual(), "uses TURN: " + report);
+                assertTrue(cell.signaling == DATA_CHANNEL || report.at("/path/turn").isTextual(),
+                        "uses TURN: " + report);
             }
         }
     },
@@ -103,12 +102,8 @@ enum Scenario {
     ONE_SPOTLIGHT_ENCODING("`spotlight_encodings` with one entry", Round.UNDISTURBED,
             (engine, signaling) -> engine.sendsSimulcast()) {
         @Override
-        void play(MatrixCell cell) throws Exception {
-            cell.joinPeer(encodings("spotlight", 4));
-            cell.join(encodings("spotlight", 4));
-            // Chromium's fake microphone beeps too briefly to count as a speaker.
-            cell.client.await("the peer's video", report -> report.findPath("frames").asInt() > 0);
-            cell.api(cell.client, "Sora_20200807.FocusSpotlightFixed", "connection_id", cell.client.id());
+        void play(MatrixCell cell) {
+            cell.start(encodings("spotlight", 4), encodings("spotlight", 4));
             cell.call.watch("the join");
         }
     },
@@ -195,36 +190,6 @@ enum Scenario {
             assertEquals(ufrag, cell.client.report().get("ufrag"), "an ICE restart crashes Momo");
         }
     },
-    TWO_NETWORKS("One of two networks fails, and then the node", Round.TWO_NETWORKS, Engine.CHROMIUM, DATA_CHANNEL) {
-        @Override
-        void play(MatrixCell cell) throws Exception {
-            cell.network.tell("add-cable");
-            try {
-                cell.start();
-                awaitStandbys(cell);
-                // By then, pruned candidate pairs have timed out.
-                String inUse = cell.client.reportAfter(Duration.ofSeconds(100)).at("/path/local").asText();
-                cell.network.tell("fail", inUse);
-                long start = System.nanoTime();
-                cell.client.await("the other network", report -> !report.at("/path/local").asText(inUse).equals(inUse));
-                cell.call.awaitMedia("the failure");
-                Duration pause = Duration.ofNanos(System.nanoTime() - start);
-                Timing.judge(pause.toSeconds() < 10, "no media for " + pause);
-                cell.call.watch("the failure");
-                crash(cell);
-                try {
-                    cell.awaitOtherNode(true);
-                    cell.call.watch("the crash");
-                    cell.call.close();
-                } finally {
-                    cell.cluster.restart(cell.home().address().number(), MatrixCell.TREE);
-                    cell.home().awaitConnected(3);
-                }
-            } finally {
-                cell.network.tell("remove-cable");
-            }
-        }
-    },
     DRAIN("`drain --move`", Round.DRAIN) {
         @Override
         void play(MatrixCell cell) throws Exception {
@@ -239,8 +204,11 @@ enum Scenario {
         @Override
         void play(MatrixCell cell) throws Exception {
             cell.start();
-            cell.call.watch("the join");
-            crash(cell);
+            cell.call.watch("the join"); // The client gets its standby meanwhile.
+            cell.together(() -> {
+                cell.home().kill();
+                return cell.home().awaitExit();
+            });
             cell.awaitOtherNode(cell.signaling == DATA_CHANNEL && cell.process.engine() != Engine.FIREFOX);
             cell.call.watch("the crash");
         }
@@ -248,7 +216,7 @@ enum Scenario {
 
     /** Rounds run in this order. The cells of a round run side by side, and share what happens to the network or the node. */
     enum Round {
-        UNDISTURBED, UNREACHABLE_NODE, LOSS, OUTAGE, TWO_NETWORKS, DRAIN, CRASH
+        UNDISTURBED, UNREACHABLE_NODE, LOSS, OUTAGE, DRAIN, CRASH
     }
 
     final String title;
@@ -349,17 +317,5 @@ enum Scenario {
     private static void outage(MatrixCell cell) throws Exception {
         cell.together(() -> cell.network.tell("outage", "4"));
         cell.call.watch("the outage");
-    }
-
-    private static void crash(MatrixCell cell) throws Exception {
-        cell.together(() -> {
-            cell.home().kill();
-            return cell.home().awaitExit();
-        });
-    }
-
-    private static void awaitStandbys(MatrixCell cell) throws Exception {
-        cell.home().await("get a standby", () -> IntStream.of(1, 3)
-                .anyMatch(node -> MovingCall.standbys(cell.cluster.node(node).address().apiUrl()) > 0));
     }
 }
