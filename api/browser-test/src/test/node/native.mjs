@@ -4,7 +4,7 @@
 
 import { createRequire } from 'node:module';
 import { deflateSync, inflateSync } from 'node:zlib';
-import { clientsOf, statsOf } from '../resources/page/matrix/clients.mjs';
+import { NOISE_SIDE, clientsOf, statsOf, withNoise } from '../resources/page/matrix/clients.mjs';
 
 const load = createRequire(`${process.argv[2]}/`);
 const WebSocket = load('ws');
@@ -132,7 +132,7 @@ class NativeClient {
           audio.onData(TONE);
         }
       }, 20),
-      setInterval(() => video.onFrame({ width, height, data: data.fill((data[0] + 5) % 256) }), 1000 / fps),
+      setInterval(() => video.onFrame({ width, height, data: withNoise(data, NOISE_SIDE ** 2) }), 1000 / fps),
     ];
   }
 

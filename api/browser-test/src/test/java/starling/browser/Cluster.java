@@ -71,7 +71,8 @@ final class Cluster implements AutoCloseable {
     private static Cluster launch(Path state, String hosts, String more, Path program, List<String> prefix, int size)
             throws IOException, InterruptedException {
         List<NodeProcess> nodes = new CopyOnWriteArrayList<>();
-        int clusterPort = FreePorts.freePorts(PORTS, hosts + 1, hosts + 2, hosts + 3);
+        int clusterPort = FreePorts.freePorts(PORTS,
+                IntStream.rangeClosed(1, size).mapToObj(number -> hosts + number).toArray(String[]::new));
         for (int number = 1; number <= size; number++) {
             String host = hosts + number;
             NodeAddress address = new NodeAddress(number, host, FreePorts.freePorts(1, host),

@@ -25,7 +25,11 @@ enum Engine {
      * @param title the name and the major version
      * @param methods calls a method of clients.mjs
      */
-    record Running(Engine engine, String title, BiFunction<String, ObjectNode, JsonNode> methods) {}
+    record Running(Engine engine, String title, BiFunction<String, ObjectNode, JsonNode> methods) {
+        JsonNode call(String method, ObjectNode argument) {
+            return methods.apply(method, argument);
+        }
+    }
 
     private final String title;
     /** Null if the engine is no browser. */

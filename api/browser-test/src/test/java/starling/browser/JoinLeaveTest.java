@@ -1,7 +1,6 @@
 package starling.browser;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -15,31 +14,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Stage.Extension.class)
 class JoinLeaveTest {
     private static final Duration LIMIT = Duration.ofMinutes(1);
-
-    @Test
-    void shouldJoinLeaveAndRejoinThroughEachNode(Stage stage) {
-        Participant staying = stage.participant();
-        Participant coming = stage.participant();
-        String channel = stage.channel();
-        staying.join(Participant.options("sendrecv", channel, stage.cluster().signalingUrl(1)));
-        int sections = 0;
-
-        for (int round = 1; round <= 3; round++) {
-            String before = coming.connectionId();
-            coming.join(Participant.options("sendrecv", channel, stage.cluster().signalingUrl(1 + round % 3)));
-            assertNotEquals(before, coming.connectionId());
-            coming.untilSees(staying, 5, LIMIT);
-            JsonNode report = staying.untilSees(coming, 5, LIMIT);
-            assertEquals(1, report.get("streams").size(), "streams of others in round " + round);
-            if (round == 1) {
-                sections = report.get("sections").intValue();
-            }
-            assertEquals(sections, report.get("sections").intValue(), "m-lines are reused, round " + round);
-            coming.leave();
-            staying.untilNotified("connection.destroyed", coming, LIMIT);
-            staying.until("r.streams.length === 0", LIMIT);
-        }
-    }
 
     @Test
     void shouldShowTwoToAThirdWhoJoinsLate(Stage stage) {

@@ -35,7 +35,7 @@ record MatrixClient(Engine.Running process, String name, String role, List<Strin
         options.putObject("video").put("width", width).put("height", width * 2 / 3).put("fps", FPS);
         return new MatrixClient(process, connect.get("client_id").asText(), connect.get("role").asText(),
                 connect.get("video").isObject() ? List.of("audio", "video") : List.of("audio"),
-                process.methods().apply("join", options).asText());
+                process.call("join", options).asText());
     }
 
     boolean receivesFrom(MatrixClient sender) {
@@ -80,12 +80,12 @@ record MatrixClient(Engine.Running process, String name, String role, List<Strin
     }
 
     private JsonNode read(Duration delay) {
-        return process.methods().apply("report",
+        return process.call("report",
                 Driver.parameters().put("id", id).put("afterMillis", delay.toMillis()));
     }
 
     void leave() {
-        process.methods().apply("leave", Driver.parameters().put("id", id));
+        process.call("leave", Driver.parameters().put("id", id));
     }
 
     @Override

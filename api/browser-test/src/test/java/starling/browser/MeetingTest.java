@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,7 +27,6 @@ class MeetingTest {
     private static final Duration LENGTH = Duration.ofMinutes(Integer.getInteger("meeting.minutes", 10));
     private static final String NAMESPACE = "starling-phone";
     private static final String URL = "ws://127.0.0.1:5000/signaling";
-    private static final Consumer<ObjectNode> DEFAULT_CODEC = connect -> connect.putObject("video");
 
     private final MatrixCall call = new MatrixCall("meeting");
 
@@ -47,12 +45,14 @@ class MeetingTest {
             engines.add(engine.start(stage, NAMESPACE, pages, "--allow-loopback-in-peer-connection"));
         }
         List<MatrixClient> members = engines.stream()
-                .map(engine -> call.join(engine.engine().name(), engine, DATA_CHANNEL, URL, DEFAULT_CODEC)).toList();
+                .map(engine -> call.join(engine.engine().name(), engine, DATA_CHANNEL, URL, MeetingTest::defaultCodec))
+                .toList();
         long start = System.nanoTime();
         watch("the joins");
 
         for (int round = 0; System.nanoTime() - start < LENGTH.toNanos(); round++) {
-            MatrixClient guest = call.join("guest", engines.get(round % engines.size()), WEBSOCKET, URL, DEFAULT_CODEC);
+            MatrixClient guest = call.join("guest", engines.get(round % engines.size()), WEBSOCKET, URL,
+                    MeetingTest::defaultCodec);
             watch("the join of " + guest);
             network.tell("loss", "0.05");
             watch("the start of 5 % loss");
@@ -63,6 +63,10 @@ class MeetingTest {
             watch("the guest's leave");
             drain(members);
         }
+    }
+
+    private static void defaultCodec(ObjectNode connect) {
+        connect.putObject("video");
     }
 
     private void drain(List<MatrixClient> members) throws Exception {

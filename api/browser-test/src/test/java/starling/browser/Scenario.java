@@ -9,6 +9,7 @@ import static starling.browser.MatrixClient.Signaling.WEBSOCKET;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
@@ -16,6 +17,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import starling.browser.MatrixClient.Signaling;
+import starling.testing.Timing;
 
 /** The rows of the client matrix. */
 enum Scenario {
@@ -31,6 +33,7 @@ enum Scenario {
                 assertEquals(2, report.path("removedTracks").asInt(), report::toString);
                 assertTrue(cell.signaling == DATA_CHANNEL || report.at("/path/turn").isTextual(),
                         "uses TURN: " + report);
+                Timing.judge(!report.at("/path/turn").asText().equals("tcp"), "prefers UDP: " + report);
             }
         }
     },
@@ -316,6 +319,10 @@ enum Scenario {
 
     private static void outage(MatrixCell cell) throws Exception {
         cell.together(() -> cell.network.tell("outage", "4"));
+        long start = System.nanoTime();
+        cell.call.awaitMedia("the outage");
+        Duration pause = Duration.ofNanos(System.nanoTime() - start);
+        Timing.judge(pause.toSeconds() < 10, "no media for " + pause + " after the outage");
         cell.call.watch("the outage");
     }
 }

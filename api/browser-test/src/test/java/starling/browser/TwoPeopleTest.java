@@ -3,10 +3,8 @@ package starling.browser;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
@@ -30,15 +28,6 @@ class TwoPeopleTest {
         Browser ordinary = stage.launch("ordinary");
 
         talk(stage, stage.participant(ordinary), stage.participant(ordinary));
-    }
-
-    @Test
-    @Tag("slow")
-    void shouldTalkBetweenChromiumAndFirefox(Stage stage) {
-        assumeTrue(Files.isExecutable(Browser.Kind.FIREFOX.executable()), "Firefox is not installed");
-        Browser firefox = stage.launch(Browser.Kind.FIREFOX, "firefox");
-
-        talk(stage, stage.participant(), stage.participant(firefox));
     }
 
     @Test

@@ -1,18 +1,17 @@
 // The client matrix's clients in a browser: the official SDK, unchanged. One page holds all of them.
 
 import Sora from '/sora.js';
-import { clientsOf } from './clients.mjs';
+import { NOISE_SIDE, clientsOf, withNoise } from './clients.mjs';
 
 const microphone = navigator.mediaDevices.getUserMedia({ audio: { echoCancellation: false, noiseSuppression: false, autoGainControl: false } });
 
 function camera({ width, height, fps }) {
   const canvas = Object.assign(document.createElement('canvas'), { width, height });
-  const context = canvas.getContext('2d');
+  const context = canvas.getContext('2d', { alpha: false });
   const [track] = canvas.captureStream().getTracks();
-  let frame = 0;
+  const pixels = new Uint8ClampedArray(4 * NOISE_SIDE ** 2);
   const timer = setInterval(() => {
-    context.fillStyle = `hsl(${frame++ * 10} 50% 50%)`;
-    context.fillRect(0, 0, width, height);
+    context.putImageData(new ImageData(withNoise(pixels, pixels.length), NOISE_SIDE), 0, 0);
     if (track.readyState === 'ended') {
       clearInterval(timer);
     }

@@ -1,5 +1,18 @@
 // The clients of one engine in the client matrix, and their measurements. Runs in browsers and in Node.js.
 
+// Each video frame has enough noise to fill a packet. libwebrtc probes bandwidth with copies of recent packets, and would need thousands of tiny ones.
+export const NOISE_SIDE = 32;
+let seed = 1;
+
+/** Overwrites the first `count` bytes with pseudo-random values. */
+export function withNoise(bytes, count) {
+  for (let i = 0; i < count; i++) {
+    seed = seed * 48_271 % 0x7fff_ffff;
+    bytes[i] = seed % 256;
+  }
+  return bytes;
+}
+
 /** Maps the SSRCs of an offer to the connection ids of their senders. */
 function sendersBySsrc(sections) {
   return new Map(sections.flatMap((section) => {
