@@ -19,8 +19,9 @@ class NativeClient {
   #timers = [];
   #messages = Promise.resolve();
 
-  constructor(options, observed, onConnected, onEnded) {
-    Object.assign(this, { options, observed, onConnected, onEnded });
+  constructor(options, observed, onConnected) {
+    Object.assign(this, { options, observed, onConnected });
+    this.ended = new Promise((resolve) => { this.onEnded = resolve; });
     this.#open(options.url, {});
   }
 
@@ -100,7 +101,7 @@ class NativeClient {
     pc.onicecandidate = ({ candidate }) => candidate && this.#sendByWebSocket({ type: 'candidate', candidate: candidate.candidate });
     pc.onconnectionstatechange = () => {
       if (pc.connectionState === 'connected') {
-        this.onConnected({ id: this.offer.connection_id, pc, leave: () => this.#leave() });
+        this.onConnected({ id: this.offer.connection_id, pc, ended: this.ended, leave: () => this.#leave() });
       } else if (pc.connectionState === 'failed') {
         this.#end('peer connection failed');
       }
@@ -160,7 +161,7 @@ class NativeClient {
       this.#sendByWebSocket(this.closeMessage);
     }
     this.#timers.push(setTimeout(() => this.#end('left'), 5000));
-    await new Promise((resolve) => { this.onEnded = resolve; });
+    await this.ended;
   }
 
   #end(reason) {
@@ -179,5 +180,7 @@ class NativeClient {
 const everCreated = [];
 
 export const clients = clientsOf((options, observed) => new Promise((resolve, reject) => {
-  everCreated.push(new NativeClient(options, observed, resolve, reject));
+  const client = new NativeClient(options, observed, resolve);
+  client.ended.then(reject);
+  everCreated.push(client);
 }));

@@ -72,7 +72,8 @@ class ClientMatrixTest {
         NodeProcess owner = cluster.node(2);
         setup.network().tell("add-cable");
         MatrixCall call = new MatrixCall("two-networks");
-        call.join("peer", setup.peers(), WEBSOCKET, cluster.signalingUrl(1), DEFAULTS);
+        call.join("peer", Engine.NATIVE.start(stage, "starling-router", setup.pages()), WEBSOCKET,
+                cluster.signalingUrl(1), DEFAULTS);
         MatrixClient client = call.join("client", Engine.CHROMIUM.start(stage, "starling-phone", setup.pages()),
                 DATA_CHANNEL, cluster.signalingUrl(2), DEFAULTS);
         owner.await("get a standby", () -> IntStream.of(1, 3)
@@ -124,11 +125,13 @@ class ClientMatrixTest {
                 continue;
             }
             Engine.Running process = engine.start(stage, "starling-phone", setup.pages());
+            // One process for the peers of all engines stalls during an outage.
+            Engine.Running peers = Engine.NATIVE.start(stage, "starling-router", setup.pages());
             for (Scenario scenario : Scenario.values()) {
                 Stream.of(Signaling.values())
                         .filter(signaling -> selected.test(scenario, signaling)
                                 && scenario.appliesTo.test(engine, signaling))
-                        .forEach(signaling -> cells.add(new MatrixCell(setup, scenario, process, signaling)));
+                        .forEach(signaling -> cells.add(new MatrixCell(setup, scenario, process, signaling, peers)));
             }
         }
         assertFalse(cells.isEmpty(), "no cell is selected");
@@ -142,8 +145,7 @@ class ClientMatrixTest {
         TestNetwork network = stage.closeAfterTest(TestNetwork.add("roaming"));
         IntStream.rangeClosed(1, nodes).forEach(node -> network.tell("plug", HOST + node));
         PageServer pages = stage.closeAfterTest(PageServer.start(HOST));
-        return new MatrixCell.Setup(startCluster(stage, nodes, more), network, pages,
-                Engine.NATIVE.start(stage, "starling-router", pages));
+        return new MatrixCell.Setup(startCluster(stage, nodes, more), network, pages);
     }
 
     private static Cluster startCluster(Stage stage, int nodes, String more) throws Exception {

@@ -20,7 +20,7 @@ import starling.browser.MatrixClient.Signaling;
  */
 final class MatrixCell {
     /** What all cells share. */
-    record Setup(Cluster cluster, TestNetwork network, PageServer pages, Engine.Running peers) {}
+    record Setup(Cluster cluster, TestNetwork network, PageServer pages) {}
 
     /** Lets cells that run side by side wait for each other, so that an event that hits all of them happens once. */
     static final class Barrier extends Phaser {
@@ -50,13 +50,13 @@ final class MatrixCell {
     private final Engine.Running peers;
     private Barrier barrier;
 
-    MatrixCell(Setup setup, Scenario scenario, Engine.Running process, Signaling signaling) {
+    MatrixCell(Setup setup, Scenario scenario, Engine.Running process, Signaling signaling, Engine.Running peers) {
         this.scenario = scenario;
         this.process = process;
         this.signaling = signaling;
         cluster = setup.cluster();
         network = setup.network();
-        peers = setup.peers();
+        this.peers = peers;
         call = new MatrixCall((scenario + "-" + process.engine() + "-" + signaling).toLowerCase(Locale.ROOT));
     }
 

@@ -38,12 +38,13 @@ globalThis.clients = clientsOf(async ({ url, video, connect }, observed) => {
   });
   sora.on('removetrack', () => { observed.removedTracks = (observed.removedTracks ?? 0) + 1; });
   sora.on('switched', () => { observed.switched = true; });
-  sora.on('disconnect', ({ title, reason }) => { observed.ended = `${title} ${reason ?? ''}`; });
+  const ended = new Promise((resolve) => sora.on('disconnect', resolve)).then(({ title, reason }) => { observed.ended = `${title} ${reason ?? ''}`; });
   const tracks = connect.role === 'recvonly' ? [] : [(await microphone).getTracks()[0].clone(), ...connect.video ? [camera(video)] : []];
   await sora.connect(new MediaStream(tracks));
   return {
     id: sora.connectionId,
     pc: sora.pc,
+    ended,
     async leave() {
       await sora.disconnect();
       tracks.forEach((track) => track.stop());

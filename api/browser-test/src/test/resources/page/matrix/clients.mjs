@@ -51,7 +51,8 @@ export async function statsOf(pc) {
 /**
  * Returns the methods that the tests call.
  *
- * `connect(options, observed)` resolves to `{ id, pc, leave }`. It writes what an application would see into `observed`: `ended` (the
+ * `connect(options, observed)` resolves to `{ id, pc, leave, ended }`, where `ended` is a promise.
+ * It writes what an application would see into `observed`: `ended` (the
  * reason), `switched` (to data channel signaling) and `tracks` (the ids from all track events).
  */
 export function clientsOf(connect) {
@@ -68,12 +69,13 @@ export function clientsOf(connect) {
       await new Promise((resolve) => setTimeout(resolve, afterMillis));
       const client = clients.get(id);
       const { pc, observed, received } = client;
+      // A pending getStats() never settles once the peer connection is closed.
+      const stats = pc.signalingState === 'closed' ? [] : await Promise.race([statsOf(pc), client.ended]);
       if (observed.ended || pc.signalingState === 'closed') {
         return { ended: 'peer connection closed', ...observed };
       }
       const { sdp } = pc.remoteDescription;
       const sections = sdp.split(/^m=/m).slice(1);
-      const stats = await statsOf(pc);
       countDecoded(client, stats, sendersBySsrc(sections));
       return {
         ...observed, received, ice: pc.iceConnectionState, ufrag: sdp.match(/^a=ice-ufrag:(\S+)/m)[1], path: selectedPath(stats), sections: sections.length,
