@@ -15,12 +15,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.BiPredicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -39,6 +38,8 @@ class ClientMatrixTest {
     /** The built source tree whose nodes run. */
     private static final Path TREE = Path.of(System.getProperty("matrix.tree", Directories.root().toString()));
     private static final int PARALLEL_CELLS = Integer.getInteger("matrix.parallel", 6);
+    /** An outage of all cells at once overloads two cores, and even the undisturbed peers stall. */
+    private static final int CELLS_PER_OUTAGE = 3;
 
     /** Has no migration, because a slow machine misses its deadlines. So one node is enough. */
     @Test
@@ -171,20 +172,28 @@ class ClientMatrixTest {
 
     private static void run(List<MatrixCell> cells) {
         List<AssertionError> failures = new ArrayList<>();
-        cells.stream().collect(Collectors.groupingBy(cell -> cell.scenario.round, TreeMap::new, Collectors.toList()))
-                .forEach((round, members) -> {
-                    ExecutorService threads = Executors
-                            .newFixedThreadPool(round == Scenario.Round.UNDISTURBED ? PARALLEL_CELLS : members.size());
-                    MatrixCell.Barrier barrier = new MatrixCell.Barrier(members.size());
-                    members.stream().map(cell -> CompletableFuture.supplyAsync(() -> cell.run(barrier), threads))
-                            .toList()
-                            .forEach(result -> result.join().ifPresent(failures::add));
-                    threads.shutdown();
-                    members.get(0).network.tell("lossless");
-                });
+        for (Scenario.Round round : Scenario.Round.values()) {
+            List<MatrixCell> members = cells.stream().filter(cell -> cell.scenario.round == round).toList();
+            int size = round == Scenario.Round.OUTAGE ? CELLS_PER_OUTAGE : members.size();
+            for (int from = 0; from < members.size(); from += size) {
+                failures.addAll(runSideBySide(members.subList(from, Math.min(from + size, members.size())),
+                        round == Scenario.Round.UNDISTURBED ? PARALLEL_CELLS : size));
+            }
+        }
         System.out.println(new MatrixTable(cells));
         assertAll(failures.stream().map(failure -> () -> {
             throw failure;
         }));
+    }
+
+    private static List<AssertionError> runSideBySide(List<MatrixCell> cells, int parallel) {
+        ExecutorService threads = Executors.newFixedThreadPool(parallel);
+        MatrixCell.Barrier barrier = new MatrixCell.Barrier(cells.size());
+        List<CompletableFuture<Optional<AssertionError>>> results = cells.stream()
+                .map(cell -> CompletableFuture.supplyAsync(() -> cell.run(barrier), threads)).toList();
+        List<AssertionError> failures = results.stream().flatMap(result -> result.join().stream()).toList();
+        threads.shutdown();
+        cells.get(0).network.tell("lossless");
+        return failures;
     }
 }
