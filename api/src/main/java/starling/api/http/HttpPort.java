@@ -97,8 +97,6 @@ final class HttpPort {
         Exchange exchange = new Exchange();
         ConnectionGuard guard = new ConnectionGuard(remote.getAddress(), exchange, limits,
                 entrance);
-        connections.add(guard);
-        guard.ended().thenRun(() -> connections.remove(guard));
         BidiFlow<ByteString, ByteString, ByteString, ByteString, NotUsed> bytes = BidiFlow.fromGraph(guard);
         TlsStage encryption = tls == null ? null : new TlsStage(tls.get(), socket);
         SocketLoan loan = encryption == null ? socket : encryption;
@@ -113,6 +111,9 @@ final class HttpPort {
                         .addAttribute(Exchange.ATTRIBUTE, exchange).addAttribute(SocketLoan.ATTRIBUTE, loan), exchange))
                 .join(http);
         tcp.join(server.join(bytes)).run(materializer);
+        // Only a guard that runs will ever end.
+        connections.add(guard);
+        var unused = guard.ended().thenRun(() -> connections.remove(guard));
         // terminate may have missed this connection, which may already have a request in progress.
         Duration grace = gracePeriod;
         if (grace != null) {

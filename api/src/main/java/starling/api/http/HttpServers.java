@@ -171,7 +171,9 @@ public final class HttpServers {
                   transparent-head-requests = on
                   parsing.uri-parsing-mode = relaxed
                   parsing.max-content-length = %d
-                  parsing.max-header-count = 64
+                  # Browsers send all cookies of the domain, and a proxy may put each on its own line.
+                  parsing.max-header-count = 256
+                  parsing.max-header-value-length = 32k
                   # A redirected WHIP request has its token in the URL.
                   parsing.max-uri-length = 10k
                   parsing.illegal-header-warnings = off

@@ -127,9 +127,14 @@ final class SocketStreams {
                     .fromGraph(new IncomingConnectionStage(getSender(), connected.remoteAddress(), false,
                             () -> BoxedUnit.UNIT))
                     .detach();
-            handler.accept(connected.remoteAddress(),
-                    one.first().isEmpty() ? bytes : bytes.prepend(Source.single(one.first())),
-                    new TcpLoan(one.socket(), getSender()));
+            try {
+                handler.accept(connected.remoteAddress(),
+                        one.first().isEmpty() ? bytes : bytes.prepend(Source.single(one.first())),
+                        new TcpLoan(one.socket(), getSender()));
+            } catch (RuntimeException e) {
+                getSender().tell(TcpMessage.abort(), getSelf());
+                throw e;
+            }
         }
     }
 }

@@ -62,6 +62,7 @@ class HttpPortTest {
     private int sockets = SOCKETS;
     private Entrance entrance;
     private HttpPort port;
+    private Supplier<SSLContext> brokenTls;
 
     @BeforeAll
     static void start() {
@@ -98,7 +99,8 @@ class HttpPortTest {
                 new ClientPages(false, false, List::of));
         port = HttpPort.bind(kit.system(), new InetSocketAddress("127.0.0.1", 0),
                 ServerSettings.create(kit.system().settings().config()),
-                new ConnectionGuard.Limits(headTimeout, 32 * 1024, idle), entrance, tls(),
+                new ConnectionGuard.Limits(headTimeout, 32 * 1024, idle), entrance,
+                brokenTls == null ? tls() : brokenTls,
                 request -> answer(route, request))
                 .toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
@@ -317,6 +319,24 @@ class HttpPortTest {
         listenWithFullQueue(Duration.ofMillis(100));
 
         assertTrue(ends(from(STRANGER)));
+    }
+
+    @Test
+    void shouldEndAlthoughAConnectionCouldNotBeStarted() throws Exception {
+        CompletableFuture<Void> tried = new CompletableFuture<>();
+        brokenTls = () -> {
+            tried.complete(null);
+            throw new IllegalStateException("no certificate");
+        };
+        listen(Duration.ofSeconds(60));
+        try (Socket socket = new Socket(port.address().getAddress(), port.address().getPort())) {
+            socket.setSoTimeout(60_000);
+            say(socket, GET);
+            tried.get(60, TimeUnit.SECONDS);
+
+            port.terminate(Duration.ZERO).toCompletableFuture().get(20, TimeUnit.SECONDS);
+            assertTrue(ends(socket));
+        }
     }
 
     @Test

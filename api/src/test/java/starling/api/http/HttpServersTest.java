@@ -125,6 +125,20 @@ class HttpServersTest {
                 new ObjectMapper().readTree(description).at("/servers/0/url").textValue());
     }
 
+    /** Nested comments must not overflow the parser's stack. */
+    @ParameterizedTest
+    @CsvSource({"Cookie, a=b;, 8000, 1, 404", "Cookie, a=b;, 25, 250, 404", "Authorization, a, 32000, 1, 404",
+            "User-Agent, (, 32000, 1, 404", "Cookie, a=b;, 8300, 1, 431"})
+    void shouldAcceptHeadersUpToTheDocumentedLimit(String name, String part, int parts, int lines, int status)
+            throws Exception {
+        String headers = (name + ": " + part.repeat(parts) + "\r\n").repeat(lines);
+
+        String answer = raw(settings.network().signalingPort(),
+                "GET /other HTTP/1.1\r\nHost: a\r\n" + headers + "\r\n");
+
+        assertTrue(answer.startsWith("HTTP/1.1 " + status), answer);
+    }
+
     @Test
     void shouldSayTooLargeForABodyOverTheLimit() throws Exception {
         String tooLarge = "POST / HTTP/1.1\r\nHost: a\r\nx-sora-target: Sora_20221221.InitCluster\r\n"
