@@ -187,7 +187,7 @@ class HttpServersTest {
     @Test
     void shouldRefuseHeadersWithoutEnd() throws Exception {
         String target = "x-sora-target: Sora_20211215.ListClusterNodes\r\n";
-        for (String more : List.of("a: b\r\n".repeat(100), "a: " + "b".repeat(100_000) + "\r\n",
+        for (String more : List.of("a: b\r\n".repeat(300), "a: " + "b".repeat(100_000) + "\r\n",
                 "a".repeat(10_000) + ": b\r\n")) {
             String answer = raw(settings.network().apiPort(),
                     "POST / HTTP/1.1\r\nHost: a\r\n" + target + more + "\r\n");
