@@ -63,12 +63,12 @@ final class SeedJoin {
     }
 
     void tick(long nowNanos) {
-        if (seeds.names().isEmpty()) {
-            return;
-        }
-        if (!joinedBefore && enrolment.registered()) {
+        if (!joinedBefore && enrolment.registered()) { // also without seeds, as the node may get some after a purge
             joinedBefore = true;
             blocking.execute(seeds.recordJoin());
+        }
+        if (seeds.names().isEmpty()) {
+            return;
         }
         enrolment.abandonStalledInit(nowNanos);
         if (busy || !isFree() || nowNanos - nextPollNanos < 0) {

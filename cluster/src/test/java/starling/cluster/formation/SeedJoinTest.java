@@ -138,6 +138,22 @@ class SeedJoinTest {
     }
 
     @Test
+    void shouldStayPurgedIfItGetsSeedsLater() {
+        d.seeds = List.of();
+        start(a, b, c, d);
+        d.keeper.registerNode("b@2");
+        world.run(MINUTE);
+        assertTrue(d.keeper.isInCluster());
+        b.keeper.purgeNode("d@4", true);
+        world.run(MINUTE);
+
+        d.seeds = SEEDS;
+        start(d);
+
+        assertEquals(List.of(SEEDS), world.clusters());
+    }
+
+    @Test
     void shouldNotFoundWithPurgedSeed() {
         start(a, b, c, d);
         a.keeper.purgeNode("c@3", true);
