@@ -41,6 +41,11 @@ record RestrictedPlacement(ClusterView view, List<String> regions, Coordinator c
         if (entrance.isEmpty()) {
             return CompletableFuture.completedStage(UNAVAILABLE);
         }
+        if (!view.relays(entrance.get())) { // the first answer fixes the channel's only node, so insist first
+            return coordinator.place(entrance.get(), true).thenCompose(reply -> reply instanceof ChannelActor.Placed
+                    ? CompletableFuture.completedStage(reply)
+                    : coordinator.place(entrance.get(), false).thenApply(last -> isOutside(last) ? UNAVAILABLE : last));
+        }
         return coordinator.place(entrance.get(), false).thenCompose(reply -> isOutside(reply)
                 ? coordinator.place(entrance.get(), true)
                         .thenApply(last -> last instanceof ChannelActor.Placed ? last : UNAVAILABLE)

@@ -6,6 +6,7 @@ import akka.actor.Address;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import starling.cluster.channel.ChannelActor;
@@ -31,6 +32,28 @@ class RestrictedPlacementTest {
         ChannelActor.PlaceReply reply = new RestrictedPlacement(cluster.view(), List.of(allowed.split(" ", -1)),
                 (contacted, stays) -> CompletableFuture.completedStage(placed(stays ? contacted : node(home))))
                 .place(redirected).toCompletableFuture().join();
+
+        assertEquals(
+                expected == null ? new ChannelActor.Refused(CloseReason.REGION_UNAVAILABLE) : placed(node(expected)),
+                reply);
+    }
+
+    /** The coordinator has proposed eu_1 before authentication. The first placement fixes the home. */
+    @ParameterizedTest
+    @CsvSource({", us_1", "us_2, us_2", "eu_1,"})
+    void shouldBeginAChannelInAnAllowedRegionWithoutRelay(String existingHome, String expected) {
+        PlannedView cluster = new PlannedView(new Address("akka", "test"), node("eu_1"), PlacementRule.ONE_NODE,
+                () -> 0)
+                .node(node("eu_1"), 0, NodeMode.NORMAL, true).node(node("us_1"), 1, NodeMode.NORMAL, true)
+                .node(node("us_2"), 5, NodeMode.NORMAL, true);
+        AtomicReference<NodeRef> home = new AtomicReference<>(existingHome == null ? null : node(existingHome));
+
+        ChannelActor.PlaceReply reply = new RestrictedPlacement(cluster.view(), List.of("us"), (contacted, stays) -> {
+            home.compareAndSet(null, stays ? contacted : node("eu_1"));
+            return CompletableFuture.completedStage(stays && !contacted.equals(home.get())
+                    ? new ChannelActor.Refused(CloseReason.CHANNEL_UNAVAILABLE)
+                    : placed(home.get()));
+        }).place(true).toCompletableFuture().join();
 
         assertEquals(
                 expected == null ? new ChannelActor.Refused(CloseReason.REGION_UNAVAILABLE) : placed(node(expected)),

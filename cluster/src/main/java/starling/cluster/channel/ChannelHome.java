@@ -32,6 +32,8 @@ final class ChannelHome {
     /** The nodes that clients may be on their way to. */
     private final Set<NodeRef> claimed = new LinkedHashSet<>();
     private NodeRef node;
+    /** Whether the home was only proposed to unauthenticated clients, whose allowed regions are not known yet. */
+    private boolean proposed;
     private Optional<SessionId> session = Optional.empty();
     private long claimEndNanos;
     /** Whether members of this session have gone from node to node. */
@@ -77,6 +79,9 @@ final class ChannelHome {
         if (claimNanos() <= 0) {
             claimed.clear();
         }
+        if (proposed && !stranger && redirected && book.isEmpty() && !view.relays(contacted)) {
+            node = null;
+        }
         Stream<NodeRef> occupied = book.branches().stream().filter(held -> held.connections() > 0)
                 .sorted(Comparator.comparingInt(held -> -held.connections())).map(ChannelBook.Held::node);
         return RegionalPlacement.choose(loads, new ChannelPlacement.Question(contacted.name(), redirected,
@@ -90,6 +95,7 @@ final class ChannelHome {
      * @return the session that the client is told of
      */
     Optional<SessionId> claim(NodeRef chosen, boolean stranger) {
+        proposed = stranger && (proposed || node == null);
         node = node == null ? chosen : node;
         claimed.add(chosen);
         view.placed(chosen.name());

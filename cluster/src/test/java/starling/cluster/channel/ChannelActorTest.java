@@ -405,6 +405,19 @@ class ChannelActorTest {
         expectHome(C);
     }
 
+    @Test
+    void shouldLetOnlyTheFirstAuthenticatedClientFixTheHomeWithoutRelay() throws Exception {
+        startKnown();
+        find(B);
+        expectHome(B);
+
+        place(C, true);
+        expectHome(C);
+
+        place(B, true);
+        expectRefusal(CloseReason.CHANNEL_UNAVAILABLE);
+    }
+
     /** Nobody has let them in yet. */
     @Test
     void shouldLetStrangersMeetButNotGoOnForThem() throws Exception {
