@@ -84,6 +84,7 @@ clusterDomain: cluster.local
 javaOptions: ""
 extraEnv: []
 podAnnotations: {}
+serviceAnnotations: {} # for all Services; GKE needs them (docs/kubernetes.md)
 serviceAccountAnnotations: {}
 nodeSelector: {}
 tolerations: []

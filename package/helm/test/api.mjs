@@ -127,12 +127,19 @@ async function hostPorts() {
   await assert.rejects(evict('starling-1'), /disruption budget/);
   passed('one pod may be evicted, a second may not');
 
-  await install(namespace, { replicas: 4 });
+  await install(namespace, { replicas: 4, serviceAnnotations: { backend: 'starling' } });
   const after = await get(namespace, KINDS);
+  assert.deepEqual(new Set(after.filter(({ kind }) => kind === 'Service').map(({ metadata }) => metadata.annotations.backend)), new Set(['starling']));
+  assert.match(JSON.stringify(find(after, 'StatefulSet').spec), /L1T3/);
   assert.deepEqual(find(after, 'Secret', 'starling').data, find(before, 'Secret', 'starling').data);
   assert.deepEqual(find(after, 'StatefulSet').spec.template, find(before, 'StatefulSet').spec.template);
   await until('a port conflict', async () => JSON.stringify(await get(namespace, 'pods')).includes('free ports'));
   passed('an upgrade to four pods keeps the secrets and the pods; the fourth waits for a machine');
+
+  await run(`kubectl -n ${namespace} annotate statefulset starling starling/scalability-mode-`);
+  await install(namespace, { replicas: 4 });
+  assert.doesNotMatch(JSON.stringify((await get(namespace, 'statefulsets'))[0].spec), /L1T3/);
+  passed('a release that began without temporal layers gets none by an upgrade');
 }
 
 async function nodePorts() {

@@ -5,6 +5,7 @@ kind: Service
 metadata:
   name: {{ $name }}
   labels: {{- $labels }}
+  annotations: {{ toJson $.Values.serviceAnnotations }}
 spec:
   selector: {{- $labels }}
   ports:
@@ -17,6 +18,7 @@ metadata:
   name: {{ $name }}-nodes
   labels: {{- $labels }}
     app.kubernetes.io/component: nodes
+  annotations: {{ toJson $.Values.serviceAnnotations }}
 spec:
   clusterIP: None
   # Nodes become ready only after they have found each other.
@@ -32,6 +34,7 @@ kind: Service
 metadata:
   name: {{ $set.name }}-{{ $ordinal }}
   labels: {{- $labels }}
+  annotations: {{ toJson $.Values.serviceAnnotations }}
 spec:
   # Other nodes redirect clients here before the next readiness probe.
   publishNotReadyAddresses: true
@@ -47,6 +50,7 @@ kind: Service
 metadata:
   name: {{ $set.name }}-{{ $ordinal }}-media
   labels: {{- $labels }}
+  annotations: {{ toJson $.Values.serviceAnnotations }}
 spec:
   type: NodePort
   externalTrafficPolicy: Local

@@ -2,6 +2,9 @@
 {{- $values := .Values }}
 {{- $image := print $values.image.repository ":" ($values.image.tag | default .Chart.AppVersion) }}
 {{- $lookup := eq $values.publicAddress.source "node" }}
+{{- /* Only new releases get temporal layers. To helm template every release is new, and its users have an existingSecret. */}}
+{{- $layers := lookup "apps/v1" "StatefulSet" .Release.Namespace $name | dig "metadata" "annotations" "starling/scalability-mode" "" }}
+{{- if and .Release.IsInstall (not $values.existingSecret) }}{{ $layers = "L1T3" }}{{ end }}
 {{- range $component, $set := include "starling.sets" . | fromYaml }}
 {{- $temporary := eq $component "temporary" }}
 {{- $labels := set (include "starling.labels" $ | fromYaml) "app.kubernetes.io/component" $component | toJson }}
@@ -21,6 +24,7 @@ kind: StatefulSet
 metadata:
   name: {{ $set.name }}
   labels: {{ $labels }}
+  annotations: {starling/scalability-mode: {{ quote $layers }}}
 spec:
   serviceName: {{ $name }}-nodes
   # No pod becomes ready alone. Updates still replace one at a time.
@@ -138,6 +142,9 @@ spec:
             - {name: HOST_IP, valueFrom: {fieldRef: {fieldPath: status.hostIP}}}
             - {name: STARLING_JAVA_OPTS, value: {{ quote $values.javaOptions }}}
             - {name: STARLING_CLUSTER_TEMPORARY_NODE, value: {{ quote $temporary }}}
+            {{- if and $layers (list $values.settings $values.extraEnv | toJson | lower | contains "scalability_mode" | not) }}
+            - {name: STARLING_DEFAULT_SCALABILITY_MODE, value: {{ $layers }}}
+            {{- end }}
             {{- range list (include "starling.settings" $ | fromYaml) $values.settings }}
             {{- range $key, $value := . }}
             {{- /* Without toJson a million becomes 1e+06. */}}
