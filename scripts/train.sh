@@ -88,9 +88,11 @@ EOF
     wait "$node" || true
 
     say 'Writing down what it has learnt'
-    # With the flag that nodes get beside the cache: a Java that does not know it leaves none.
+    # With the flags that nodes get beside the cache: a Java that does not know them leaves none. Cached adapters would be machine code for this CPU,
+    # and an image runs on others.
     attend "$JAVA_HOME/bin/java" -XX:AOTMode=create "-XX:AOTConfiguration=$work/recorded" "-XX:AOTCache=$work/cache" \
-        -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -XX:+UseParallelGC -Xmx384m -cp "$jar" || give_up 'the JVM wrote nothing'
+        -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -XX:-AOTAdapterCaching -XX:+UseParallelGC -Xmx384m -cp "$jar" ||
+        give_up 'the JVM wrote nothing'
     # Whoever starts meanwhile finds all of the old one, of the new one, or nothing that fits.
     cp "$work/cache" "$cache.$$" || give_up "$lib has no room for it"
     chmod 644 "$cache.$$"

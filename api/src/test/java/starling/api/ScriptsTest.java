@@ -204,6 +204,14 @@ class ScriptsTest {
     }
 
     @Test
+    void shouldDropTheQuotesOfAnEnvFile() throws Exception {
+        String printed = ask("", Map.of("STARLING_API_PORT", "\"3001\"", "STARLING_NODE_NAME_FILE",
+                "'" + Files.writeString(dir.resolve("name"), "c@d") + "'"), "drain").printed;
+
+        assertTrue(printed.contains("\nhttp://127.0.0.1:3001/\ndrain\n--node\nc@d\n"), printed);
+    }
+
+    @Test
     void shouldSayWhichNodeIsMeant() throws Exception {
         String configuration = "node_name = b@127.0.0.2\n";
 

@@ -106,7 +106,9 @@ class TrainingTest {
         assertEquals("learnt\n", Files.readString(lib.resolve("starling.aot")));
         assertEquals(List.of(), files(temporary));
         List<String> flags = start("-Xmx4g");
-        assertTrue(flags.containsAll(List.of("-Dstarling.cache=fits", "-XX:AOTCache=" + lib + "/starling.aot")),
+        assertTrue(
+                flags.containsAll(List.of("-Dstarling.cache=fits", "-XX:-AOTAdapterCaching",
+                        "-XX:AOTCache=" + lib + "/starling.aot")),
                 flags.toString());
     }
 

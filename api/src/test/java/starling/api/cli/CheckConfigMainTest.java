@@ -95,7 +95,12 @@ class CheckConfigMainTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             API_PORT=x                        | 1 | STARLING_API_PORT = x (expected: port 0..65535)
-            API_TOKEN=hidden                  | 0 | STARLING_API_TOKEN: ignored
+            API_TOKEN=hidden                  | 3 | the API is open
+            API_PORT="3001"                   | 0 | api_port = 3001 (STARLING_API_PORT)
+            DATA_DIR="DIR/state"              | 0 | /state (STARLING_DATA_DIR)
+            LABEL_FILE="DIR/value"            | 0 | label = *** (STARLING_LABEL_FILE)
+            LABEL=""                          | 3 | STARLING_LABEL = "": is taken whole
+            CLUSTER_SECRET="hidden-0123456789-0123456789-0123456789" | 3 | STARLING_CLUSTER_SECRET = ***: is taken whole
             API_TOKEN=hidden LABEL=a          | 1 | STARLING_API_TOKEN = *** (expected: 16 to
             API_TOKEN_FILE=hidden             | 1 | STARLING_API_TOKEN_FILE: not an absolute path
             API_TOKEN_FILE=DIR/none           | 1 | /none: does not exist (expected: a readable file with

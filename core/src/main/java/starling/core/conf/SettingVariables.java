@@ -20,6 +20,7 @@ public final class SettingVariables {
     static final SettingVariables NONE = new SettingVariables(Map.of(), path -> "");
 
     private static final String PREFIX = "STARLING_";
+    static final String TOKEN = "STARLING_API_TOKEN";
     private static final String FILE = "_file";
     /** Those of our scripts and tests, and those that Kubernetes sets for a Service whose name begins with "starling". */
     private static final Pattern NO_SETTING = Pattern
@@ -31,6 +32,8 @@ public final class SettingVariables {
     final List<Value> values = new ArrayList<>();
     final List<SettingProblem> problems = new ArrayList<>();
     final List<UnknownKey> unknown = new ArrayList<>();
+    /** Whether {@code STARLING_API_TOKEN} is set, but does not configure the node. */
+    final boolean ignoresToken;
 
     /** @param fromFile such a value is treated as a secret, whatever its key */
     record Value(String key, String text, String variable, boolean fromFile) {}
@@ -50,17 +53,14 @@ public final class SettingVariables {
             }
         });
         // Shells export the token for commands, perhaps that of another node. Alone it does not configure this one.
-        String token = nameOf(SettingKeys.API_TOKEN.name());
-        if ((values.size() == 1 || values.stream().anyMatch(value -> value.variable().equals(token + "_FILE")))
-                && values.removeIf(value -> value.variable().equals(token))) {
-            unknown.add(new UnknownKey(token, 0, Meaning.HARMLESS,
-                    "only commands send it; " + token + "_FILE sets the node's api_token"));
-        }
+        ignoresToken = (values.size() == 1
+                || values.stream().anyMatch(value -> value.variable().equals(TOKEN + "_FILE")))
+                && values.removeIf(value -> value.variable().equals(TOKEN));
     }
 
     /** Whether there is nothing to apply or to report. */
     public boolean isEmpty() {
-        return values.isEmpty() && problems.isEmpty() && unknown.isEmpty();
+        return values.isEmpty() && problems.isEmpty() && unknown.isEmpty() && !ignoresToken;
     }
 
     static String nameOf(String key) {
@@ -71,20 +71,21 @@ public final class SettingVariables {
         String spelling = name.substring(PREFIX.length()).toLowerCase(Locale.ROOT);
         boolean fromFile = spelling.endsWith(FILE) && !SettingKeys.exists(spelling);
         String key = SettingKeys.nameOf(fromFile ? spelling.substring(0, spelling.length() - FILE.length()) : spelling);
+        String path = value.startsWith("/") ? value : PlainValue.of(value);
         if (!SettingKeys.exists(key) && ForeignKeys.has(spelling)) {
-            UnknownKey ofSora = ForeignKeys.explain(spelling, value.toLowerCase(Locale.ROOT), 0);
+            UnknownKey ofSora = ForeignKeys.explain(spelling, PlainValue.of(value).toLowerCase(Locale.ROOT), 0);
             unknown.add(new UnknownKey(ShownText.of(name), 0, ofSora.meaning(), ofSora.why()));
         } else if (!SettingKeys.exists(key) || !name.equals(nameOf(spelling))) {
             Optional<String> meant = fromFile
                     ? SimilarKey.to(key).map(near -> near.endsWith(FILE) ? near : near + FILE)
                     : Optional.empty();
             unknown.add(explain(ShownText.of(name), meant.or(() -> SimilarKey.to(spelling))));
-        } else if (fromFile && !value.startsWith("/")) {
+        } else if (fromFile && !path.startsWith("/")) {
             // Not shown: it may be the secret itself.
             problems.add(new SettingProblem(0, name + ": not an absolute path", "a file with the value of " + key));
         } else {
             try {
-                values.add(new Value(key, fromFile ? files.read(value).strip() : value, name, fromFile));
+                values.add(new Value(key, fromFile ? files.read(path).strip() : value, name, fromFile));
             } catch (IOException e) {
                 problems.add(new SettingProblem(0, name + " = " + ShownText.of(value) + ": " + e.getMessage(),
                         "a readable file with the value of " + key));

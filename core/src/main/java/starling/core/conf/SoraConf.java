@@ -92,12 +92,14 @@ final class SoraConf {
     private void settle(SettingKey<?> key, Predicate<String> exists) {
         Entry entry = entries.get(key.name());
         String plain = entry == null ? "" : PlainValue.of(entry.value);
-        if (entry == null || entry.line == 0 || plain.equals(entry.value) || key.type().parse(plain).isEmpty()) {
+        if (entry == null || entry.masked || plain.equals(entry.value)) {
             return;
         }
-        if (key.type().parse(entry.value).isEmpty() || key.type().path() && !exists.test(entry.value)) {
-            entries.put(key.name(), new Entry(plain, entry.line));
-        } else {
+        boolean validPlain = key.type().parse(plain).isPresent();
+        boolean validWhole = key.type().parse(entry.value).isPresent();
+        if (validPlain && (!validWhole || (key.type().path() && !exists.test(entry.value)))) {
+            entries.put(key.name(), new Entry(plain, entry.line, entry.variable, false));
+        } else if (validWhole && (validPlain || plain.isEmpty())) {
             doubts.add(new SettingProblem(entry.line, shown(key.name(), entry) + ": is taken whole",
                     "the value alone, without quotation marks, and comments in lines of their own"));
         }
@@ -164,17 +166,29 @@ final class SoraConf {
         return sorted;
     }
 
-    /** Values that may be more than was meant. */
+    /** Values that may not do what was meant. */
     List<SettingWarning> doubts() {
-        return doubts.stream().sorted(Comparator.comparingInt(SettingProblem::line))
-                .map(doubt -> new SettingWarning("SETTING-TAKEN-WHOLE", doubt.text())).toList();
+        Stream<SettingWarning> whole = doubts.stream().sorted(Comparator.comparingInt(SettingProblem::line))
+                .map(doubt -> new SettingWarning("SETTING-TAKEN-WHOLE", doubt.text()));
+        SettingWarning open = new SettingWarning("API-OPEN",
+                SettingVariables.TOKEN
+                        + " alone is only the token that commands send, so the API is open to all who reach api_port"
+                        + " (expected: api_token in sora.conf, or " + SettingVariables.TOKEN + "_FILE)");
+        return Stream
+                .concat(whole, Stream.of(open).filter(any -> variables.ignoresToken && !gives(SettingKeys.API_TOKEN)))
+                .toList();
     }
 
     List<UnknownKey> unknownKeys() {
         Stream<UnknownKey> inFile = entries.entrySet().stream().filter(e -> !SettingKeys.exists(e.getKey()))
                 .map(e -> ForeignKeys.explain(e.getKey(),
                         PlainValue.of(e.getValue().value).toLowerCase(Locale.ROOT), e.getValue().line));
-        return Stream.concat(inFile, variables.unknown.stream()).toList();
+        List<UnknownKey> ignored = new ArrayList<>(variables.unknown);
+        if (variables.ignoresToken && gives(SettingKeys.API_TOKEN)) {
+            ignored.add(new UnknownKey(SettingVariables.TOKEN, 0, UnknownKey.Meaning.HARMLESS,
+                    "only commands send it; " + SettingVariables.TOKEN + "_FILE sets the node's api_token"));
+        }
+        return Stream.concat(inFile, ignored.stream()).toList();
     }
 
     /** Those that the configuration names, whatever else is wrong with it. */

@@ -10,6 +10,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.YearMonth;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -42,6 +43,14 @@ class SettingsReaderTest {
 
     private static String refusal(String text) {
         return assertThrows(InvalidSettingException.class, () -> read(text)).getMessage();
+    }
+
+    @Test
+    void shouldKeepTheQuotesOfAVariableThatNamesAnExistingDirectory() throws InvalidSettingException {
+        SettingVariables variables = new SettingVariables(Map.of("STARLING_DATA_DIR", "\"/state\""), path -> "");
+
+        assertEquals("\"/state\"", SettingsReader.read("", "1", path -> true, variables).settings().dataDir());
+        assertEquals("/state", SettingsReader.read("", "1", path -> false, variables).settings().dataDir());
     }
 
     @Test
