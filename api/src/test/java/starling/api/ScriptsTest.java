@@ -205,6 +205,7 @@ class ScriptsTest {
 
     @Test
     void shouldDropTheQuotesOfAnEnvFile() throws Exception {
+        assertTrue(start("", "\"-Da=b\"").printed.contains("\n-Da=b\n"));
         String printed = ask("", Map.of("STARLING_API_PORT", "\"3001\"", "STARLING_NODE_NAME_FILE",
                 "'" + Files.writeString(dir.resolve("name"), "c@d") + "'"), "drain").printed;
 

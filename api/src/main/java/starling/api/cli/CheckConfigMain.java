@@ -83,6 +83,9 @@ public final class CheckConfigMain {
             out.println("no configuration file: every key has its default");
             return GOOD;
         }
+        if (!files.isEmpty()) {
+            Environment.addDefaults(Path.of(files.get(0)), variables);
+        }
         return files.isEmpty()
                 ? check("environment", "", strict)
                 : check(files.get(0), Environment.read("check-config", Path.of(files.get(0))), strict);

@@ -40,11 +40,23 @@ public final class Environment {
 
     /** Reads the configuration: the environment, then the file, then the defaults. */
     public static LoadedSettings settings(Optional<Path> file, String version) throws StartException {
+        SettingVariables variables = variables(System.getenv());
+        if (file.isPresent()) {
+            addDefaults(file.get(), variables);
+        }
         try {
-            return SettingsReader.read(file.isEmpty() ? "" : read("--config", file.get()), version,
-                    Environment::exists, variables(System.getenv()));
+            return SettingsReader.read(file.isEmpty() ? "" : read("--config", file.get()), version, Environment::exists,
+                    variables);
         } catch (InvalidSettingException e) {
             throw new StartException(file.map(f -> f + ": ").orElse("") + e.getMessage());
+        }
+    }
+
+    /** Reads {@code CONFIG.defaults}, if it exists. The Debian package writes it, so that the configuration stays the operator's alone. */
+    public static void addDefaults(Path config, SettingVariables variables) throws StartException {
+        Path file = Path.of(config + ".defaults");
+        if (Files.exists(file)) {
+            variables.addDefaults(file.toString(), read("defaults", file));
         }
     }
 

@@ -82,6 +82,21 @@ class CheckConfigMainTest {
                 printed().lines().filter(line -> line.startsWith("  ")).sorted().toList());
     }
 
+    @ParameterizedTest
+    @CsvSource({"'', L1T3", "default_scalability_mode = L1T2, L1T2"})
+    void shouldPreferTheConfigurationToThePackagesDefaults(String given, String mode) throws Exception {
+        Path file = Files.writeString(dir.resolve("a.conf"), given);
+        Files.writeString(dir.resolve("a.conf.defaults"), "# comment\ndefault_scalability_mode = L1T3\n");
+
+        assertEquals(CheckConfigMain.GOOD, check("--strict", file.toString()), printed());
+        assertTrue(printed().contains("default_scalability_mode = " + mode), printed());
+        assertEquals(mode, Environment.settings(Optional.of(file), "1").settings().signaling().defaults()
+                .scalabilityMode().name());
+
+        Files.writeString(dir.resolve("a.conf.defaults"), "api_port = 1\n");
+        assertEquals(CheckConfigMain.PROBLEMS, check(file.toString()));
+    }
+
     @Test
     void shouldNotReplaceTheNodesTokenByThatForCommands() throws Exception {
         Path file = Files.writeString(dir.resolve("a.conf"), "api_token = 0123456789abcdef\n");

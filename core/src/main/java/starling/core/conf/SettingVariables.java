@@ -30,6 +30,8 @@ public final class SettingVariables {
     private static final Pattern SERVICE_LINK = Pattern.compile("\\w+_PORT=(tcp|udp|sctp)://.*");
 
     final List<Value> values = new ArrayList<>();
+    /** These apply where neither a variable nor the configuration gives the key. */
+    final List<Value> defaults = new ArrayList<>();
     final List<SettingProblem> problems = new ArrayList<>();
     final List<UnknownKey> unknown = new ArrayList<>();
     /** Whether {@code STARLING_API_TOKEN} is set, but does not configure the node. */
@@ -56,6 +58,19 @@ public final class SettingVariables {
         ignoresToken = (values.size() == 1
                 || values.stream().anyMatch(value -> value.variable().equals(TOKEN + "_FILE")))
                 && values.removeIf(value -> value.variable().equals(TOKEN));
+    }
+
+    /** Adds the defaults that a package has chosen for one installation. Other keys are refused, because the start script would not see them. */
+    public void addDefaults(String file, String text) {
+        text.lines().map(String::strip).filter(line -> !line.isEmpty() && !line.startsWith("#")).forEach(line -> {
+            String[] pair = line.split("\\s*=\\s*", 2);
+            if (pair.length == 2 && pair[0].startsWith("default_") && SettingKeys.exists(pair[0])) {
+                defaults.add(new Value(pair[0], pair[1], file + ": " + pair[0], false));
+            } else {
+                problems.add(new SettingProblem(0, file + ": " + ShownText.line(line),
+                        "a key that begins with default_; put others into sora.conf"));
+            }
+        });
     }
 
     /** Whether there is nothing to apply or to report. */

@@ -69,6 +69,8 @@ final class SoraConf {
                 problems.add(problem(value.key(), entry, "this or " + replaced.variable + ", not both"));
             }
         }
+        variables.defaults.forEach(
+                value -> entries.putIfAbsent(value.key(), new Entry(value.text(), 0, value.variable(), false)));
     }
 
     private void add(String line, int number) {
@@ -99,7 +101,7 @@ final class SoraConf {
         boolean validWhole = key.type().parse(entry.value).isPresent();
         if (validPlain && (!validWhole || (key.type().path() && !exists.test(entry.value)))) {
             entries.put(key.name(), new Entry(plain, entry.line, entry.variable, false));
-        } else if (validWhole && (validPlain || plain.isEmpty())) {
+        } else if (validWhole && (validPlain || (plain.isEmpty() && entry.line == 0))) {
             doubts.add(new SettingProblem(entry.line, shown(key.name(), entry) + ": is taken whole",
                     "the value alone, without quotation marks, and comments in lines of their own"));
         }
