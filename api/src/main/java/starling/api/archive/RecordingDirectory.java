@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -102,6 +103,48 @@ public final class RecordingDirectory {
             }
         }));
         return files;
+    }
+
+    /**
+     * Compares media files with the metadata and the report, and describes what is truncated or missing.
+     *
+     * @param used of {@link #files}: for each connection and node, either the whole file or the split files
+     */
+    public List<String> missingMedia(List<ObjectNode> used) throws IOException {
+        List<String> problems = new ArrayList<>();
+        Map<String, List<ObjectNode>> byStay = used.stream().collect(Collectors.groupingBy(RecordingDirectory::stay));
+        for (String name : Entries.names(path, ArchiveNames::isMetadata).stream().sorted().toList()) {
+            JsonNode metadata = JsonFiles.read(path.resolve(name)).orElseGet(JsonNodeFactory.instance::objectNode);
+            List<ObjectNode> files = byStay.getOrDefault(stay(metadata), List.of());
+            Optional<ObjectNode> media = files.stream()
+                    .filter(file -> ArchiveNames.metadataOf(file.path("filename").asText()).equals(name)).findAny();
+            boolean replaced = files.stream().anyMatch(file -> isWhole(file) || name.startsWith("archive-"));
+            if (media.isEmpty() && !replaced && metadata.has("filename")) {
+                problems.add(name + " has no media file (copy it into the directory; links are not followed)");
+            }
+            media.filter(file -> file.path("size").asLong() < metadata.path("size").asLong())
+                    .ifPresent(file -> problems.add(file.path("filename").asText() + " has " + file.path("size")
+                            + " bytes (expected: " + metadata.path("size") + "); copy it again"));
+        }
+        JsonNode report = report().orElseGet(JsonNodeFactory.instance::objectNode);
+        for (JsonNode archive : report.path("archives")) {
+            List<ObjectNode> files = byStay.getOrDefault(stay(archive), List.of());
+            int parts = archive.path("split_last_index").asInt();
+            if (!files.isEmpty() && !isWhole(files.get(0)) && files.size() < parts) {
+                problems.add(archive.path("client_id").asText() + " has " + files.size() + " split file(s) (expected: "
+                        + parts + "); copy the others into the directory");
+            }
+        }
+        for (JsonNode failed : report.path("failed_archives")) {
+            problems.add("the recording of " + failed.path("client_id").asText() + " failed on "
+                    + failed.path("node_name").asText() + " (see that node's log and archive_dir)");
+        }
+        return problems;
+    }
+
+    /** Whether an entry of {@link #files} is a connection's whole file, not a split file. */
+    public static boolean isWhole(JsonNode file) {
+        return file.path("filename").asText().startsWith("archive-");
     }
 
     private ObjectNode describe(String name, long size) {

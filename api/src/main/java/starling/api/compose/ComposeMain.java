@@ -17,6 +17,7 @@ import starling.api.archive.RecordingDirectory;
 public final class ComposeMain {
     private static final int FAILED = 1;
     private static final int USAGE = 2;
+    private static final String STRICT = "--strict";
     /** FFmpeg opens them all at once. */
     private static final int MAX_FILES = 300;
     /** How the result is stored, by its suffix. */
@@ -27,6 +28,8 @@ public final class ComposeMain {
                     "33", "-b:v", "0", "-c:a", "libopus", "-b:a", "96k"));
 
     private final PrintStream out;
+    /** Media that the result lacks, one line each. */
+    private final List<String> problems = new ArrayList<>();
     private int percent = -1;
 
     ComposeMain(PrintStream out) {
@@ -48,9 +51,11 @@ public final class ComposeMain {
         System.exit(code);
     }
 
-    void run(List<String> arguments) throws IOException {
+    void run(List<String> commandLine) throws IOException {
+        List<String> arguments = commandLine.stream().filter(argument -> !argument.equals(STRICT)).toList();
         if (arguments.isEmpty() || arguments.size() > 2) {
-            throw new IllegalArgumentException(arguments.size() + " arguments (expected: DIR [OUT.mp4|OUT.webm])");
+            throw new IllegalArgumentException(
+                    arguments.size() + " arguments (expected: [--strict] DIR [OUT.mp4|OUT.webm])");
         }
         Path directory = Path.of(arguments.get(0));
         Path result = arguments.size() == 2 ? Path.of(arguments.get(1)) : directory.resolve("composed.mp4");
@@ -58,7 +63,13 @@ public final class ComposeMain {
         if (!FORMATS.containsKey(suffix)) {
             throw new IllegalArgumentException(result + ": not a video (expected: a name with .mp4 or .webm)");
         }
-        Composition composition = Composition.of(clips(directory));
+        List<Clip> clips = clips(directory);
+        if (commandLine.contains(STRICT) && !problems.isEmpty()) {
+            out.println();
+            throw new IOException(problems.size() + " problem(s) (expected with --strict: none); nothing was written:"
+                    + problemLines());
+        }
+        Composition composition = Composition.of(clips);
         List<String> command = new ArrayList<>(composition.arguments());
         command.addAll(FORMATS.get(suffix));
         // Whoever waits for the result finds all of it or nothing.
@@ -69,7 +80,20 @@ public final class ComposeMain {
         } finally {
             Files.deleteIfExists(writing);
         }
+        if (!problems.isEmpty()) {
+            out.println("\rIncomplete: " + clips.size() + " file(s) used, " + problems.size() + " problem(s):"
+                    + problemLines() + "\nUse --strict to fail instead.");
+        }
         out.println("\rWritten: " + result);
+    }
+
+    private String problemLines() {
+        return problems.stream().map(problem -> "\n  " + problem).collect(Collectors.joining());
+    }
+
+    private void report(String problem) {
+        problems.add(problem);
+        out.println(problem);
     }
 
     private void show(double seconds, double of) {
@@ -82,7 +106,9 @@ public final class ComposeMain {
     }
 
     private List<Clip> clips(Path directory) throws IOException {
-        List<ObjectNode> files = wanted(RecordingDirectory.at(directory).files(Integer.MAX_VALUE));
+        RecordingDirectory recording = RecordingDirectory.at(directory);
+        List<ObjectNode> files = wanted(recording.files(Integer.MAX_VALUE));
+        recording.missingMedia(files).forEach(this::report);
         if (files.isEmpty()) {
             throw new IOException(
                     directory + ": no recording (expected: a directory with archive-*.webm or .mp4 and their .json)");
@@ -101,7 +127,8 @@ public final class ComposeMain {
             try {
                 clips.add(new Clip(path, file.path("connection_id").asText(), begin, Ffmpeg.look(path)));
             } catch (IOException e) {
-                out.println("\r" + path + " is left out: " + e.getMessage());
+                out.print("\r");
+                report(path + " is left out: " + e.getMessage());
             }
         }
         if (clips.isEmpty()) {
@@ -113,14 +140,18 @@ public final class ComposeMain {
 
     /** One file of the whole for each connection and node or, where there is none, its parts. */
     private List<ObjectNode> wanted(List<ObjectNode> files) {
-        files.stream().filter(file -> !file.has("filename")).forEach(file -> out.println(who(file)
+        files.stream().filter(file -> !file.has("filename")).forEach(file -> report(who(file)
                 + " is left out: the file lies on " + file.path("node_name").asText()
                 + " (copy it into the directory)"));
+        files.stream().filter(file -> !file.has("connection_id")).map(file -> file.path("filename").asText())
+                .filter(name -> name.contains("archive-")).forEach(name -> report(name
+                        + " is left out: its .json is missing or unreadable (copy it into the directory)"));
         List<ObjectNode> media = files.stream().filter(file -> file.has("connection_id") && file.has("filename"))
                 .toList();
-        Set<String> whole = media.stream().filter(ComposeMain::isWhole).map(RecordingDirectory::stay)
+        Set<String> whole = media.stream().filter(RecordingDirectory::isWhole).map(RecordingDirectory::stay)
                 .collect(Collectors.toSet());
-        return media.stream().filter(file -> isWhole(file) || !whole.contains(RecordingDirectory.stay(file)))
+        return media.stream()
+                .filter(file -> RecordingDirectory.isWhole(file) || !whole.contains(RecordingDirectory.stay(file)))
                 .toList();
     }
 
@@ -128,9 +159,5 @@ public final class ComposeMain {
         String id = file.path("client_id").asText();
         String name = file.path("name").asText(id);
         return name.equals(id) ? id : name + " (" + id + ")";
-    }
-
-    private static boolean isWhole(ObjectNode file) {
-        return file.path("filename").asText().startsWith("archive-");
     }
 }

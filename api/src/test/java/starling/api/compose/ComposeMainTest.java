@@ -77,6 +77,7 @@ class ComposeMainTest {
         assertEquals(3, facts.sounds().get(0).to(), 0.2);
         String told = printed.toString(StandardCharsets.UTF_8);
         assertTrue(told.contains("EE.webm is left out: ") && told.contains(" %"), told);
+        assertTrue(told.contains("Incomplete: 4 file(s) used, 1 problem(s):"), told);
         assertTrue(told.endsWith("Written: " + video + "\n"), told);
     }
 
@@ -90,16 +91,47 @@ class ComposeMainTest {
         Files.writeString(dir.resolve("split-archive-" + id + "-move1_0001.json"),
                 "{\"connection_id\":\"" + id + "\",\"moves\":1,\"start_time_offset\":2}");
         record('A', 0, "red");
+        Files.writeString(dir.resolve("composed.mp4"), "an earlier result");
 
-        compose(dir.toString());
+        compose("--strict", dir.toString());
 
         Path video = dir.resolve("composed.mp4");
         assertEquals("100 001", colourAt(video, 1, 960, 540) + " " + colourAt(video, 3, 960, 540));
     }
 
     @Test
+    void shouldListAllMissingMediaAndWriteNothingIfStrict() throws Exception {
+        assumeTrue(InstalledTool.exists("ffmpeg") && InstalledTool.exists("ffprobe"), "FFmpeg is not installed");
+        record('A', 0, "");
+        write("archive-A#.json", "{'connection_id':'A#','size':999999}");
+        write("archive-B#.webm", "no metadata");
+        write("archive-C#.json", "{'connection_id':'C#','filename':'archive-C#.webm'}");
+        write("split-archive-D#_0002.webm", "torn");
+        write("split-archive-D#_0002.json", "{'connection_id':'D#'}");
+        write("report-R#.json", "{'archives':[{'connection_id':'D#','client_id':'dora','split_last_index':'0003'},"
+                + "{'connection_id':'E#','client_id':'emil','node_name':'n2'}],"
+                + "'failed_archives':[{'connection_id':'F#','client_id':'finn','node_name':'n3'}]}");
+
+        String error = assertThrows(IOException.class, () -> compose(dir.toString(), "--strict")).getMessage();
+
+        assertTrue(error.startsWith("7 problem(s)"), error);
+        for (String problem : List.of("bytes (expected: 999999)", "BB.webm is left out", "CC.json has no media file",
+                "_0002.webm is left out", "dora has 1 split file(s) (expected: 3)",
+                "emil is left out: the file lies on n2", "finn failed on n3")) {
+            assertTrue(error.contains(problem), problem + " in " + error);
+        }
+        assertTrue(Files.notExists(dir.resolve("composed.mp4")));
+    }
+
+    /** A letter with # stands for an id. */
+    private void write(String name, String text) throws IOException {
+        String id = "$1".repeat(26);
+        Files.writeString(dir.resolve(name.replaceAll("(.)#", id)), text.replaceAll("(.)#", id).replace('\'', '"'));
+    }
+
+    @Test
     void shouldSayWhatIsWrong() {
-        assertEquals("0 arguments (expected: DIR [OUT.mp4|OUT.webm])",
+        assertEquals("0 arguments (expected: [--strict] DIR [OUT.mp4|OUT.webm])",
                 assertThrows(IllegalArgumentException.class, () -> compose()).getMessage());
         assertEquals("a.avi: not a video (expected: a name with .mp4 or .webm)",
                 assertThrows(IllegalArgumentException.class, () -> compose(dir.toString(), "a.avi")).getMessage());
