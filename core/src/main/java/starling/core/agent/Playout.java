@@ -26,7 +26,7 @@ public final class Playout {
     private static final long MAX_NANOS = 120_000_000_000L;
     /** Audio up to this late keeps its timestamps, and the receivers' jitter buffers absorb the delay. Anything later follows a pause. */
     private static final long JITTER_NANOS = 120_000_000L;
-    /** Live audio may leave this early. A backlog beyond that would be a delay for ever, so its quiet packets are skipped. */
+    /** Live audio may leave this early. A standing backlog beyond that would be a delay for ever, so its quiet packets are skipped. */
     private static final long LIVE_AHEAD_NANOS = 40_000_000L;
     /** Beyond this backlog, loud live audio is skipped too. */
     private static final long LIVE_BACKLOG_NANOS = 240_000_000L;
@@ -43,16 +43,19 @@ public final class Playout {
 
     private final AgentFrames reports;
     private final long originNanos;
+    private final StandingBacklog backlog;
     /** The agent's frames, each behind its length. */
     private byte[] queue = new byte[IDLE_BYTES];
     private int head;
     private int tail;
     private int marks;
     private long queuedNanos;
+    /** What was queued before the live audio that has arrived since the last poll; -1 if none has. */
+    private long queuedAtArrivalNanos = -1;
     /** Where the audio that has left ends. */
     private long nextNanos;
     private boolean speaking;
-    /** Whether audio was withheld since the last mark. */
+    /** Whether audio was withheld, or loud audio skipped, since the last mark. */
     private boolean withheld;
     private long packets;
     private long octets;
@@ -61,6 +64,7 @@ public final class Playout {
         this.reports = reports;
         this.originNanos = nowNanos;
         this.nextNanos = nowNanos;
+        this.backlog = new StandingBacklog(nowNanos);
     }
 
     /** Takes a frame of {@link AgentFrames.Requests#enqueue}; false if the queue is full. */
@@ -78,6 +82,9 @@ public final class Playout {
         BigEndian.put16(queue, tail, length);
         System.arraycopy(frame, 0, queue, tail + Short.BYTES, length);
         tail += Short.BYTES + length;
+        if (queuedAtArrivalNanos < 0 && nanos > 0 && (frame[1] & LIVE) != 0) {
+            queuedAtArrivalNanos = queuedNanos;
+        }
         queuedNanos += nanos;
         marks += nanos == 0 ? 1 : 0;
         return true;
@@ -103,6 +110,7 @@ public final class Playout {
         }
         reports.cleared(queuedNanos / MILLI_NANOS);
         queuedNanos = 0;
+        queuedAtArrivalNanos = -1;
         marks = 0;
         speaking = false;
         withheld = false;
@@ -119,6 +127,10 @@ public final class Playout {
             nextNanos = nowNanos;
             speaking = false;
         }
+        if (queuedAtArrivalNanos >= 0) {
+            backlog.onArrival(nextNanos + queuedAtArrivalNanos - nowNanos, nowNanos);
+            queuedAtArrivalNanos = -1;
+        }
         while (head < tail) {
             int frame = head + Short.BYTES;
             boolean live = queue[frame] == AgentFrames.AUDIO && (queue[frame + 1] & LIVE) != 0;
@@ -134,14 +146,17 @@ public final class Playout {
             }
             int level = BigEndian.u8(queue, frame + 1) & ~LIVE;
             int opus = frame + AgentFrames.AUDIO_HEADER;
-            queuedNanos -= duration(queue, opus, head - opus);
+            long nanos = duration(queue, opus, head - opus);
+            queuedNanos -= nanos;
             speaking = true;
-            long backlogNanos = nextNanos + queuedNanos - nowNanos;
+            long backlogNanos = Math.min(backlog.nanos(), nextNanos + queuedNanos - nowNanos);
             if (!live || backlogNanos < (level < QUIET_LEVEL ? LIVE_BACKLOG_NANOS : LIVE_AHEAD_NANOS)) {
                 withheld |= !permitted;
                 write(packet, level, queue, opus, head - opus);
                 return true;
             }
+            backlog.onSkipped(nanos);
+            withheld |= level < QUIET_LEVEL;
         }
         if (speaking || nextNanos > nowNanos) {
             return false;

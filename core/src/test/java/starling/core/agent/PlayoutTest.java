@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import starling.core.buffer.PacketBuffer;
 import starling.core.rtp.RtpHeader;
 
@@ -52,16 +54,46 @@ class PlayoutTest {
         assertEquals("4@210", play(20));
     }
 
+    /** Each chunk arrives over several ticks, as fast as a library encodes it. */
+    @ParameterizedTest
+    @ValueSource(ints = {100, 300, 500, 1_000, 5_000})
+    void shouldPlayAllOfLiveAudioThatComesInChunks(int chunkMillis) {
+        List<String> played = new ArrayList<>();
+        for (int packet = 0; millis < 15_000;) {
+            for (int i = 0; i < 10 && 20 * packet < (millis / chunkMillis + 1) * chunkMillis; i++, packet++) {
+                say(packet % 7 < 3 ? LIVE_QUIET : LIVE_LOUD, packet, packet);
+            }
+            played.addAll(List.of(play(10).split(" ", -1)));
+        }
+        played.removeIf(String::isEmpty);
+        assertEquals(IntStream.range(0, 750).mapToObj(i -> i % 100 + "@" + 20 * i).toList(), played);
+        mark(7);
+        play(10);
+        assertEquals(List.of("030000000701"), link.sent);
+    }
+
     @Test
-    void shouldSkipABacklogOnlyOfLiveAudioAndQuietPacketsFirst() {
-        say(LIVE_QUIET, 1, 8);
-        say(LIVE_LOUD, 9, 11);
-        assertEquals("9@0 10@20 11@40", play(60));
-        say(LIVE_LOUD, 1, 50);
-        assertEquals("39@60 40@80 41@100", play(10));
-        playout.clear();
-        say(127, 1, 50);
-        assertEquals("1@120", play(60));
+    void shouldSkipALastingBacklogOnlyOfLiveAudioAndReportSkippedSpeech() {
+        assertEquals("20 ms, played 1", afterStall(LIVE_QUIET));
+        assertEquals("220 ms, played 0", afterStall(LIVE_LOUD));
+        assertEquals("1000 ms, played 1", afterStall(127));
+    }
+
+    /** A second of audio comes at once, and then 1.1 s in real time. Returns the remaining delay, and the mark's result. */
+    private String afterStall(int level) {
+        say(level, 1, 50);
+        for (int i = 0; i < 55; i++) {
+            say(level, i, i);
+            play(20);
+        }
+        mark(7);
+        int markedMillis = millis;
+        while (link.sent.isEmpty()) {
+            play(10);
+        }
+        String result = (millis - 10 - markedMillis) + " ms, played " + link.sent.remove(0).substring(11);
+        play(1_000);
+        return result;
     }
 
     @Test
