@@ -3,6 +3,7 @@ package starling.core.agent;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import starling.core.audio.AudioReorderBuffer;
 import starling.core.id.ConnectionId;
 import starling.core.media.HeaderExtension;
 import starling.core.media.SendTrack;
@@ -16,15 +17,24 @@ public final class AgentDownlink {
     private static final int LEVEL_BITS = 0x7F;
     private static final int NO_LEVEL = 0xFF;
 
-    private static final class Sender {
+    private final class Sender implements AudioReorderBuffer.Output {
         private final ConnectionId id;
         private final VoiceActivity voice;
-        private int newestSequence = -1;
+        private final AudioReorderBuffer order = new AudioReorderBuffer(this);
+        private long newestSequence = -1;
         private boolean speaking;
 
         Sender(ConnectionId id, long nowNanos) {
             this.id = id;
             this.voice = new VoiceActivity(id, nowNanos);
+        }
+
+        @Override
+        public void onRtp(byte[] b, int offset, int length, long arrivalNanos) {
+            long extension = RtpExtensions.unsigned(b, offset, HeaderExtension.AUDIO_LEVEL.id());
+            frames.audio(id, RtpHeader.timestamp(b, offset), extension < 0 ? NO_LEVEL : (int) (extension & LEVEL_BITS),
+                    b,
+                    RtpHeader.payloadOffset(b, offset), RtpHeader.payloadLength(b, offset, length));
         }
     }
 
@@ -41,6 +51,7 @@ public final class AgentDownlink {
         long[] nextSsrcs = tracks.stream().mapToLong(track -> track.media().ssrc()).toArray();
         for (int i = 0; i < senders.length; i++) {
             if (Arrays.binarySearch(nextSsrcs, ssrcs[i]) < 0) {
+                senders[i].order.flush();
                 report(senders[i], false);
             }
         }
@@ -51,29 +62,31 @@ public final class AgentDownlink {
         ssrcs = nextSsrcs;
     }
 
-    /** Drops a packet that a later one has overtaken, because agents decode without a jitter buffer. */
+    /** Audio may wait for a retransmission. Speech detection does not, so that an interruption is reported at once. */
     public void onRtp(byte[] b, int offset, int length, long nowNanos) {
         int index = Arrays.binarySearch(ssrcs, RtpHeader.ssrc(b, offset));
         int payloadLength = RtpHeader.payloadLength(b, offset, length);
-        if (index < 0 || payloadLength <= 0) {
+        if (index < 0) {
             return;
         }
         Sender sender = senders[index];
-        int sequence = RtpHeader.sequenceNumber(b, offset);
-        if (sender.newestSequence >= 0 && (short) (sequence - sender.newestSequence) <= 0) {
-            return;
+        int number = RtpHeader.sequenceNumber(b, offset);
+        long sequence = sender.newestSequence < 0
+                ? number
+                : sender.newestSequence + (short) (number - sender.newestSequence);
+        if (sequence > sender.newestSequence && payloadLength > 0) {
+            long extension = RtpExtensions.unsigned(b, offset, HeaderExtension.AUDIO_LEVEL.id());
+            int level = extension < 0 ? -1 : (int) (extension & LEVEL_BITS);
+            sender.voice.onPacket(level, extension > LEVEL_BITS, payloadLength, nowNanos);
         }
-        sender.newestSequence = sequence;
-        long extension = RtpExtensions.unsigned(b, offset, HeaderExtension.AUDIO_LEVEL.id());
-        int level = extension < 0 ? -1 : (int) (extension & LEVEL_BITS);
-        sender.voice.onPacket(level, extension > LEVEL_BITS, payloadLength, nowNanos);
-        frames.audio(sender.id, RtpHeader.timestamp(b, offset), level < 0 ? NO_LEVEL : level, b,
-                RtpHeader.payloadOffset(b, offset), payloadLength);
+        sender.newestSequence = Math.max(sender.newestSequence, sequence);
+        sender.order.add(sequence, b, offset, payloadLength > 0 ? length : 0, nowNanos);
     }
 
-    /** Speech also ends without a packet, as with DTX or a mute. */
+    /** Speech and the wait for a retransmission also end without a packet, as with DTX or a mute. */
     public void reportSpeakers(long nowNanos) {
         for (Sender sender : senders) {
+            sender.order.release(nowNanos);
             report(sender, sender.voice.isSpeaking(nowNanos));
         }
     }

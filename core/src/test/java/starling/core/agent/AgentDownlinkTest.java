@@ -30,9 +30,20 @@ class AgentDownlinkTest {
     }
 
     @Test
-    void shouldDropOvertakenPacketsAcrossTheWrapAndPassOnAMissingLevel() {
-        IntStream.of(65_534, 1, 65_535, 1).forEach(sequence -> packet(sequence, -1));
-        assertEquals(List.of("0000fffeff00000000", "00000001ff00000000"), bodies("01"));
+    void shouldReorderPacketsAcrossTheWrapAndPassOnAMissingLevel() {
+        IntStream.of(65_534, 1, 65_535, 1, 0).forEach(sequence -> packet(sequence, -1));
+        assertEquals(List.of("0000fffeff00000000", "0000ffffff00000000", "00000000ff00000000", "00000001ff00000000"),
+                bodies("01"));
+    }
+
+    @Test
+    void shouldSendAudioBehindAGapAfterTheWaitOrWhenTheSpeakerLeaves() {
+        IntStream.of(0, 2, 10).forEach(sequence -> packet(sequence, -1));
+        assertEquals(1, bodies("01").size());
+        downlink.reportSpeakers(440_000_000L);
+        assertEquals(2, bodies("01").size());
+        downlink.onTracks(List.of(), 0);
+        assertEquals(3, bodies("01").size());
     }
 
     @Test
@@ -51,8 +62,8 @@ class AgentDownlinkTest {
             RtpExtensionWriter.prepend(b, 8, HeaderExtension.AUDIO_LEVEL.id(), level, 1);
         }
         int offset = level < 0 ? 8 : 0;
-        downlink.onRtp(b, offset, b.length - offset, sequence * 20_000_000L);
-        downlink.reportSpeakers(sequence * 20_000_000L);
+        downlink.onRtp(b, offset, b.length - offset, (short) sequence * 20_000_000L);
+        downlink.reportSpeakers((short) sequence * 20_000_000L);
     }
 
     private List<String> bodies(String type) {

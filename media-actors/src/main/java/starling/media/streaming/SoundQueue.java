@@ -2,6 +2,7 @@ package starling.media.streaming;
 
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicLong;
+import starling.core.audio.AudioReorderBuffer;
 import starling.core.buffer.BigEndian;
 import starling.core.buffer.PacketBuffer;
 import starling.core.media.MediaKind;
@@ -19,6 +20,8 @@ public final class SoundQueue implements MediaTap {
     static final int BYTES = 1 << 15;
     /** RFC 6716 section 3.2.1: such a packet has no sound (DTX). Gateways make their own silence. */
     private static final int DTX_BYTES = 2;
+    /** Ends the wait for a retransmission when no further packet comes. */
+    private static final long TICK_NANOS = 100_000_000L;
 
     private final byte[] ring = new byte[BYTES];
     private final AtomicLong written = new AtomicLong();
@@ -27,8 +30,9 @@ public final class SoundQueue implements MediaTap {
 
     /** The loop's. */
     private final byte[] writtenHeader = new byte[HEADER_BYTES];
+    private final AudioReorderBuffer order = new AudioReorderBuffer(this::append);
     private long number;
-    private long sequence;
+    private long latestArrivalNanos = Long.MIN_VALUE;
     private int generation;
 
     private final byte[] readHeader = new byte[HEADER_BYTES];
@@ -40,27 +44,42 @@ public final class SoundQueue implements MediaTap {
 
     @Override
     public void onPacket(MediaKind kind, PacketBuffer packet) {
-        // A decoder has no use for what comes after its successor.
-        if (packet.isEmpty() || (number > 0 && packet.generation == generation && packet.sequence <= sequence)) {
-            return;
+        if (packet.generation != generation) {
+            generation = packet.generation;
+            order.flush();
         }
-        int length = RtpHeader.payloadLength(packet.bytes, packet.offset, packet.length);
+        order.add(packet.sequence, packet.bytes, packet.offset, packet.length, packet.arrivalNanos);
+    }
+
+    @Override
+    public long onTime(long nowNanos) {
+        order.release(nowNanos);
+        return nowNanos + TICK_NANOS;
+    }
+
+    @Override
+    public void onClosed(long nowNanos) {
+        order.flush();
+    }
+
+    private void append(byte[] rtp, int offset, int rtpLength, long arrivalNanos) {
+        int length = RtpHeader.payloadLength(rtp, offset, rtpLength);
         if (length <= DTX_BYTES) {
             return;
         }
-        generation = packet.generation;
-        sequence = packet.sequence;
+        // The gateway's times must not step back behind a retransmission.
+        latestArrivalNanos = Math.max(latestArrivalNanos, arrivalNanos);
         number++;
         long at = written.getPlain();
         if (at + HEADER_BYTES + length - read.getAcquire() > BYTES) {
             overflow.incrementAndGet();
             return;
         }
-        BigEndian.put64(writtenHeader, 0, packet.arrivalNanos);
+        BigEndian.put64(writtenHeader, 0, latestArrivalNanos);
         BigEndian.put64(writtenHeader, 8, number);
         BigEndian.put32(writtenHeader, 16, length);
         put(at, writtenHeader, 0, HEADER_BYTES);
-        put(at + HEADER_BYTES, packet.bytes, RtpHeader.payloadOffset(packet.bytes, packet.offset), length);
+        put(at + HEADER_BYTES, rtp, RtpHeader.payloadOffset(rtp, offset), length);
         written.setRelease(at + HEADER_BYTES + length);
     }
 

@@ -54,6 +54,22 @@ class SoundQueueTest {
     }
 
     @Test
+    void shouldWaitForARetransmissionUntilItsDeadlineOrTheEnd() {
+        send(1, 3, 0);
+        send(3, 3, 0);
+        send(4, 0, 0);
+        send(5, 3, 0);
+        send(7, 3, 0);
+        send(2, 3, 50_000_000);
+        send(9, 3, 50_000_000);
+        assertEquals("010101020202030303050505", takeAll(false));
+        queue.onTime(400_000_000);
+        assertEquals("070707", takeAll(false));
+        queue.onClosed(400_000_000);
+        assertEquals("090909", takeAll(false));
+    }
+
+    @Test
     void shouldDropTheOldAndWhatFindsNoRoom() {
         for (int i = 1; i <= 40; i++) {
             send(i, 1004, i); // 32 fit
