@@ -10,6 +10,8 @@ const MAX_AUDIO_EVENTS = 1000;
 const MAX_EVENTS = 10_000;
 const MAX_SECONDS = 120; // what a node queues
 const MAX_DECODERS = 500;
+const MAX_FLOAT = 8; // mixing overshoots 1 and is clipped; a larger sample has another scale
+const FILE_MAGICS = ['RIFF', 'OggS', 'fLaC', 'ID3\x03', 'ID3\x04'];
 const SILENT_NODE_MS = 30_000; // a node pings every second
 
 /** The node has refused or ended the connection. */
@@ -42,6 +44,14 @@ export async function connect(url, channel, { token, sampleRate = 48000, labels 
   return Object.assign(agent, { connectionId: answer.connection_id });
 }
 
+function toInt16(sample) {
+  if (!(Math.abs(sample) <= MAX_FLOAT)) throw new RangeError(`float sample ${sample} (expected: -1 to 1); scale the audio, or pass an Int16Array`);
+  return Math.max(-32768, Math.min(32767, Math.round(sample * 32768)));
+}
+
+/** Buffer.from() alone keeps only the low byte of each element of a typed array. */
+const bytesOf = (data) => (ArrayBuffer.isView(data) ? Buffer.from(data.buffer, data.byteOffset, data.byteLength) : Buffer.from(data));
+
 /** Iterate over it for events. The iteration ends after close(), and throws Closed after any other end. */
 class Agent {
   #socket;
@@ -53,6 +63,7 @@ class Agent {
   #replies = new Map();
   #lastId = 0;
   #clears = [];
+  #warnings = new Set();
   #closed = null;
   #left = false;
 
@@ -76,14 +87,18 @@ class Agent {
       });
   }
 
-  /** Queues PCM, as an Int16Array or its bytes. Set `live` if it is produced in real time. */
-  say(pcm, { live = false } = {}) {
-    if (!(pcm instanceof Int16Array || pcm instanceof Uint8Array)) throw new TypeError('pcm (expected: an Int16Array or a Buffer)');
+  /** Queues mono PCM: an Int16Array, its bytes, or a typed array of floats from -1 to 1. Set `live` if it is produced in real time. */
+  say(audio, { live = false } = {}) {
+    const pcm = audio instanceof Float32Array || audio instanceof Float64Array ? Int16Array.from(audio, toInt16) : audio;
+    if (!(pcm instanceof Int16Array || pcm instanceof Uint8Array)) throw new TypeError('pcm (expected: an Int16Array, a Float32Array or a Buffer)');
     if (this.#closed) throw this.#closed;
     const seconds = pcm.byteLength / 2 / this.#encoder.sampleRate;
     if (seconds > MAX_SECONDS) throw new RangeError(`${seconds} s of audio (expected: at most ${MAX_SECONDS}); await mark() between parts`);
+    if (FILE_MAGICS.includes(bytesOf(pcm).toString('latin1', 0, 4))) {
+      this.#warnOnce('say() got a WAV, Ogg, FLAC or MP3 file (expected: raw PCM); decode it first');
+    }
     const size = 2 * this.#encoder.frameSize;
-    this.#pcm = Buffer.concat([this.#pcm, new Uint8Array(pcm.buffer, pcm.byteOffset, pcm.byteLength)]);
+    this.#pcm = Buffer.concat([this.#pcm, bytesOf(pcm)]);
     for (; this.#pcm.length >= size; this.#pcm = this.#pcm.subarray(size)) {
       const samples = new Int16Array(new Uint8Array(this.#pcm.subarray(0, size)).buffer);
       const power = samples.reduce((sum, sample) => sum + sample * sample, 0) / samples.length / 2 ** 30;
@@ -93,10 +108,10 @@ class Agent {
 
   /** Queues one Opus packet. `level` is in -dBov, from 0 (loudest) to 127. */
   sayOpus(packet, level, { live = false } = {}) {
-    this.#send(Buffer.of(AUDIO, Math.min(level, 127) | (live ? LIVE : 0)), packet);
+    this.#send(Buffer.of(AUDIO, Math.min(Math.abs(level), 127) | (live ? LIVE : 0)), packet);
   }
 
-  /** Ends an utterance. Resolves to true when it has been played, or to false if it was cleared or muted. */
+  /** Ends an utterance. Resolves to true when it has been played, or to false if it was cleared, muted or partly skipped. */
   mark() {
     this.say(Buffer.alloc(4 * this.#encoder.frameSize - this.#pcm.length)); // also pushes the encoder's lookahead out
     const id = Buffer.alloc(4);
@@ -116,7 +131,7 @@ class Agent {
 
   /** Sends a string or bytes on a data channel. */
   send(label, data) {
-    this.#send(Buffer.of(MESSAGE, Buffer.byteLength(label)), Buffer.from(label), Buffer.from(data));
+    this.#send(Buffer.of(MESSAGE, Buffer.byteLength(label)), Buffer.from(label), bytesOf(data));
   }
 
   /** Calls a JSON-RPC method, such as starling/Choose. */
@@ -163,8 +178,14 @@ class Agent {
       event.pcm = decoder.decode(event.opus);
       return true;
     } catch {
+      this.#warnOnce('dropping audio that is not valid Opus; check whether a participant encrypts it');
       return false;
     }
+  }
+
+  #warnOnce(text) {
+    if (!this.#warnings.has(text)) process.emitWarning(text);
+    this.#warnings.add(text);
   }
 
   #send(...parts) {
@@ -206,6 +227,9 @@ class Agent {
 
   #emit(event) {
     if (this.#events.push(event) > MAX_EVENTS) this.#events.shift();
+    if (this.#events.length === MAX_AUDIO_EVENTS) {
+      this.#warnOnce(`dropping incoming audio: ${MAX_AUDIO_EVENTS} events are unread; iterate faster, or use the role sendonly`);
+    }
     this.#wake();
   }
 }

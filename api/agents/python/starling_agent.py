@@ -6,6 +6,7 @@ import contextlib
 import functools
 import itertools
 import json
+import logging
 import math
 import struct
 from types import SimpleNamespace
@@ -22,6 +23,9 @@ _MAX_AUDIO_EVENTS = 1000
 _MAX_EVENTS = 10_000
 _MAX_SECONDS = 120  # what a node queues
 _MAX_DECODERS = 500
+_MAX_FLOAT = 8  # mixing overshoots 1 and is clipped; a larger sample has another scale
+_MAX_CHANNELS = 8
+_FILE_MAGICS = (b"RIFF", b"OggS", b"fLaC", b"ID3\x03", b"ID3\x04")
 
 
 class Closed(Exception):
@@ -80,6 +84,29 @@ def _pcm(frames):
     return b"".join(bytes(frame.planes[0])[:2 * frame.samples] for frame in frames)
 
 
+def _to_s16le(pcm: object) -> bytes:
+    """Converts an array by its item type. Bytes have no type, and are taken as they are."""
+    try:
+        view = memoryview(pcm)
+    except TypeError:
+        return bytes(pcm)
+    if view.itemsize == 1:
+        return view.tobytes()
+    order, kind = view.format[:-1], view.format[-1]
+    if kind not in "hHefd":
+        raise TypeError(f"samples of type {getattr(pcm, 'dtype', view.format)} (expected: int16 or float); convert them first")
+    axes = [size for size in view.shape if size > 1]
+    if len(axes) > 1 and (axes[0] == 2 or axes[-1] <= _MAX_CHANNELS):
+        raise ValueError(f"audio of shape {view.shape} (expected: mono); average the channels first")
+    samples = struct.unpack(f"{order}{view.nbytes // view.itemsize}{kind.lower()}", view.tobytes())
+    if kind in "efd":
+        for sample in samples:
+            if not abs(sample) <= _MAX_FLOAT:
+                raise ValueError(f"float sample {sample} (expected: -1 to 1); scale the audio, or pass it as int16")
+        samples = [max(-32768, min(32767, round(sample * 32768))) for sample in samples]
+    return struct.pack(f"<{len(samples)}h", *samples)
+
+
 class Agent:
     """Iterate over it for events. The iteration and all methods raise Closed when the connection has ended."""
 
@@ -94,6 +121,7 @@ class Agent:
         self._ids = itertools.count(1)
         self._replies = {}
         self._clears = collections.deque()
+        self._warn_once = functools.cache(logging.getLogger(__name__).warning)
         self._reset()
         self._reader = asyncio.create_task(self._read())
 
@@ -104,8 +132,10 @@ class Agent:
         self._unsent = bytearray()
 
     async def say(self, pcm, *, live=False):
-        """Queues PCM bytes. Set `live` if they are produced in real time."""
-        pcm = self._odd_byte + bytes(pcm)
+        """Queues mono PCM: 16-bit bytes, or an array of int16 or of floats from -1 to 1. Set `live` if it is produced in real time."""
+        pcm = self._odd_byte + _to_s16le(pcm)
+        if pcm.startswith(_FILE_MAGICS):
+            self._warn_once("say() got a WAV, Ogg, FLAC or MP3 file (expected: raw PCM); decode it first")
         if (seconds := len(pcm) / 2 / self._rate) > _MAX_SECONDS:
             raise ValueError(f"{seconds} s of audio (expected: at most {_MAX_SECONDS}); await mark() between parts")
         whole = len(pcm) & ~1
@@ -125,7 +155,7 @@ class Agent:
         await self._send(bytes([_AUDIO, min(level, 127) | (_LIVE if live else 0)]) + packet)
 
     async def mark(self):
-        """Ends an utterance. Returns True when it has been played, or False if it was cleared or muted."""
+        """Ends an utterance. Returns True when it has been played, or False if it was cleared, muted or partly skipped."""
         await self.say(bytes(len(self._odd_byte) + 2 * (self._rate * 30 // 1000)))  # pushes the end out of resampler and encoder
         number = next(self._ids)
         return await self._ask(number, struct.pack(">BI", _MARK, number))
@@ -162,6 +192,7 @@ class Agent:
                 try:
                     event.pcm = b"".join(_pcm(resampler.resample(frame)) for frame in decoder.decode(av.Packet(event.opus)))
                 except av.FFmpegError:
+                    self._warn_once("dropping audio that is not valid Opus; check whether a participant encrypts it")
                     continue  # no participant may end the agent by sending a damaged packet
             yield event
         raise self._closed()
@@ -193,6 +224,8 @@ class Agent:
     async def _read(self):
         with contextlib.suppress(websockets.ConnectionClosed):
             async for message in self._socket:
+                if len(self._events) >= _MAX_AUDIO_EVENTS:
+                    self._warn_once(f"dropping incoming audio: {_MAX_AUDIO_EVENTS} events are unread; iterate faster, or use the role sendonly")
                 if isinstance(message, bytes):
                     self._on_binary(message)
                 elif "jsonrpc" in (fields := json.loads(message)):

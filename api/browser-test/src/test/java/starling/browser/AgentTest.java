@@ -42,7 +42,7 @@ class AgentTest {
         run(Directories.root().resolve("scripts/npm-ci"), library, INSTALLED);
         run("cp", library.resolve("starling-agent.js"), library.resolve("echo.js"), PROBES.resolve("probe.js"),
                 LIBRARIES.resolve("python/echo.py"), LIBRARIES.resolve("python/speak.py"), PROBES.resolve("probe.py"),
-                INSTALLED);
+                PROBES.resolve("library-test.js"), PROBES.resolve("missed.js"), INSTALLED);
     }
 
     private static synchronized String python() throws Exception {
@@ -55,6 +55,37 @@ class AgentTest {
             hasPython = true;
         }
         return python.toString();
+    }
+
+    @Test
+    void shouldConvertOrRefuseInputInJavaScript() throws Exception {
+        run("node", INSTALLED.resolve("library-test.js"));
+    }
+
+    @Test
+    @Tag("trial")
+    @Tag("signaling")
+    void shouldConvertOrRefuseInputInPython() throws Exception {
+        run(python(), PROBES.resolve("library_test.py"));
+    }
+
+    /** Firefox sends no RED, so each lost packet comes a round trip late. */
+    @ParameterizedTest
+    @ValueSource(ints = {50, 200})
+    @Tag("trial")
+    @Tag("signaling")
+    void shouldHearWhatFirefoxRetransmits(int rttMillis, Stage stage) throws Exception {
+        NodeAddress node = stage.spread().node(1).address();
+        String channel = stage.channel();
+        try (Driver driver = Driver.start();
+                AudioCalls calls = new AudioCalls(driver, stage.pages(), Browser.Kind.FIREFOX)) {
+            calls.speak();
+            calls.callThrough(node, new AudioCalls.Link("sender", rttMillis, 1, 10), channel);
+            calls.measure(1, 1);
+            String missed = line(start(stage, "missed.js", node.signalingUrl(), channel));
+            System.out.println("RTT " + rttMillis + " ms: the agent missed " + missed + " %");
+            assertTrue(Double.parseDouble(missed) < 1, missed + " % missed");
+        }
     }
 
     @Test
