@@ -15,7 +15,7 @@ import starling.core.rtp.RtpHeader;
 public final class AudioReorderBuffer {
     /** Several requests at an RTT of 200 ms. It is shorter than the pause that ends speech, so an agent has the audio before that event. */
     static final long WAIT_NANOS = 400_000_000L;
-    /** The wait with 10 ms packets and some padding. A gap this far behind the newest packet is given up. */
+    /** Covers the wait with 10 ms packets. Padding is not held. A full buffer gives up its first gap. */
     static final int CAPACITY = 64;
     /** A sender that leaves so many gaps in a row unfilled does not retransmit. Waiting resumes with its next late packet. */
     private static final int MAX_UNFILLED_GAPS = 5;
@@ -56,7 +56,7 @@ public final class AudioReorderBuffer {
         }
         if (!started || sequence == nextSequence) {
             pass(sequence, b, offset, length, arrivalNanos);
-        } else {
+        } else if (length > 0) {
             PacketBuffer copy = count < buffers.size() ? buffers.remove(count) : new PacketBuffer();
             System.arraycopy(b, offset, copy.bytes, copy.offset, length);
             copy.length = length;
@@ -89,28 +89,19 @@ public final class AudioReorderBuffer {
         started = false;
     }
 
-    /** A gap between continuous timestamps is lost padding, which no browser retransmits. */
+    /** A gap between continuous timestamps is padding, which no browser retransmits. */
     private boolean lacksAudio() {
-        if (buffers.get(0).sequence == nextSequence) {
-            return false;
-        }
-        for (int i = 0; i < count; i++) {
-            PacketBuffer packet = buffers.get(i);
-            if (!packet.isEmpty()) {
-                return (int) RtpHeader.timestamp(packet.bytes, packet.offset) != nextTimestamp;
-            }
-        }
-        return true;
+        PacketBuffer first = buffers.get(0);
+        return first.sequence != nextSequence && (int) RtpHeader.timestamp(first.bytes, first.offset) != nextTimestamp;
     }
 
     private boolean mayWait(long nowNanos) {
         for (int i = 0; i < count; i++) {
-            PacketBuffer packet = buffers.get(i);
-            if (nowNanos - packet.arrivalNanos >= WAIT_NANOS || packet.sequence - nextSequence >= CAPACITY) {
+            if (nowNanos - buffers.get(i).arrivalNanos >= WAIT_NANOS) {
                 return false;
             }
         }
-        return unfilledGaps < MAX_UNFILLED_GAPS;
+        return count < CAPACITY && unfilledGaps < MAX_UNFILLED_GAPS;
     }
 
     private void passFirst() {

@@ -44,7 +44,14 @@ class AudioReorderBufferTest {
         add(-1);
         assertEquals(List.of(), add(IntStream.range(1, AudioReorderBuffer.CAPACITY).toArray()));
         assertEquals(AudioReorderBuffer.CAPACITY, add(AudioReorderBuffer.CAPACITY).size());
-        assertEquals(List.of(1_000), add(1_000));
+    }
+
+    @Test
+    void shouldKeepWaitingThroughABurstOfPadding() {
+        add(0);
+        IntStream.range(2, 500).forEach(sequence -> buffer.add(sequence, new byte[0], 0, 0, 0));
+        addFrame(500, 2);
+        assertEquals(List.of(1, 500), add(1));
     }
 
     /** Returns what has passed since the last call. */
