@@ -22,7 +22,7 @@ final class IngestCommand {
                                    [--copy] [--url URL] [--config FILE] [--api URL]
 
             Sends a file or an rtsp://, rtmp:// or srt:// stream into a channel as H.264 and Opus. It ends with the source,
-            or by Ctrl-C. Needs FFmpeg 5 or newer.
+            or by Ctrl-C. Needs FFmpeg 5.1 or newer.
 
               --listen             wait at SOURCE for an encoder such as OBS, and again after each stream. RTMP and RTSP
                                    accept everybody, whatever the stream key; SRT checks ?passphrase=

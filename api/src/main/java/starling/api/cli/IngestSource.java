@@ -45,7 +45,7 @@ final class IngestSource {
         } else {
             // FFmpeg makes no key frame on request, so receivers recover from a loss only at the next regular one.
             call.options(FfmpegCall.H264, FfmpegCall.videoBitRate(options.videoKbps()),
-                    "-profile:v baseline -vsync vfr -bsf:v dump_extra",
+                    "-profile:v baseline -fps_mode vfr -bsf:v dump_extra",
                     "-force_key_frames expr:isnan(prev_forced_t)+gte(t,prev_forced_t+1) -vf",
                     // Browsers take all pixels to be square.
                     "scale=iw*sar:ih," + options.size().replaceFirst("(.*)x(.*)", "scale='min(iw,$1)':'min(ih,$2)'")

@@ -16,7 +16,7 @@ final class RestreamCommand {
                                      [--address ADDRESS] [--config FILE] [--api URL]
 
             Sends one sender's media as H.264 and AAC to an rtmp://, rtmps:// or srt:// URL. It ends when the sender leaves,
-            or by Ctrl-C. CONNECTION is needed if the channel has several senders. Needs FFmpeg 5 or newer.
+            or by Ctrl-C. CONNECTION is needed if the channel has several senders. Needs FFmpeg 5.1 or newer.
 
               --size WIDTHxHEIGHT  video resolution (default: 1280x720)
               --bit-rate KBPS      video bit rate (default: 2500)
