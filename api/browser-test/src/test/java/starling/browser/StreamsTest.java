@@ -209,6 +209,124 @@ class StreamsTest {
         }
     }
 
+    @Test
+    @Tag("trial")
+    @Tag("recording")
+    void shouldIngestACameraWithoutItsAudioUntilThatBegins() throws Exception {
+        RtspCamera camera = camera();
+        camera.sendsAudio = false;
+        Run ingest = starling("ingest rtsp://127.0.0.1:PORT/main CHANNEL");
+        ingest.prints("Sending video as");
+        viewer().until(SEES, LIMIT);
+
+        camera.sendsAudio = true;
+        ingest.prints("Sending video and audio");
+    }
+
+    @Test
+    @Tag("trial")
+    @Tag("recording")
+    void shouldReopenACameraWhoseVideoStopsOrJumps() throws Exception {
+        RtspCamera camera = camera();
+        Run ingest = starling("ingest rtsp://127.0.0.1:PORT/main CHANNEL --retry");
+        ingest.prints("Sending");
+        camera.sendsVideo = false;
+        ingest.prints("no video for 10 s");
+        camera.sendsVideo = true;
+        ingest.prints("no video.*Sending video and audio");
+        viewer().until(SEES + " && " + HEARS, LIMIT);
+
+        camera.videoShiftSeconds = 600;
+        ingest.prints("video timestamps.*Sending video and audio");
+    }
+
+    @Test
+    @Tag("trial")
+    @Tag("recording")
+    void shouldPlayAFileWithALongGapToItsEnd() throws Exception {
+        ffmpeg("-i film.mp4 -an -vf setpts=PTS+gte(T\\,3)*14/TB -fps_mode vfr screen.mkv").ends(0);
+        starling("ingest screen.mkv CHANNEL").ends(0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"logo.png", "logo.jpg"})
+    @Tag("trial")
+    @Tag("recording")
+    void shouldLoopAPicture(String file) throws Exception {
+        ffmpeg("-i film.mp4 -frames:v 1 " + file).ends(0);
+        starling("ingest " + file + " CHANNEL --loop").prints("Sending video as");
+        viewer().until(SEES, LIMIT);
+    }
+
+    @ParameterizedTest
+    @CsvSource({RTMP + ", -f flv", "rtsp://127.0.0.1:PORT/" + SECRET + ", -f rtsp -rtsp_transport tcp"})
+    @Tag("trial")
+    @Tag("recording")
+    void shouldDisconnectAWrongKeyAndListenAgain(String url, String format) throws Exception {
+        Run ingest = starling("ingest " + url + " CHANNEL --listen");
+        ingest.listens();
+        String encoder = "-re -stream_loop -1 -i film.mp4 -c copy " + format + " ";
+        ffmpeg(encoder + url.replace(SECRET, "other"));
+        ingest.prints("wrong stream key.*Listening|Sending");
+        assertFalse(ingest.printed().contains("Sending"), ingest.printed());
+
+        ingest.listens();
+        ffmpeg(encoder + url);
+        ingest.prints("Sending");
+        ingest.stop(Process::destroy, 143);
+    }
+
+    @Test
+    @Tag("trial")
+    @Tag("recording")
+    void shouldRestreamWhileTracksAreMutedAndStayInSync() throws Exception {
+        Run ingest = starling("ingest film.mp4 CHANNEL --loop");
+        ingest.prints("Sending");
+        Run server = ffmpeg("-listen 1 -i " + RTMP + " -c copy received.mkv"
+                + " -map 0:a -c copy -flush_packets 1 -f framecrc -");
+        server.listens();
+        Run restream = starling("restream CHANNEL " + RTMP + " --size 160x90");
+        server.printsMoreLines(100);
+
+        String track = "{\"channel_id\": \"" + channel + "\", \"client_id\": \"" + ingest.connection()
+                + "\", \"kind\": ";
+        for (String operation : List.of("Starling_20261226.Mute", "Starling_20261226.Unmute")) {
+            for (String kind : List.of("\"audio\"}", "\"video\"}")) {
+                node.operation(operation, track + kind);
+                long startNanos = System.nanoTime();
+                server.printsMoreLines(280); // 6 s of AAC
+                assertTrue(System.nanoTime() - startNanos < TimeUnit.SECONDS.toNanos(9), operation + kind);
+            }
+        }
+        ingest.stop(Process::destroy, 143);
+        restream.ends(0);
+        server.process.waitFor();
+        List<Double> offsets = new RecordedFile(directory.resolve("received.mkv")).beepsBehindFlashes();
+        assertEquals(0, offsets.get(offsets.size() - 2), 0.08, offsets::toString);
+    }
+
+    @Test
+    @Tag("trial")
+    @Tag("recording")
+    void shouldRestreamASenderThatIsMutedFromTheBeginning() throws Exception {
+        Run ingest = starling("ingest film.mp4 CHANNEL --loop");
+        ingest.prints("Sending");
+        node.operation("Starling_20261226.Mute",
+                Driver.parameters().put("channel_id", channel).put("client_id", ingest.connection()).toString());
+        Run server = ffmpeg("-listen 1 -i " + RTMP + " -c copy -flush_packets 1 -f framecrc -");
+        server.listens();
+        starling("restream CHANNEL " + RTMP + " --size 160x90");
+        server.printsMoreLines(600);
+    }
+
+    private RtspCamera camera() throws IOException {
+        String rtp = " -rtpflags skip_rtcp -f rtp rtp://127.0.0.1:PORT";
+        RtspCamera camera = stage.closeAfterTest(new RtspCamera(port));
+        ffmpeg("-re -stream_loop -1 -i film.mp4 -an -c:v libx264 -tune zerolatency -g 25" + rtp
+                + " -vn -c:a pcm_mulaw -ar 8000" + rtp);
+        return camera;
+    }
+
     private Participant viewer() {
         return stage.participant().join(Participant.options("recvonly", channel, stage.cluster().signalingUrl(1)));
     }
@@ -253,6 +371,11 @@ class StreamsTest {
             Pattern pattern = Pattern.compile(regex, Pattern.DOTALL);
             node.await("see " + regex, () -> !process.isAlive() || pattern.matcher(printed()).find());
             assertTrue(pattern.matcher(printed()).find(), printed());
+        }
+
+        void printsMoreLines(int count) throws Exception {
+            long total = printed().lines().count() + count;
+            node.await("see " + count + " more lines", () -> printed().lines().count() >= total);
         }
 
         /** Asks the kernel, since FFmpeg accepts only one connection. */

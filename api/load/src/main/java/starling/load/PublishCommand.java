@@ -30,10 +30,11 @@ import starling.load.client.ClientPlan;
 import starling.load.client.ClientRole;
 import starling.load.client.LoadClient;
 import starling.load.publish.RtspInput;
+import starling.load.publish.TrackWatchdog;
 
 /**
  * The WebRTC client of {@code starling ingest}: accepts one stream of H.264 and Opus from FFmpeg, and sends it into a channel. That command
- * reads the lines {@code port}, {@code opened}, {@code joined} and {@code failed} from standard output.
+ * reads the lines {@code port}, {@code opened}, {@code joined}, {@code stalled} and {@code failed} from standard output.
  */
 @NullMarked
 @Command(name = "publish", hidden = true)
@@ -53,13 +54,16 @@ final class PublishCommand extends ToolCommand {
     /** Whether packets wait for their timestamps. Otherwise the start of a file, read while joining, would be rushed. */
     @Option(names = "--paced", arity = "1")
     private boolean paced;
+    /** Whether the source may have no media for any length of time, as a screen recording. */
+    @Option(names = "--gaps", arity = "1")
+    private boolean gaps;
 
     @Override
     public Integer call() throws InterruptedException {
         try {
             Socket ffmpeg = accept(); // closed by the exit, so that the reason is printed before FFmpeg complains
             System.out.println("opened");
-            ffmpeg.setSoTimeout(STALL_SECONDS * 1_000);
+            ffmpeg.setSoTimeout(gaps ? 0 : STALL_SECONDS * 1_000);
             RtspInput input = new RtspInput(ffmpeg.getInputStream(), ffmpeg.getOutputStream());
             relay(input, join(input.kinds()));
             return 0;
@@ -118,8 +122,13 @@ final class PublishCommand extends ToolCommand {
             return;
         }
         long startNanos = System.nanoTime();
+        TrackWatchdog watchdog = new TrackWatchdog(input.kinds(), startNanos);
         for (RtspInput.Packet next = first; next != null; next = input.next()) {
             RtspInput.Packet packet = next;
+            String problem = paced ? null : watchdog.onPacket(packet.kind(), packet.ntpTime(), System.nanoTime());
+            if (problem != null) {
+                System.out.println("stalled " + problem);
+            }
             long dueNanos = paced
                     ? startNanos + NtpTime.toClock(packet.ntpTime() - first.ntpTime(), 1_000_000) * 1_000
                     : System.nanoTime() + packet.rtp().length * NANOS_PER_BYTE;

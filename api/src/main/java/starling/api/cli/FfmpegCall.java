@@ -3,6 +3,7 @@ package starling.api.cli;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -18,6 +19,7 @@ final class FfmpegCall {
      */
     static final String AAC = "-c:a aac -af aresample=async=1000:min_hard_comp=0.015";
     static final String IO_TIMEOUT = "-rw_timeout 15000000";
+    private static final long QUERY_MILLIS = 30_000;
 
     private final ProcessBuilder builder = new ProcessBuilder("ffmpeg", "-hide_banner", "-nostdin", "-loglevel",
             "error");
@@ -35,8 +37,8 @@ final class FfmpegCall {
         return String.format(Locale.ROOT, "-b:v %1$dk -maxrate %1$dk -bufsize %1$dk", kbps);
     }
 
-    FfmpegCall reading(Forwarding forwarding) {
-        input = forwarding.sdp();
+    FfmpegCall reading(Forwarding forwarding, AudioRelay audio) {
+        input = audio.sdp();
         return options("-protocol_whitelist pipe,udp,rtp -buffer_size 4M -localaddr",
                 forwarding.address().getHostAddress(), "-f sdp -i pipe:0");
     }
@@ -58,6 +60,15 @@ final class FfmpegCall {
         builder.directory(directory.toFile());
         orphaned += " && " + cleanUp;
         return this;
+    }
+
+    /** Runs a short query, and counts the matching lines of its output. */
+    int countLines(String regex) throws CommandException {
+        AtomicInteger count = new AtomicInteger();
+        try (ChildProcess query = start(line -> count.addAndGet(line.matches(regex) ? 1 : 0))) {
+            query.hasEnded(QUERY_MILLIS);
+        }
+        return count.get();
     }
 
     ChildProcess start(Consumer<String> lines) throws CommandException {

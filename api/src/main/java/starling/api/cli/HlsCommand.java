@@ -45,13 +45,14 @@ final class HlsCommand {
             early.await(STOP_SECONDS);
             try (Forwarding forwarding = new Forwarding(api, options.channel(), sender, here,
                     "broken off, the files have what came until then");
+                    AudioRelay audio = new AudioRelay(forwarding);
                     HlsDirectory files = HlsDirectory.open(directory)) {
                 boolean resumes = files.resume();
-                ChildProcess encoder = HlsEncoder.start(forwarding, options, directory, resumes);
+                ChildProcess encoder = HlsEncoder.start(forwarding, audio, options, directory, resumes);
                 try (encoder; forwarding) { // the forwarding ends first, which lets FFmpeg finish its files
                     out.println((resumes ? "Continuing the unfinished stream of " : "Waiting for the first seconds of ")
                             + sender);
-                    watch(encoder, playlist, server.url(here));
+                    watch(encoder, audio, playlist, server.url(here));
                 } finally {
                     files.finish();
                     if (Files.exists(playlist)) {
@@ -79,9 +80,10 @@ final class HlsCommand {
         }
     }
 
-    private void watch(ChildProcess encoder, Path playlist, URI url) {
+    private void watch(ChildProcess encoder, AudioRelay audio, Path playlist, URI url) {
         boolean told = false;
         for (long waited = 0; !early.isAsked() && !encoder.hasEnded(POLL_MILLIS); waited += POLL_MILLIS) {
+            audio.checkSender();
             if (!told && Files.exists(playlist)) {
                 told = true;
                 out.println("Watch at " + url + " (Ctrl-C ends it)");

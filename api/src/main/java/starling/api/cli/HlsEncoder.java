@@ -9,14 +9,15 @@ final class HlsEncoder {
     private HlsEncoder() {}
 
     /** @param resumes whether the directory has a playlist to continue */
-    static ChildProcess start(Forwarding forwarding, HlsOptions options, Path directory, boolean resumes)
+    static ChildProcess start(Forwarding forwarding, AudioRelay audio, HlsOptions options, Path directory,
+            boolean resumes)
             throws CommandException {
         // Players take H.264; it is cut where the sender makes key frames, anything else where the encoder is told to.
         String video = forwarding.hasH264()
                 ? "-c:v copy"
                 : FfmpegCall.H264 + " -fps_mode vfr -vf " + FfmpegCall.padTo(options.size())
                         + " -force_key_frames expr:gte(t,n_forced*2)";
-        return new FfmpegCall().reading(forwarding).options(video, FfmpegCall.AAC, "-f hls -hls_time 2",
+        return new FfmpegCall().reading(forwarding, audio).options(video, FfmpegCall.AAC, "-f hls -hls_time 2",
                 options.liveOnly() ? "-hls_list_size 10" : "-hls_playlist_type event",
                 "-hls_flags " + (options.liveOnly() ? "+" : "-") + "delete_segments" + (resumes ? "+append_list" : ""),
                 PLAYLIST)

@@ -13,7 +13,7 @@ import starling.core.id.ConnectionId;
 final class RestreamCommand {
     static final String USAGE = """
             usage: starling restream CHANNEL [CONNECTION] URL [--size WIDTHxHEIGHT] [--bit-rate KBPS] [--copy]
-                                     [--address ADDRESS] [--config FILE] [--api URL]
+                                     [--tls-verify] [--ca-file FILE] [--address ADDRESS] [--config FILE] [--api URL]
 
             Sends one sender's media as H.264 and AAC to an rtmp://, rtmps:// or srt:// URL. It ends when the sender leaves,
             or by Ctrl-C. CONNECTION is needed if the channel has several senders. Needs FFmpeg 5.1 or newer.
@@ -21,6 +21,8 @@ final class RestreamCommand {
               --size WIDTHxHEIGHT  video resolution (default: 1280x720)
               --bit-rate KBPS      video bit rate (default: 2500)
               --copy               pass the sender's H.264 on without encoding it
+              --tls-verify         refuse a TLS server whose certificate cannot be verified (default: warn)
+              --ca-file FILE       the same, and trust the PEM certificates in FILE
               --address ADDRESS    this machine's address for RTP (default: the one on the route to the node)
 
             Exit codes: 0 done, 1 refused or failed, 2 wrong arguments, 130 after Ctrl-C. See docs/streams.md.
@@ -33,6 +35,7 @@ final class RestreamCommand {
     private final EarlyEnd early;
     private final StreamOptions options;
     private final StreamUrl destination;
+    private final TlsPolicy tls;
     private volatile boolean sending;
 
     RestreamCommand(ApiClient api, PrintStream out, EarlyEnd early, List<String> arguments) throws CommandException {
@@ -45,6 +48,7 @@ final class RestreamCommand {
                 && !StreamUrl.isMeant(names.get(0)),
                 "restream: wrong arguments (expected: CHANNEL, perhaps a connection_id, and a URL)");
         destination = StreamUrl.parse(names.get(names.size() - 1), List.of("rtmp", "rtmps", "srt"));
+        tls = new TlsPolicy(destination, options);
     }
 
     void run() throws CommandException {
@@ -53,11 +57,22 @@ final class RestreamCommand {
         String channel = options.names().get(0);
         String sender = options.names().size() == 3 ? options.names().get(1) : Forwarding.onlySender(api, channel);
         early.await(STOP_SECONDS);
-        try (Forwarding forwarding = new Forwarding(api, channel, sender, here, "broken off")) {
-            ChildProcess ffmpeg = call(forwarding).start(this::onOutput);
+        if (!stream(channel, sender, here)) {
+            stream(channel, sender, here);
+        }
+    }
+
+    /** Returns false if the stream is to start again without verification of the certificate. */
+    private boolean stream(String channel, String sender, InetAddress here) throws CommandException {
+        try (Forwarding forwarding = new Forwarding(api, channel, sender, here, "broken off");
+                AudioRelay audio = new AudioRelay(forwarding)) {
+            ChildProcess ffmpeg = call(forwarding, audio).start(this::onOutput);
             try (ffmpeg; forwarding) { // the forwarding ends first, which lets FFmpeg finish the stream
                 out.println("Waiting for the first seconds of " + sender);
-                watch(ffmpeg);
+                watch(ffmpeg, audio);
+            }
+            if (!early.isAsked() && tls.fallBack()) {
+                return false;
             }
             // FFmpeg also exits with 0 when packets stop arriving.
             if (!early.isAsked() && !(sending && forwarding.wasEndedByNode())) {
@@ -66,12 +81,14 @@ final class RestreamCommand {
                         + " its key; the sender's packets at " + forwarding.ports() + ", see --address)");
             }
             out.println("Ended");
+            return true;
         }
     }
 
-    private void watch(ChildProcess ffmpeg) {
+    private void watch(ChildProcess ffmpeg, AudioRelay audio) {
         long waited = 0;
         while (!early.isAsked() && !ffmpeg.hasEnded(ChildProcess.POLL_MILLIS)) {
+            audio.checkSender();
             waited += ChildProcess.POLL_MILLIS;
             if (!sending && waited == HINT_MILLIS) {
                 out.println("Nothing sent yet: FFmpeg waits for each track of the sender, then for " + destination);
@@ -79,8 +96,8 @@ final class RestreamCommand {
         }
     }
 
-    private FfmpegCall call(Forwarding forwarding) throws CommandException {
-        FfmpegCall call = new FfmpegCall().reading(forwarding);
+    private FfmpegCall call(Forwarding forwarding, AudioRelay audio) throws CommandException {
+        FfmpegCall call = new FfmpegCall().reading(forwarding, audio);
         if (!options.has("--copy")) {
             // Streaming services expect a constant size and frame rate, and a key frame every 2 s.
             call.options(FfmpegCall.H264, FfmpegCall.videoBitRate(options.videoKbps()), "-g 60 -vf",
@@ -91,7 +108,9 @@ final class RestreamCommand {
             throw new CommandException(CommandException.FAILED,
                     "--copy: the sender has no H.264 (expected: H.264, or the command without --copy)");
         }
-        return call.options(FfmpegCall.AAC, "-progress pipe:1", FfmpegCall.IO_TIMEOUT,
+        // FLV fails on a packet that is older than its first one, as the first AAC frame of audio that starts late would be.
+        return tls.apply(call).options(FfmpegCall.AAC + ",atrim=start=0.1", "-progress pipe:1", FfmpegCall.IO_TIMEOUT,
+                "-max_interleave_delta 1000000", // by default, paused video holds the audio back for 10 s
                 destination.is("srt") ? "-f mpegts" : "-f flv -flvflags no_duration_filesize")
                 .argument(destination.withSecrets());
     }
@@ -102,6 +121,7 @@ final class RestreamCommand {
             sending = true;
             out.println("Sending to " + destination + " (Ctrl-C ends it)");
         } else if (!line.matches("\\w+=.*") && !early.isAsked()) {
+            tls.onError(line);
             System.err.println(destination.redact(line));
         }
     }

@@ -20,7 +20,8 @@ import starling.core.text.Written;
  */
 @NullMarked
 record StreamOptions(List<String> names, Map<String, String> given, String size, int videoKbps) {
-    private static final List<String> COMMON = List.of("--size WIDTHxHEIGHT", "--bit-rate KBPS", "--copy");
+    private static final List<String> COMMON = List.of("--size WIDTHxHEIGHT", "--bit-rate KBPS", "--copy",
+            "--tls-verify", "--ca-file FILE");
     private static final int MIN_KBPS = 50;
     private static final int MAX_KBPS = 20_000;
 

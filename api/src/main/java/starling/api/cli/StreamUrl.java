@@ -18,14 +18,17 @@ final class StreamUrl {
 
     private final String text;
     private final String shown;
+    private final String path;
     private final List<String> secrets;
 
     private StreamUrl(Matcher parts) {
         text = parts.group();
+        path = parts.group(4).replaceAll("^/|\\?.*", "");
         // In rtsp://ada:123/x@host, what looks like host and port may be a user and the start of a password.
         boolean ambiguous = parts.group(4).contains("@");
         shown = parts.group(1) + "://" + (ambiguous ? "***" : parts.group(3));
-        String hidden = parts.group(2) + (ambiguous ? parts.group(3) : "") + parts.group(4);
+        String asPrinted = parts.group(3).replaceFirst(":0+", ":"); // FFmpeg prints a port without leading zeros
+        String hidden = parts.group(2) + (ambiguous ? parts.group(3) + "/" + asPrinted : "") + parts.group(4);
         secrets = Stream.of(hidden.split("[?&]\\w+=|[/:@?&]"))
                 .filter(part -> !part.isEmpty()).sorted(Comparator.comparingInt(String::length).reversed()).toList();
     }
@@ -45,6 +48,11 @@ final class StreamUrl {
 
     String withSecrets() {
         return text;
+    }
+
+    /** The path without its first slash, if it has a stream key, and otherwise empty. In RTMP the key follows the application. */
+    String keyPath() {
+        return is("rtsp") || path.matches(".+/.+") ? path : "";
     }
 
     /** With or without TLS. */

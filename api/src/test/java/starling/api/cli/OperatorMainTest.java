@@ -116,6 +116,8 @@ class OperatorMainTest {
             "ingest pom.xml room --copy --size 640x360 | --copy leaves the video as it is",
             "restream room rtmp://127.0.0.1/live key | restream: wrong arguments",
             "restream room rtsp://127.0.0.1/key | not a stream URL",
+            "restream room rtmp://127.0.0.1/live/key --tls-verify | --tls-verify, --ca-file: no TLS here",
+            "restream room rtmps://127.0.0.1/live/key --ca-file missing.pem | --ca-file: cannot be read",
             "restream room --key=secret | --key=: unknown argument"})
     void shouldSayWhatIsWrongWithTheArgumentsOfAStream(String arguments, String expected) {
         CommandException refusal = assertThrows(CommandException.class, () -> run(arguments));
