@@ -30,6 +30,7 @@ public final class MessageTags extends SerializerWithStringManifest {
             Map.entry("connection.decision", ConnectionEntity.Decision.class),
             Map.entry("connection.end-move", ConnectionEntity.EndMove.class),
             Map.entry("connection.ask-epoch", MembersActor.AskEpoch.class),
+            Map.entry("connection.dismissed", MembersActor.Dismissed.class),
             Map.entry("connection.epoch", MembersActor.Epoch.class),
             Map.entry("standby.request", MovesActor.StandBy.class),
             Map.entry("standby.find-arrivals", MovesActor.FindArrivals.class),

@@ -13,6 +13,7 @@ import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -24,7 +25,9 @@ import starling.cluster.formation.FormationTimes;
 import starling.cluster.journal.JournalStore;
 import starling.cluster.journal.SessionsJournal;
 import starling.cluster.members.AllMembers;
+import starling.cluster.members.Dismissals;
 import starling.cluster.members.MemberCalls;
+import starling.cluster.members.MembersActor;
 import starling.cluster.membership.ClusterView;
 import starling.cluster.membership.LocalNode;
 import starling.cluster.membership.MemberNode;
@@ -41,6 +44,7 @@ import starling.cluster.overview.LocalOverview;
 import starling.cluster.overview.ThisNode;
 import starling.cluster.placement.PlacementRule;
 import starling.cluster.trust.ClusterTrust;
+import starling.core.id.ChannelId;
 import starling.core.member.CloseReason;
 import starling.core.settings.MinorityConnections;
 import starling.core.settings.NodeSettings;
@@ -50,6 +54,7 @@ import starling.media.actor.NodeActor;
 import starling.media.capture.PacketCaptures;
 import starling.media.engine.MediaAddresses;
 import starling.media.engine.MediaNode;
+import starling.media.features.tickets.GetTicketKey;
 import starling.media.forwarding.RtpForwardings;
 import starling.media.members.CapturePort;
 import starling.media.move.StandbyPort;
@@ -176,12 +181,13 @@ final class RunningNode implements StarlingNode {
                 Clocks.SYSTEM, CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS));
         registry.provide(CapturePort.class, captures);
         registry.provide(AudioStreamingPort.class, listeners.streams());
+        Reconnections reconnections = reconnections(listeners, supervisor, registry);
         NodeEvents events = NodeEvents.all(registry, counters, journal.events(), forwardings, captures, new MoveLog(),
-                listeners.events());
+                reconnections, listeners.events());
         Recorder recorder = Recorder.start(Path.of(settings.recording().directory()), settings.webhooks().label(),
                 name.value(), media, events, Clocks.SYSTEM);
         NodeContext context = new NodeContext(forActors(settings, name), Clocks.SYSTEM, random, media, supervisor,
-                limit, events, new Approval(listeners.auth(), listeners.sessions()), rpc, recorder,
+                limit, events, new Approval(reconnections, listeners.sessions()), rpc, recorder,
                 listeners.streams());
         // What the parent of all connections knows must outlive a fault in handling one message.
         Behavior<NodeActor.Command> guardian = Behaviors.supervise(NodeActor.create(context, registry))
@@ -189,6 +195,8 @@ final class RunningNode implements StarlingNode {
         ActorSystem<NodeActor.Command> system = start(guardian, journal.config().withFallback(ClusterConfig.node()));
         try {
             Optional<Backbone> backbone = join(settings, trust, name, supervisor, registry, system, random);
+            system.scheduler().scheduleWithFixedDelay(Reconnections.RENEWAL, Reconnections.RENEWAL,
+                    reconnections::renew, system.executionContext());
             boolean alone = !settings.cluster().enabled() || settings.cluster().temporaryNode();
             journal.start(system, () -> alone || supervisor.state() == NodeStatus.State.READY,
                     local::journalFailing);
@@ -212,6 +220,26 @@ final class RunningNode implements StarlingNode {
             system.terminate();
             throw e;
         }
+    }
+
+    private static Reconnections reconnections(NodeListeners listeners, NodeSupervisor supervisor,
+            LocalRegistry registry) {
+        Dismissals dismissals = new Dismissals(
+                batch -> supervisor.current()
+                        .ifPresent(life -> life.memberCalls().sendToAll(new MembersActor.Dismissed(batch))),
+                CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS));
+        registry.provide(Dismissals.class, dismissals);
+        return new Reconnections(listeners.auth(), dismissals, channel -> ticketSecret(supervisor, channel),
+                registry::pushTo, InstantSource.system());
+    }
+
+    /** Empty while any node has a version without tickets: it would not report its dismissals. Never throws. */
+    private static CompletionStage<Optional<String>> ticketSecret(NodeSupervisor supervisor, ChannelId channel) {
+        GetTicketKey request = new GetTicketKey(UUID.randomUUID().toString());
+        return CompletableFuture.completedStage(supervisor.current()).thenApply(Optional::orElseThrow)
+                .thenCompose(life -> life.nodesWithout(request).isEmpty()
+                        ? life.ask(channel, request).thenApply(key -> key.map(GetTicketKey.Key::secret))
+                        : CompletableFuture.completedStage(Optional.empty()));
     }
 
     private static NodeContext.Settings forActors(NodeSettings settings, NodeName name) {

@@ -1,5 +1,6 @@
 package starling.cluster;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -38,6 +39,7 @@ import starling.core.id.ChannelId;
 import starling.core.id.ClientId;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
+import starling.core.json.Json;
 import starling.core.media.Choice;
 import starling.core.media.MediaKind;
 import starling.core.media.TrackKey;
@@ -422,6 +424,29 @@ class ChannelOperationsTest {
     }
 
     /** The second node's two reports do not fit into one page. */
+    @Test
+    @Order(7)
+    void shouldRefuseOnEveryNodeToResumeADisconnectedClient() throws Exception {
+        Connected ada = connect(0, "dismissed", "recvonly");
+        ask(() -> NODES.get(0).channels().members().reach(
+                to -> new MembersActor.Disconnect(MemberSelection.all(new ChannelId("dismissed")), "", to)),
+                any -> true);
+        ada.client().await("closed");
+
+        ObjectNode connect = Json.object().put("type", "connect").put("role", "recvonly").put("channel_id",
+                "dismissed");
+        connect.putObject("starling_resume").put("previous_connection_id", ada.id("connection_id"));
+        for (StarlingNode node : NODES) {
+            Await.await("the dismissal on this node", () -> {
+                SignalingClient client = new SignalingClient(node);
+                client.say(connect);
+                String outcome = assertDoesNotThrow(client::awaitOutcome);
+                client.vanish();
+                return outcome;
+            }, "DISCONNECTED-API"::equals);
+        }
+    }
+
     @Test
     @Order(8)
     void shouldTellWhatClientsOfAllNodesToldOfThemselves() throws Exception {

@@ -20,6 +20,7 @@ import starling.cluster.channel.StreamingChanged;
 import starling.cluster.journal.LostSession;
 import starling.cluster.journal.PurgeReportActor;
 import starling.cluster.members.ConnectionEntity;
+import starling.cluster.members.Dismissals;
 import starling.cluster.members.MembersActor;
 import starling.cluster.membership.MembershipActor;
 import starling.cluster.membership.NodeFacts;
@@ -80,6 +81,7 @@ import starling.media.channel.NodeLife;
 import starling.media.channel.RecordingPart;
 import starling.media.features.filters.FilterPage;
 import starling.media.features.state.ChangeState;
+import starling.media.features.tickets.GetTicketKey;
 import starling.media.members.CaptureOrder;
 import starling.media.members.CapturedPart;
 import starling.media.members.ChoiceCall;
@@ -366,6 +368,10 @@ final class MessageExamples {
                         asker()),
                 new ChannelActor.Answer(Optional.of(FeatureJson
                         .write(new ChangeState.Outcome(Optional.of(ChangeState.Problem.VERSION_MISMATCH), 4, "{}")))),
+                new ChannelActor.Request("ticket-key.get", FeatureJson.write(new GetTicketKey("random")), asker()),
+                new ChannelActor.Answer(Optional.of(FeatureJson.write(new GetTicketKey.Key("random")))),
+                new MembersActor.Dismissed(List.of(new Dismissals.Dismissal(BRANCH.channel(), MEMBER.clientId(),
+                        MEMBER.connectionId(), "REMOVED spam", 1000))),
                 new ChannelActor.Stop(),
                 new ChannelActor.Placed(NODE, "ws://127.0.0.1:5000/signaling", Optional.of(BRANCH.session()),
                         COUNTS),

@@ -71,10 +71,20 @@ record Invitation(ObjectNode claims, ObjectNode items, List<String> roles, Claim
         return new Invitation(claims, items, said.has("role") ? roles(claims.path("role")) : List.of(), rules);
     }
 
-    /** Returns if it lets somebody in who comes like this. */
-    void admit(ChannelId channel, String role, Instant now) throws Refusal {
-        if (now.getEpochSecond() >= claims.path("exp").doubleValue()) {
-            throw Refusal.of("EXPIRED ask for a new invitation");
+    boolean isExpired(Instant now) {
+        return now.getEpochSecond() >= claims.path("exp").doubleValue();
+    }
+
+    /** Returns if it lets somebody in who comes like this. A ticket lifts the expiry, but no call outlasts {@code exp} plus its lifetime. */
+    void admit(ChannelId channel, String role, Instant now, boolean hasTicket) throws Refusal {
+        if (isExpired(now)) {
+            long leftSeconds = claims.path("exp").longValue() + items.path(LIFETIME).longValue() - now.getEpochSecond();
+            if (!hasTicket || (items.has(LIFETIME) && leftSeconds <= 0)) {
+                throw Refusal.of("EXPIRED ask for a new invitation");
+            }
+            if (items.has(LIFETIME)) {
+                items.put(LIFETIME, leftSeconds);
+            }
         }
         if (now.getEpochSecond() + EARLY_SECONDS < claims.path("nbf").doubleValue()) {
             throw Refusal.of("NOT-YET-VALID come back at " + Instant.ofEpochSecond(claims.path("nbf").longValue()));

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import starling.core.id.ClientId;
 import starling.core.json.Json;
 import starling.core.json.JsonText;
 import starling.core.settings.InvitationSettings;
@@ -73,14 +74,20 @@ public final class Invitations implements AuthPort {
 
     @Override
     public CompletionStage<AuthVerdict> authorize(AuthQuestion question, InetAddress client) {
+        return authorizeWithTicket(question, client, Ticket.NONE);
+    }
+
+    @Override
+    public CompletionStage<AuthVerdict> authorizeWithTicket(AuthQuestion question, InetAddress client, Ticket ticket) {
         if (!required && token(question.fields()).isEmpty()) {
             return next.authorize(question, client);
         }
-        return enqueue(question, client, true);
+        return enqueue(question, client, ticket, true);
     }
 
-    private CompletionStage<AuthVerdict> enqueue(AuthQuestion question, InetAddress client, boolean mayWait) {
-        return queue.inTurn(client, () -> check(question, client, mayWait),
+    private CompletionStage<AuthVerdict> enqueue(AuthQuestion question, InetAddress client, Ticket ticket,
+            boolean mayWait) {
+        return queue.inTurn(client, () -> check(question, client, ticket, mayWait),
                 () -> refuse(question, client, Refusal.of("BUSY too many wait to be checked: try again in a moment")));
     }
 
@@ -91,7 +98,8 @@ public final class Invitations implements AuthPort {
     }
 
     /** @param mayWait for a download of the JWK set, after which the token is queued once more */
-    private CompletionStage<AuthVerdict> check(AuthQuestion question, InetAddress client, boolean mayWait) {
+    private CompletionStage<AuthVerdict> check(AuthQuestion question, InetAddress client, Ticket ticket,
+            boolean mayWait) {
         try {
             JWSObject token = InvitationKeys.token(token(question.fields()));
             JWSHeader header = token.getHeader();
@@ -102,13 +110,13 @@ public final class Invitations implements AuthPort {
                 CompletableFuture<?> download = jwks.refresh();
                 boolean newer = !download.isDone() || !jwks.keys().equals(published);
                 if (mayWait && newer && download.getNumberOfDependents() < CheckQueue.PLACES) {
-                    return download.thenCompose(ended -> enqueue(question, client, false));
+                    return download.thenCompose(ended -> enqueue(question, client, ticket, false));
                 }
                 if (jwks.isOutdated() && !keys.hasKeyFor(header)) {
                     throw Refusal.foreign("BUSY the server cannot fetch invitation_jwks_url: try again in a moment");
                 }
             }
-            return admit(question, client, token, signer.orElseThrow(() -> keys.refusal(header)));
+            return checkClaims(question, client, ticket, token, signer.orElseThrow(() -> keys.refusal(header)));
         } catch (Refusal refusal) {
             if (refusal.isForeign() && !required) {
                 question.fields().remove("invitation"); // the webhook takes it as proof of a valid token
@@ -118,7 +126,8 @@ public final class Invitations implements AuthPort {
         }
     }
 
-    private CompletionStage<AuthVerdict> admit(AuthQuestion question, InetAddress client, JWSObject token,
+    private CompletionStage<AuthVerdict> checkClaims(AuthQuestion question, InetAddress client, Ticket ticket,
+            JWSObject token,
             InvitationKey signer) throws Refusal {
         ObjectNode fields = question.fields();
         ObjectNode claims = Json.readObject(token.getPayload().toString())
@@ -126,10 +135,28 @@ public final class Invitations implements AuthPort {
         fields.set("invitation", claims); // before the checks, so that the log of a refusal shows them
         TokenClaims.checkScope(claims, rules, signer.strict());
         Invitation invitation = Invitation.read(claims, rules);
-        invitation.admit(question.channelId(), fields.path("role").asText(), clock.instant());
+        return ticket.redeem(token(fields)).handle((holder, failure) -> {
+            if (failure != null && invitation.isExpired(clock.instant())) {
+                return refuse(question, client,
+                        Refusal.of("BUSY the session ticket cannot be checked: try again in a moment"));
+            }
+            return admit(question, client, invitation, failure == null ? holder : Optional.empty());
+        }).thenCompose(verdict -> verdict);
+    }
+
+    /** @param holder the client that a valid session ticket names */
+    private CompletionStage<AuthVerdict> admit(AuthQuestion question, InetAddress client, Invitation invitation,
+            Optional<ClientId> holder) {
+        ObjectNode fields = question.fields();
+        try {
+            invitation.admit(question.channelId(), fields.path("role").asText(), clock.instant(), holder.isPresent());
+        } catch (Refusal refusal) {
+            return refuse(question, client, refusal);
+        }
         accepted.increment();
         // Rights and mutes go by client_id: who could choose his would get those of somebody else.
-        invitation.items().putIfAbsent("client_id", fields.textNode(question.connectionId().value()));
+        invitation.items().putIfAbsent("client_id",
+                fields.textNode(holder.map(ClientId::value).orElse(question.connectionId().value())));
         fields.set("client_id", invitation.items().get("client_id"));
         return next.authorize(question, client, invitation::complete);
     }

@@ -36,6 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import starling.core.id.ClientId;
 import starling.core.json.JsonText;
 import starling.core.media.PlayoutDelay;
 import starling.core.rights.Rights;
@@ -114,6 +115,28 @@ class InvitationsTest {
         assertEquals(Optional.of(new Rights(true, false, true, true, false)), terms.rights());
         assertEquals(Optional.empty(), terms.bundleId());
         assertEquals(Optional.of(new PlayoutDelay(400, 10_000)), terms.playoutDelay());
+    }
+
+    @Test
+    void shouldLiftOnlyTheExpiryForATicket() {
+        AuthPort.Ticket valid = token -> CompletableFuture.completedStage(Optional.of(new ClientId("first")));
+        Overrides terms = ((AuthVerdict.Allowed) redeem(valid, "'exp':900,'connection_lifetime':160")).overrides();
+        assertEquals(Optional.of(new ClientId("first")), terms.clientId());
+        assertEquals(Optional.of(60), terms.service().lifetimeSeconds());
+
+        AuthPort.Ticket unchecked = token -> CompletableFuture.failedStage(new IllegalStateException());
+        assertTrue(redeem(unchecked, "'exp':1001") instanceof AuthVerdict.Allowed);
+        redeem(unchecked, "'exp':900");
+        redeem(AuthPort.Ticket.NONE, "'exp':900");
+        redeem(valid, "'exp':900,'connection_lifetime':100");
+        redeem(valid, "'exp':900,'role':'recvonly'");
+        assertEquals(List.of("INVITATION-BUSY", "INVITATION-EXPIRED", "INVITATION-EXPIRED", "INVITATION-OTHER-ROLE"),
+                logged.stream().map(reason -> reason.substring(0, reason.indexOf(' '))).toList());
+    }
+
+    private AuthVerdict redeem(AuthPort.Ticket ticket, String claims) {
+        return invitations.authorizeWithTicket(Tokens.question(signed("{'channel_id':'room'," + claims + "}")),
+                InetAddress.getLoopbackAddress(), ticket).toCompletableFuture().join();
     }
 
     @Test

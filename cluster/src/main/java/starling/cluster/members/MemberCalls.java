@@ -56,6 +56,14 @@ public final class MemberCalls {
         return view.table().nodes().stream().filter(node -> node.serving() && !node.ref().equals(view.self())).toList();
     }
 
+    /** Sends a message to every other node. Delivery is not guaranteed. */
+    public void sendToAll(MembersActor.Command message) {
+        view.table().nodes().stream().filter(node -> !node.ref().equals(view.self()))
+                .forEach(node -> Adapter.toClassic(system)
+                        .actorSelection(node.address() + "/system/" + MembersActor.NAME)
+                        .tell(message, akka.actor.ActorRef.noSender()));
+    }
+
     /** Asks every other node once; complete when all have answered or had their time. */
     public <T> CompletionStage<List<Answer<T>>> askAll(Class<T> type,
             Function<ActorRef<T>, ? extends MembersActor.Command> question) {

@@ -124,6 +124,18 @@ public final class MembersActor {
     /** @param epoch empty if the connection is not on that node */
     public record Epoch(Optional<Integer> epoch) implements TaggedMessage {}
 
+    /** Reports connections that the sending node has ended on purpose. It has no answer. */
+    public record Dismissed(List<Dismissals.Dismissal> dismissals) implements Command, TaggedMessage {
+        public Dismissed {
+            dismissals = List.copyOf(dismissals);
+        }
+
+        @Override
+        public void answerBy(MemberPort here) {
+            here.service(Dismissals.class).ifPresent(known -> dismissals.forEach(known::add));
+        }
+    }
+
     /** Ends the selected connections of that node; {@code reason} is JSON text or empty. */
     public record Disconnect(MemberSelection selection, String reason,
             ActorRef<Reached> replyTo) implements ToSelected {

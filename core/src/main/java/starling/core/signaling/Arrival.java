@@ -17,6 +17,7 @@ import starling.core.terms.AuthVerdict;
 import starling.core.terms.CloseText;
 import starling.core.terms.ConnectReader;
 import starling.core.terms.ConnectRequest;
+import starling.core.terms.Resume;
 import starling.core.terms.SignalingSettings;
 import starling.core.terms.Terms;
 
@@ -47,6 +48,7 @@ final class Arrival {
     private Step step;
     private long stepBy;
     private ConnectRequest request;
+    private Optional<Resume> resume = Optional.empty();
     private long askedNanos;
     /** Whether the channel was not in use when the client came: nothing was begun for a stranger. */
     private boolean unused;
@@ -72,6 +74,7 @@ final class Arrival {
     }
 
     List<Effect> connect(Fields connect, long nowNanos) {
+        resume = Resume.read(connect);
         return connect(connect, new ConnectReader(connect, settings).read(id), nowNanos);
     }
 
@@ -132,7 +135,7 @@ final class Arrival {
     private List<Effect> authorize(ChannelCounts counts, long nowNanos) {
         askedNanos = nowNanos;
         enter(Step.AUTHORIZING, settings.limits().authorized(), nowNanos);
-        AuthQuestion question = AuthQuestion.of(request, id, counts);
+        AuthQuestion question = AuthQuestion.of(request, id, counts, resume);
         if (agent) {
             question.fields().put("starling_agent", true);
         }

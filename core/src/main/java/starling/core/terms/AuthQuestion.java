@@ -2,6 +2,7 @@ package starling.core.terms;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Optional;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.json.Json;
@@ -17,9 +18,14 @@ import starling.core.member.SpeechTerms;
  *     asked may add to it
  * @param counts of the channel as it was when the client was placed, without the client
  */
-public record AuthQuestion(ConnectionId connectionId, ChannelId channelId, ObjectNode fields, ChannelCounts counts) {
+public record AuthQuestion(ConnectionId connectionId, ChannelId channelId, ObjectNode fields, ChannelCounts counts,
+        Optional<Resume> resume) {
+    public AuthQuestion(ConnectionId connectionId, ChannelId channelId, ObjectNode fields, ChannelCounts counts) {
+        this(connectionId, channelId, fields, counts, Optional.empty());
+    }
 
-    public static AuthQuestion of(ConnectRequest request, ConnectionId id, ChannelCounts counts) {
+    public static AuthQuestion of(ConnectRequest request, ConnectionId id, ChannelCounts counts,
+            Optional<Resume> resume) {
         Capabilities capabilities = request.capabilities();
         ObjectNode fields = Json.object();
         fields.put("role", request.role().text());
@@ -52,6 +58,6 @@ public record AuthQuestion(ConnectionId connectionId, ChannelId channelId, Objec
         fields.put("channel_sendonly_connections", counts.sendonly());
         fields.put("channel_recvonly_connections", counts.recvonly());
         fields.put("e2ee", capabilities.e2ee());
-        return new AuthQuestion(id, request.channelId(), fields, counts);
+        return new AuthQuestion(id, request.channelId(), fields, counts, resume);
     }
 }

@@ -371,6 +371,11 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
         return tell(selection, new ConnectionCommand.Pushed(json));
     }
 
+    /** Sends a complete {@code push} message to one connection, without searching its channel. */
+    public void pushTo(ConnectionId connection, String json) {
+        tell(connection, new ConnectionCommand.Pushed(json));
+    }
+
     private int tell(MemberSelection selection, ConnectionCommand message) {
         return (int) members.selected(selection).filter(connection -> tell(connection, message)).count();
     }

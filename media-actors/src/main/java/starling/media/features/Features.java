@@ -10,6 +10,7 @@ import starling.media.features.speech.LocalSpeech;
 import starling.media.features.spotlight.LocalSpotlight;
 import starling.media.features.state.ChannelState;
 import starling.media.features.subscriptions.LocalSubscriptions;
+import starling.media.features.tickets.GetTicketKey;
 
 /** The registration of all channel features. Their parts are called in this order. */
 public final class Features {
@@ -22,7 +23,8 @@ public final class Features {
             LocalSpeech.FEATURE, //
             LocalSubscriptions.FEATURE, //
             SharedBitRate.FEATURE, //
-            ChannelState.FEATURE);
+            ChannelState.FEATURE, //
+            GetTicketKey.FEATURE);
 
     private Features() {}
 }

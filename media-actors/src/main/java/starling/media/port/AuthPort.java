@@ -1,8 +1,10 @@
 package starling.media.port;
 
 import java.net.InetAddress;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import starling.core.id.ClientId;
 import starling.core.terms.AuthQuestion;
 import starling.core.terms.AuthVerdict;
 import starling.core.terms.Overrides;
@@ -34,6 +36,22 @@ public interface AuthPort {
      * @param client where the client is: limits are shared out by address
      */
     CompletionStage<AuthVerdict> authorize(AuthQuestion question, InetAddress client);
+
+    /** The session ticket of one joining client ({@code docs/invitations.md}). */
+    interface Ticket {
+        Ticket NONE = invitation -> CompletableFuture.completedStage(Optional.empty());
+
+        /**
+         * Returns the client that the ticket was issued to; empty without a valid ticket for this invitation. Fails if the channel does not answer.
+         *
+         * @param invitation a token with a verified signature. If the client connects, it gets tickets for this token
+         */
+        CompletionStage<Optional<ClientId>> redeem(String invitation);
+    }
+
+    default CompletionStage<AuthVerdict> authorizeWithTicket(AuthQuestion question, InetAddress client, Ticket ticket) {
+        return authorize(question, client);
+    }
 
     default Counts counts() {
         return Counts.NONE;

@@ -3,6 +3,7 @@ package starling.media.port;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
@@ -52,6 +53,9 @@ public interface NodeEvents {
 
     /** A WebSocket that was opened is done with, whether it has led into a channel or not. */
     default void connectionEnded(CloseReason cause) {}
+
+    /** The same moment as {@link #connectionEnded}. {@code member} is empty if the client was not admitted. */
+    default void connectionClosed(ConnectionId id, Optional<Member> member, CloseReason cause, String reason) {}
 
     /** A member has told its own statistics. */
     default void rtcReported(RtcReport report) {}
@@ -111,6 +115,11 @@ public interface NodeEvents {
             @Override
             public void connectionEnded(CloseReason cause) {
                 all.forEach(each -> each.connectionEnded(cause));
+            }
+
+            @Override
+            public void connectionClosed(ConnectionId id, Optional<Member> member, CloseReason cause, String reason) {
+                all.forEach(each -> each.connectionClosed(id, member, cause, reason));
             }
 
             @Override

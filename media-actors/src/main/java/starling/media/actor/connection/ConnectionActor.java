@@ -76,7 +76,8 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
         this.protocol = protocol;
         this.media = media;
         this.reporter = new SignalingReporter(id, socket.client(), node.events()::signaled, now());
-        this.effects = new ConnectionEffects(context, node, turnstile, nodeActor, protocol, socket, media, reporter);
+        this.effects = new ConnectionEffects(context, node, turnstile, nodeActor, id, protocol, socket, media,
+                reporter);
         this.moves = new ConnectionMoves(context, node, protocol, effects, media);
         this.texts = new ReceiveLimit(TEXT_KBPS, TEXTS_PER_SECOND, now());
         input.bind(context.getSelf());

@@ -67,6 +67,7 @@ final class ConnectionEffects {
     private final NodeContext node;
     private final Turnstile turnstile;
     private final ActorRef<NodeCommand> nodeActor;
+    private final ConnectionId id;
     private final ClientProtocol protocol;
     private final SignalingSocket socket;
     private final ConnectionMedia media;
@@ -90,12 +91,13 @@ final class ConnectionEffects {
     private JsonText apiReason = JsonText.NONE;
 
     ConnectionEffects(ActorContext<ConnectionCommand> context, NodeContext node, Turnstile turnstile,
-            ActorRef<NodeCommand> nodeActor, ClientProtocol protocol, SignalingSocket socket,
+            ActorRef<NodeCommand> nodeActor, ConnectionId id, ClientProtocol protocol, SignalingSocket socket,
             ConnectionMedia media, SignalingReporter reporter) {
         this.context = context;
         this.node = node;
         this.turnstile = turnstile;
         this.nodeActor = nodeActor;
+        this.id = id;
         this.protocol = protocol;
         this.socket = socket;
         this.media = media;
@@ -186,7 +188,7 @@ final class ConnectionEffects {
     }
 
     ConnectionId id() {
-        return member.orElseThrow().connectionId();
+        return id;
     }
 
     ChannelId channel() {
@@ -431,6 +433,7 @@ final class ConnectionEffects {
         place.ifPresent(FairPlaces.Place::release);
         placing.cancel(false);
         node.events().connectionEnded(how.cause());
+        node.events().connectionClosed(id, member, how.cause(), how.reason());
         reporter.closed(how.code(), how.reason()); // first, as with all that is said: whoever hears it may go on at once
         socket.close(how.code(), how.reason());
     }

@@ -1,0 +1,154 @@
+package starling.cluster;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+import starling.cluster.members.Dismissals;
+import starling.core.id.ChannelId;
+import starling.core.id.ClientId;
+import starling.core.id.ConnectionId;
+import starling.core.id.SessionId;
+import starling.core.json.Json;
+import starling.core.media.TransportKind;
+import starling.core.member.CloseReason;
+import starling.core.member.Member;
+import starling.core.terms.AuthQuestion;
+import starling.core.terms.AuthVerdict;
+import starling.core.terms.Resume;
+import starling.media.port.AuthPort;
+import starling.media.port.MovedConnection;
+import starling.media.port.NodeEvents;
+
+/**
+ * Decides about clients that send {@link Resume}. It refuses one whose previous connection was ended on purpose, and it issues and checks the session
+ * tickets of invited clients (ADR 67). Thread safe.
+ */
+@NullMarked
+final class Reconnections implements AuthPort, NodeEvents {
+    static final Duration RENEWAL = Duration.ofMinutes(1);
+    private static final Duration VALIDITY = Duration.ofMinutes(5);
+    private static final String MIGRATION_KEY = "ticket.invitation";
+
+    private final AuthPort next;
+    private final Dismissals dismissals;
+    private final Function<ChannelId, CompletionStage<Optional<String>>> secrets;
+    private final BiConsumer<ConnectionId, String> push;
+    private final InstantSource clock;
+    /** The digest of the invitation of each open connection that accepts tickets; empty until an invitation is verified. */
+    private final Map<ConnectionId, String> invitations = new ConcurrentHashMap<>();
+    /** The established connections that get tickets. */
+    private final Map<ConnectionId, Member> holders = new ConcurrentHashMap<>();
+
+    /** @param secrets returns the secret of a channel's current session; empty if there is none */
+    Reconnections(AuthPort next, Dismissals dismissals, Function<ChannelId, CompletionStage<Optional<String>>> secrets,
+            BiConsumer<ConnectionId, String> push, InstantSource clock) {
+        this.next = next;
+        this.dismissals = dismissals;
+        this.secrets = secrets;
+        this.push = push;
+        this.clock = clock;
+    }
+
+    @Override
+    public CompletionStage<AuthVerdict> authorize(AuthQuestion question, InetAddress client) {
+        if (question.resume().isEmpty()) {
+            return next.authorize(question, client);
+        }
+        Resume resume = question.resume().get();
+        Optional<String> reason = resume.previous().flatMap(id -> dismissals.reason(question.channelId(), id));
+        if (reason.isPresent()) {
+            return CompletableFuture.completedStage(new AuthVerdict.Refused(reason.get()));
+        }
+        invitations.put(question.connectionId(), "");
+        return next.authorizeWithTicket(question, client, invitation -> {
+            String digest = SessionTicket.digest(invitation);
+            invitations.replace(question.connectionId(), digest); // not put: the client may have left
+            return verify(question.channelId(), resume.ticket().orElse(""), digest);
+        });
+    }
+
+    private CompletionStage<Optional<ClientId>> verify(ChannelId channel, String text, String digest) {
+        return SessionTicket.parse(text)
+                .filter(ticket -> ticket.issuedMillis() > clock.millis() - VALIDITY.toMillis())
+                .filter(ticket -> !dismissals.hasSince(channel, ticket.client(), ticket.issuedMillis()))
+                .map(ticket -> secrets.apply(channel).thenApply(
+                        secret -> secret.filter(key -> ticket.matches(text, key, digest)).map(key -> ticket.client())))
+                .orElseGet(() -> CompletableFuture.completedStage(Optional.empty()));
+    }
+
+    /** Sends each holder a new ticket. A channel that does not answer is skipped until the next call. */
+    void renew() {
+        holders.values().stream().collect(Collectors.groupingBy(Member::channelId)).forEach(this::issue);
+    }
+
+    private void issue(ChannelId channel, List<Member> members) {
+        secrets.apply(channel)
+                .thenAccept(secret -> secret.ifPresent(key -> members.forEach(member -> send(member, key))));
+    }
+
+    private void send(Member member, String secret) {
+        String digest = invitations.get(member.connectionId());
+        if (digest != null) {
+            // Logs mask a field whose name contains "token".
+            ObjectNode message = Json.object().put("type", "push").put("starling_session_token",
+                    new SessionTicket(member.clientId(), clock.millis()).sign(secret, digest));
+            message.putObject("data");
+            push.accept(member.connectionId(), Json.write(message));
+        }
+    }
+
+    @Override
+    public void connectionCreated(Member member, SessionId session, TransportKind transport, long setupNanos) {
+        invitations.remove(member.connectionId(), "");
+        if (invitations.containsKey(member.connectionId())) {
+            holders.put(member.connectionId(), member);
+            issue(member.channelId(), List.of(member));
+        }
+    }
+
+    @Override
+    public void connectionClosed(ConnectionId id, Optional<Member> member, CloseReason cause, String reason) {
+        forget(id);
+        if (cause == CloseReason.DISCONNECTED_API || cause == CloseReason.LIFETIME_EXPIRED) {
+            member.ifPresent(ended -> dismissals
+                    .publish(
+                            new Dismissals.Dismissal(ended.channelId(), ended.clientId(), id, reason, clock.millis())));
+        }
+    }
+
+    @Override
+    public Map<String, String> luggage(ConnectionId connection) {
+        String digest = invitations.get(connection);
+        return digest == null ? Map.of() : Map.of(MIGRATION_KEY, digest);
+    }
+
+    @Override
+    public void connectionMovedHere(MovedConnection moved) {
+        String digest = moved.belonging().luggage().get(MIGRATION_KEY);
+        if (digest != null) {
+            invitations.put(moved.member().connectionId(), digest);
+            holders.put(moved.member().connectionId(), moved.member());
+        }
+    }
+
+    @Override
+    public void connectionMovedAway(MovedConnection moved) {
+        forget(moved.member().connectionId());
+    }
+
+    private void forget(ConnectionId id) {
+        holders.remove(id);
+        invitations.remove(id);
+    }
+}

@@ -1,0 +1,87 @@
+package starling.cluster.members;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+import starling.core.id.ChannelId;
+import starling.core.id.ClientId;
+import starling.core.id.ConnectionId;
+
+/**
+ * The latest connections that were ended on purpose, on any node. Every node has a copy, so a reconnecting client never waits for a node that has failed.
+ * Thread safe.
+ */
+@NullMarked
+public final class Dismissals {
+    /** Beyond it the oldest are forgotten. */
+    static final int CAPACITY = 20_000;
+    /** Fits into a message between nodes even if every character is escaped. */
+    private static final int BATCH = 50;
+
+    /** Crosses nodes. {@code atMillis} is wall clock time on the connection's node. */
+    public record Dismissal(ChannelId channel, ClientId client, ConnectionId connection, String reason,
+            long atMillis) {}
+
+    private record Client(ChannelId channel, ClientId id) {}
+
+    private final Map<ConnectionId, Dismissal> byConnection = new LinkedHashMap<>();
+    private final Map<Client, Long> latestMillis = new LinkedHashMap<>();
+    private final List<Dismissal> unsent = new ArrayList<>();
+    private final Consumer<List<Dismissal>> broadcast;
+    private final Executor soon;
+
+    /** @param soon delays a broadcast, so that the end of a large channel takes few messages */
+    public Dismissals(Consumer<List<Dismissal>> broadcast, Executor soon) {
+        this.broadcast = broadcast;
+        this.soon = soon;
+    }
+
+    /** Records a dismissal of this node, and sends it to the others. */
+    public synchronized void publish(Dismissal dismissal) {
+        add(dismissal);
+        unsent.add(dismissal);
+        if (unsent.size() == BATCH) {
+            flush();
+        } else if (unsent.size() == 1) {
+            soon.execute(this::flush);
+        }
+    }
+
+    private synchronized void flush() {
+        List<Dismissal> batch = List.copyOf(unsent);
+        unsent.clear();
+        if (!batch.isEmpty()) {
+            broadcast.accept(batch);
+        }
+    }
+
+    synchronized void add(Dismissal dismissal) {
+        byConnection.put(dismissal.connection(), dismissal);
+        Client client = new Client(dismissal.channel(), dismissal.client());
+        Long before = latestMillis.remove(client);
+        latestMillis.put(client, before == null ? dismissal.atMillis() : Math.max(before, dismissal.atMillis()));
+        trim(byConnection);
+        trim(latestMillis);
+    }
+
+    private static <K> void trim(Map<K, ?> map) {
+        if (map.size() > CAPACITY) {
+            map.remove(map.keySet().iterator().next());
+        }
+    }
+
+    /** The close reason, if that connection was ended on purpose. */
+    public synchronized Optional<String> reason(ChannelId channel, ConnectionId connection) {
+        return Optional.ofNullable(byConnection.get(connection)).filter(found -> found.channel().equals(channel))
+                .map(Dismissal::reason);
+    }
+
+    public synchronized boolean hasSince(ChannelId channel, ClientId client, long millis) {
+        return latestMillis.getOrDefault(new Client(channel, client), Long.MIN_VALUE) >= millis;
+    }
+}
