@@ -10,6 +10,7 @@ import * as reach from './reach.js';
 import { connectionFor } from './sdk.js';
 import * as endings from './shared/endings.js';
 import * as nodes from './shared/nodes.js';
+import { resume } from './shared/reconnect.js';
 import { t } from './shared/words.js';
 import { byId, say, setState, setText } from './show.js';
 import * as sources from './sources.js';
@@ -65,8 +66,28 @@ export async function leave() {
   }
 }
 
+let awakeMs = Date.now();
+
+/** Ends the call after a long sleep or outage, so that camera and microphone do not go live unexpectedly. */
+function leaveIfAway() {
+  const awayMs = Math.max(Date.now() - awakeMs, performance.now() - (call?.lostAt ?? Infinity));
+  awakeMs = Date.now();
+  if (call?.isUp && call.source && awayMs > endings.MAX_OFFLINE_MS) {
+    call.connection?.disconnect();
+    end('idle', '');
+  }
+}
+setInterval(leaveIfAway, 1000);
+
 async function enter(mine, urls) {
+  leaveIfAway();
+  if (call !== mine) {
+    return;
+  }
   const connection = connectionFor(mine.wanted, urls);
+  if (mine.previousId) {
+    resume(connection, { previous_connection_id: mine.previousId });
+  }
   Object.assign(mine, { connection, offer: undefined, ice: undefined });
   wire(mine, connection);
   try {
@@ -77,6 +98,7 @@ async function enter(mine, urls) {
     return;
   }
   if (mine.connection === connection) {
+    mine.previousId = connection.connectionId;
     up(mine, connection);
   } else {
     connection.disconnect(); // somebody has left before it came up

@@ -80,7 +80,11 @@ byId('say').addEventListener('submit', (event) => {
 });
 byId('log-clear').addEventListener('click', log.clear);
 byId('log-copy').addEventListener('click', () => copy(log.text(), t('Log copied.')));
-addEventListener('pagehide', call.leave);
+addEventListener('pagehide', () => {
+  const pc = call.current()?.connection.pc;
+  call.leave();
+  pc?.close(); // a closing page never finishes the SDK's disconnect by data channel
+});
 
 offerOther(byId('language'));
 codecs.mark();

@@ -24,14 +24,18 @@ function fakeConnection(world) {
     callbacks,
     connectedSignalingUrl: URLS[0],
     on: (name, callback) => { callbacks[name] = callback; },
+    connectionId: `id${world.attempts.length}`,
+    signaling: (socket) => socket.send('{"type":"connect"}'),
     pc: {
+      close() { this.isClosed = true; },
       get iceConnectionState() { return world.ice; },
       async getStats() {
         packets += world.receives ? 1 : 0;
         return new Map(reports().map((report) => [report.id, report]));
       },
     },
-    async connect() {
+    async connect(stream) {
+      this.signaling(Object.create({ send: (text) => Object.assign(world, { stream, connect: JSON.parse(text) }) }));
       await world.connecting;
       if (world.refusal !== undefined) {
         throw new Error(`Signaling failed. CloseEventCode:4490 CloseEventReason:'${world.refusal}'`);
@@ -58,7 +62,7 @@ function fakeConnection(world) {
 /** Returns a client one second after its first attempt. `run` changes its world and lets time pass. */
 async function start(settings, options) {
   const timers = new Set();
-  const world = { ...HEALTHY, random: 1, minDelayMs: 0, nowMs: 0, pings: 0, attempts: [], losses: [], timers, ...settings };
+  const world = { ...HEALTHY, random: 1, minDelayMs: 0, nowMs: 0, sleptMs: 0, pageListeners: new Set(), pings: 0, attempts: [], losses: [], timers, ...settings };
   const schedule = (repeats) => (action, delayMs = 0) => {
     const timer = { action, dueMs: world.nowMs + Math.max(delayMs, world.minDelayMs), everyMs: repeats && delayMs };
     timers.add(timer);
@@ -82,11 +86,14 @@ async function start(settings, options) {
       next.action();
     }
   };
-  const Reconnector = runInNewContext(`${SOURCE.replace('export class', 'class')}; Reconnector`, {
+  const Reconnector = runInNewContext(`${SOURCE.replaceAll(/^export /gm, '')}; Reconnector`, {
     setTimeout: schedule(false),
     setInterval: schedule(true),
     clearTimeout: (timer) => timers.delete(timer),
     clearInterval: (timer) => timers.delete(timer),
+    Date: { now: () => world.nowMs + world.sleptMs },
+    addEventListener: (name, listener) => world.pageListeners.add(listener),
+    removeEventListener: (name, listener) => world.pageListeners.delete(listener),
     performance: { now: () => world.nowMs },
     Math: Object.create(Math, { random: { value: () => world.random } }),
     fetch: async () => (world.online ? { ok: world.nodeLives, json: async () => URLS } : never()),
@@ -97,7 +104,7 @@ async function start(settings, options) {
     urls: URLS[0],
     create(urls) {
       world.attempts.push({ atMs: world.nowMs, urls: [...urls] });
-      return fakeConnection(world);
+      return world.token ? world.token().then(() => fakeConnection(world)) : fakeConnection(world);
     },
     onReconnecting: () => world.losses.push(world.nowMs),
     onEnded: (cause) => { world.ended = cause; },
@@ -226,4 +233,98 @@ test('leaves nothing behind when closed during an attempt', async () => {
   await world.run(0);
   connection.callbacks.disconnect({ code: 1006 });
   assert.deepEqual([connection.isOpen, world.timers.size, world.ended], [false, 0, undefined]);
+});
+
+const HOURS_MS = 3 * 3600_000;
+const LIMITED = { maxOfflineMs: 120_000 };
+
+for (const [name, wake] of [
+  ['the node is silent', (world) => world.run(10_000, DEAD)],
+  ['the WebSocket closes before the first poll', (world) => world.disconnect()],
+  ['buffered packets arrive first', (world) => world.run(1000).then(() => world.run(10_000, DEAD))],
+]) {
+  test(`does not rejoin after a long sleep when ${name}`, async () => {
+    const world = await start({}, LIMITED);
+    world.sleptMs = HOURS_MS;
+    await wake(world);
+    assert.deepEqual([world.ended?.offline, world.attempts.length, world.timers.size], [true, 1, 0]);
+  });
+}
+
+test('does not rejoin after a long outage, or a sleep between attempts', async () => {
+  for (const changes of [{ refusal: '' }, { sleptMs: HOURS_MS }]) {
+    const world = await start({}, LIMITED);
+    world.disconnect();
+    await world.run(130_000, changes);
+    assert.deepEqual([world.ended?.offline, world.timers.size], [true, 0]);
+  }
+});
+
+test('does not finish an attempt that began before a sleep', async () => {
+  let finish;
+  const world = await start({}, LIMITED);
+  world.disconnect();
+  await world.run(1000, { connecting: new Promise((resolve) => { finish = resolve; }) });
+  const { connection } = world.client;
+  finish();
+  await world.run(0, { sleptMs: HOURS_MS });
+  assert.deepEqual([world.ended?.offline, connection.isOpen], [true, false]);
+});
+
+test('rejoins after a short sleep, after one that the call survived, and without a limit', async () => {
+  for (const [options, sleptMs, awakeMs] of [[LIMITED, 60_000, 0], [LIMITED, HOURS_MS, 30_000], [{}, HOURS_MS, 0]]) {
+    const world = await start({}, options);
+    await world.run(awakeMs, { sleptMs });
+    world.disconnect();
+    await world.run(1000);
+    assert.ok(world.client.isConnected);
+  }
+});
+
+test('names its last established connection and its ticket, which is no push for the application', async () => {
+  const pushed = [];
+  const world = await start({}, { on: { push: ({ data }) => pushed.push(data) } });
+  [{ starling_session_token: 'ticket' }, { data: 1 }].forEach((message) => world.client.connection.callbacks.push(message));
+  world.disconnect();
+  await world.run(5000, { refusal: '' });
+  assert.deepEqual([world.connect.starling_resume, pushed], [{ previous_connection_id: 'id1', session_token: 'ticket' }, [1]]);
+});
+
+test('awaits create, stream and shouldRetry', async () => {
+  const world = await start({ token: async () => {} }, { stream: async () => 'camera', shouldRetry: async () => false });
+  assert.deepEqual([world.client.isConnected, world.stream], [true, 'camera']);
+  world.disconnect('REMOVED');
+  await world.run(1000);
+  assert.equal(world.ended.reason, 'REMOVED');
+});
+
+test('retries when create rejects or hangs', async () => {
+  for (const token of [() => Promise.reject(new Error('offline')), never]) {
+    const world = await start();
+    world.disconnect();
+    await world.run(1000, { token });
+    await world.run(16_000, { token: async () => {} });
+    assert.ok(world.client.isConnected);
+  }
+});
+
+test('does not connect when closed during create', async () => {
+  let finish;
+  const world = await start({ token: () => new Promise((resolve) => { finish = resolve; }) });
+  await world.client.close();
+  finish();
+  await world.run(0);
+  assert.deepEqual([world.connect, world.timers.size], [undefined, 0]);
+});
+
+test('closes the peer connection before the page is gone, also during close()', async () => {
+  for (const leave of [() => {}, (client) => client.close()]) {
+    const world = await start();
+    const { pc } = world.client.connection;
+    leave(world.client);
+    world.pageListeners.forEach((listener) => listener());
+    assert.ok(pc.isClosed);
+    await world.run(0);
+    assert.equal(world.pageListeners.size, 0);
+  }
 });

@@ -117,6 +117,11 @@ const commands = {
     await closed?.context().close();
   },
 
+  // Unlike close, this runs the page's pagehide handlers.
+  async closeTab({ page: name }) {
+    await page(name).close({ runBeforeUnload: true });
+  },
+
   async call({ page: name, script, argument }) {
     return page(name).evaluate(([s, a]) => (0, eval)(s)(a), [script, argument]);
   },

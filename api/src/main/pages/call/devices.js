@@ -49,18 +49,22 @@ function lost(kind) {
 /**
  * Asks for all of them in one question. Never fails.
  *
- * @param exact a device that was just chosen; that of an earlier visit may be gone, and is only a wish
+ * @param exact false if the chosen device is gone. Browsers may ignore a device id that is not exact
  */
-export async function open(kinds, exact) {
+export async function open(kinds, exact = true) {
   kinds.forEach(release); // phones open one camera at a time
   const turns = new Map(kinds.map((kind) => [kind, state[kind].asked]));
   const current = () => kinds.filter((kind) => state[kind].asked === turns.get(kind));
-  const wish = (kind) => ({ ...WISHES[kind], deviceId: exact ? { exact } : kept(kind) });
+  const wish = (kind) => ({ ...WISHES[kind], deviceId: exact && kept(kind) ? { exact: kept(kind) } : kept(kind) });
   changed();
   try {
     const stream = await navigator.mediaDevices.getUserMedia(Object.fromEntries(kinds.map((kind) => [kind, wish(kind)])));
     stream.getTracks().forEach((track) => (current().includes(track.kind) ? take(track) : track.stop()));
   } catch (e) {
+    if (exact && kinds.length === 1 && current().some(kept) && ['OverconstrainedError', 'NotFoundError'].includes(e.name)) {
+      await open(kinds, false);
+      return;
+    }
     // One of two may be to be had. Who has said no is asked once more, for less.
     const again = kinds.length === 1 || !isSecureContext ? [] : current().filter((kind) => kind === 'audio' || e.name !== 'NotAllowedError');
     for (const kind of current().filter((each) => !again.includes(each))) {
@@ -87,7 +91,7 @@ export function turn(kind, on) {
 export function choose(kind, deviceId) {
   keep(kind, deviceId);
   if (kind === 'audio' || state.video.wanted) {
-    open([kind], deviceId);
+    open([kind]);
   }
 }
 

@@ -1,7 +1,7 @@
 // A connection to the channel that comes back by itself, through any node, when its node or the network has changed.
 
 import { protect } from './encryption.js';
-import { HOME, room, setSpotlight } from './room.js';
+import { HOME, room, setSpotlight, ticket } from './room.js';
 import * as endings from './shared/endings.js';
 import { Reconnector } from './shared/reconnect.js';
 import * as sizes from './sizes.js';
@@ -10,7 +10,10 @@ import Sora from './vendor/sora.js';
 export const LABEL = '#call';
 const KBPS = 2500;
 
-function endingOf({ event, error, urls }) {
+function endingOf({ event, error, urls, offline }) {
+  if (offline) {
+    return { word: 'OFFLINE', text: '' };
+  }
   return error ? endings.ofError(error, urls) : endings.ofEvent(event);
 }
 
@@ -36,6 +39,9 @@ export class Link {
       create: (urls) => protect(Sora.connection(urls)[what.role](room.channel, room.token ? { access_token: room.token } : null, this.#options(stream()))),
       stream,
       on: what.on,
+      maxOfflineMs: endings.MAX_OFFLINE_MS,
+      ticket: ticket(),
+      onTicket: ticket,
       shouldRetry: ({ reason }) => (reason === 'SPOTLIGHT-CONFLICT' ? this.#switchSpotlight() : undefined),
       onConnected: () => this.#up(),
       onReconnecting: () => this.#wasUp && what.lost(),

@@ -86,7 +86,7 @@ async function join() {
     },
     over: (ending) => {
       toast('');
-      end(...ofEnding(ending), { detail: ending.text, again: t('Try again') });
+      end(...ofEnding(ending), { detail: ending.text, again: ending.word === 'OFFLINE' ? t('Join again') : t('Try again') });
     },
   });
 }

@@ -49,8 +49,8 @@ let arrivals = 0;
 
 function describe(told) {
   const { person, screen } = told.metadata ?? {};
-  // A page without a name gives its id as client_id, which is no name.
-  const name = nameOf(told.client_id === person ? { ...told, client_id: '' } : told);
+  // A page without a name gives its id as client_id, which is no name. Nor is a guest's first connection id, which a ticket keeps.
+  const name = nameOf(told.client_id === person || (person && /^[0-9A-Z]{26}$/.test(told.client_id)) ? { ...told, client_id: '' } : told);
   Object.assign(get(told.connection_id), { name, person, screen: screen === true, encrypted: [true, 'sframe'].includes((told.authn_metadata ?? told.metadata)?.starling_e2ee), order: arrivals++ });
 }
 

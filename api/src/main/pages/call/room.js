@@ -74,6 +74,14 @@ export function link() {
   return shared.href;
 }
 
+let latestTicket;
+
+/** Returns the session ticket, and stores a new one if given. A screen share and a reloaded page use it too. */
+export function ticket(renewed) {
+  latestTicket = ofTab(`ticket ${room.channel}`, renewed) ?? latestTicket;
+  return latestTicket;
+}
+
 export function setSpotlight(on) {
   room.spotlight = on;
   history.replaceState(null, '', link());

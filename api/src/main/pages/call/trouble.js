@@ -19,6 +19,7 @@ const ENDINGS = {
   'INVITATION-NOT-YET-VALID': [t('It is too early'), t('The invitation is for a later time. Try again then.')],
   'INVITATION-BUSY': LATER,
   'INVALID-CONNECT': [t('This link does not work'), ASK],
+  'OFFLINE': [t('You were offline for a while'), t('Camera and microphone are off.')],
   'UNANSWERED': [t('The server is not responding'), t('Check that you are online, and try again.')],
   'APPLICATION': [t('You were not allowed to join'), ASK],
 };

@@ -3,6 +3,9 @@
 
 import { t } from './words.js';
 
+/** After a longer sleep or outage the user may have forgotten the call, so a page rejoins only on a click. */
+export const MAX_OFFLINE_MS = 120_000;
+
 /** By the server's own words (docs/signaling.md, "How a connection ends"). */
 const SERVER = {
   'SERVER-SHUTDOWN': [t('The node is shutting down.'), true],

@@ -1,8 +1,11 @@
 // What the browser keeps from one visit to the next. It may refuse to, and then everything works as at the first.
 
+/** Values that the browser refused to store. */
+const unstored = new Map();
+
 export function kept(name) {
   try {
-    return localStorage.getItem(`starling_${name}`) ?? undefined;
+    return unstored.get(name) ?? localStorage.getItem(`starling_${name}`) ?? undefined;
   } catch {
     return undefined;
   }
@@ -12,6 +15,6 @@ export function keep(name, value) {
   try {
     localStorage.setItem(`starling_${name}`, value);
   } catch {
-    // It holds for this visit.
+    unstored.set(name, value);
   }
 }

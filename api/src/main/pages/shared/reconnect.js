@@ -23,6 +23,10 @@ const FIRST_BACKOFF_MS = 250;
 const MAX_BACKOFF_MS = 8000;
 /** A connection that ends sooner does not reset the backoff. */
 const STABLE_MS = 10_000;
+/** A longer gap between two polls by the wall clock counts as sleep. */
+const SLEEP_MS = 10_000;
+/** A connection that lasts this long after a sleep has survived it: the watchdog needs at most 17 s. */
+const SURVIVED_MS = 20_000;
 const DISCOVER_EVERY_MS = 30_000;
 /** The SDK tries all URLs in parallel. */
 const MAX_DISCOVERED = 10;
@@ -36,6 +40,21 @@ const TRANSIENT = ['CONNECTION-LIMIT', 'AUTH-WEBHOOK-ERROR', 'SESSION-WEBHOOK-ER
 /** About a minute. */
 const MAX_TRANSIENT_REFUSALS = 15;
 
+/**
+ * Adds `starling_resume` to a connection's connect message, also after a redirect. The SDK has no option for further fields, and `metadata` belongs to the
+ * application, so this wraps the SDK's method that sends the message.
+ */
+export function resume(connection, fields) {
+  const { signaling } = connection;
+  connection.signaling = (socket, ...rest) => {
+    socket.send = (connect) => {
+      delete socket.send;
+      socket.send(JSON.stringify({ ...JSON.parse(connect), starling_resume: fields }));
+    };
+    return signaling.call(connection, socket, ...rest);
+  };
+}
+
 /** Keeps a client in a channel through a series of SDK connections. docs/reconnect.md describes the options. */
 export class Reconnector {
   /** The SDK's connection, also while it connects; null between attempts. */
@@ -48,9 +67,17 @@ export class Reconnector {
   #wasConnected = false;
   #attempts = 0;
   #refusals = 0;
+  /** Changes when an attempt or connection ends, so that its late results are ignored. */
+  #generation = 0;
+  #previousId;
+  #ticket;
+  /** By the wall clock, which also runs while the device sleeps. */
+  #lastOnlineMs = Date.now();
+  #unwatchPage;
 
   constructor(options) {
     this.#options = options;
+    this.#ticket = options.ticket;
     this.#nodes = new Nodes([options.urls].flat(), options.nodesPath ?? 'nodes.json');
     // Deferred, so that no callback runs before the application has this object.
     this.#timer = setTimeout(() => this.#connect());
@@ -59,17 +86,33 @@ export class Reconnector {
   /** Leaves the channel. No callback follows. */
   async close() {
     const { connection } = this;
+    const unwatchPage = this.#unwatchPage;
+    this.#unwatchPage = undefined;
+    this.#generation++;
     clearTimeout(this.#timer);
     this.#watchdog?.stop();
     this.#nodes.unfollow();
     this.connection = null;
     this.isConnected = false;
     await connection?.disconnect().catch(() => {});
+    unwatchPage?.();
   }
 
   async #connect() {
-    const { create, stream, on = {}, onConnected, onEnded } = this.#options;
+    const { create, stream, on = {}, onConnected, onEnded, onTicket } = this.#options;
     const urls = this.#nodes.urls();
+    const generation = this.#generation;
+    const lost = (cause) => this.#generation === generation && this.#lost({ ...cause, urls });
+    // The device can fall asleep at any step of an attempt.
+    const mayContinue = () => {
+      if (this.#isOfflineTooLong()) {
+        lost({});
+      }
+      return this.#generation === generation;
+    };
+    if (!mayContinue()) {
+      return;
+    }
     let connection;
     try {
       connection = create(urls);
@@ -77,13 +120,25 @@ export class Reconnector {
       onEnded?.({ error, urls });
       return;
     }
-    const lost = (cause) => this.connection === connection && this.#lost({ ...cause, urls });
+    this.#timer = setTimeout(() => lost({ error: new Error('Signaling connection timeout') }), CONNECT_TIMEOUT_MS);
+    // A token cannot be fetched while the network is down, so a rejection is a failed attempt.
+    connection = await Promise.resolve(connection).catch((error) => lost({ error }));
+    if (!mayContinue()) {
+      return;
+    }
     const watchdog = new Watchdog(connection, this.#nodes, () => lost({ silence: true }));
     this.connection = connection;
     this.#watchdog = watchdog;
-    this.#timer = setTimeout(() => lost({ error: new Error('Signaling connection timeout') }), CONNECT_TIMEOUT_MS);
+    resume(connection, { previous_connection_id: this.#previousId, session_token: this.#ticket });
+    // The SDK's disconnect() compresses its message asynchronously, which a closing page never finishes.
+    const onPageHide = () => {
+      lost({ error: new Error('The page was unloaded') });
+      connection.pc?.close();
+    };
+    globalThis.addEventListener?.('pagehide', onPageHide);
+    this.#unwatchPage = () => globalThis.removeEventListener?.('pagehide', onPageHide);
     const own = {
-      signaling: (event) => watchdog.onSignaling(event),
+      signaling: (event) => (this.isConnected || mayContinue()) && watchdog.onSignaling(event),
       // Codes from 4999 on, and their reasons, are the SDK's own.
       disconnect: (event) => lost({ event, reason: event.code < 4999 ? event.reason : undefined }),
     };
@@ -96,14 +151,27 @@ export class Reconnector {
         }
       });
     }
+    // Wrapped, because the application may have set its own callback in create().
+    const onPush = connection.callbacks.push;
+    connection.callbacks.push = (message, ...rest) => {
+      if (!message.starling_session_token) {
+        onPush?.(message, ...rest);
+      } else if (this.connection === connection) {
+        this.#ticket = message.starling_session_token;
+        onTicket?.(this.#ticket);
+      }
+    };
     try {
-      await connection.connect(stream?.());
+      const media = await stream?.();
+      if (mayContinue()) {
+        await connection.connect(media);
+      }
     } catch (error) {
       // After a redirect, only the message has the reason.
-      lost({ error, reason: /CloseEventReason:'(.*)'/s.exec(error.message)?.[1] });
+      lost({ error, reason: /CloseEventReason:'(.*)'/s.exec(error?.message)?.[1] });
       return;
     }
-    if (this.connection !== connection) {
+    if (!mayContinue()) {
       // The SDK cannot cancel an attempt whose WebSocket is not open yet.
       connection.disconnect().catch(() => {});
       return;
@@ -111,6 +179,7 @@ export class Reconnector {
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => { this.#attempts = 0; }, STABLE_MS);
     this.#refusals = 0;
+    this.#previousId = connection.connectionId;
     this.#wasConnected = true;
     this.isConnected = true;
     this.#nodes.follow(connection.connectedSignalingUrl);
@@ -118,12 +187,31 @@ export class Reconnector {
     onConnected?.(connection);
   }
 
-  #lost(cause) {
+  #isOfflineTooLong() {
+    return this.#wasConnected && Date.now() - this.#lastOnlineMs > (this.#options.maxOfflineMs ?? Infinity);
+  }
+
+  async #lost(cause) {
     const { shouldRetry, onReconnecting, onEnded } = this.#options;
+    if (this.isConnected) {
+      this.#lastOnlineMs = this.#watchdog.lastAwakeMs;
+    }
     this.close();
+    const generation = this.#generation;
     const word = cause.reason?.split(' ')[0];
     const isTemporary = !word || FAILURES.includes(word) || (TRANSIENT.includes(word) && this.#refusals++ < MAX_TRANSIENT_REFUSALS);
-    if (shouldRetry?.(cause, isTemporary) ?? (isTemporary && this.#wasConnected)) {
+    if (isTemporary && this.#isOfflineTooLong()) {
+      onEnded?.({ ...cause, offline: true });
+      return;
+    }
+    let retries = shouldRetry?.(cause, isTemporary);
+    if (retries?.then) {
+      retries = await retries.then(undefined, () => undefined);
+    }
+    if (this.#generation !== generation) {
+      return;
+    }
+    if (retries ?? (isTemporary && this.#wasConnected)) {
       const ceilingMs = Math.min(FIRST_BACKOFF_MS * 2 ** this.#attempts++, MAX_BACKOFF_MS);
       this.#timer = setTimeout(() => this.#connect(), ceilingMs * (0.25 + 0.75 * Math.random()));
       onReconnecting?.(cause);
@@ -135,6 +223,9 @@ export class Reconnector {
 
 /** Detects that a connection's node is gone, several seconds before ICE does. */
 class Watchdog {
+  /** The wall clock at the last poll, or before a sleep that the connection may not have survived. */
+  lastAwakeMs = Date.now();
+  #survivedAtMs = 0;
   #connection;
   #nodes;
   #onSilence;
@@ -175,11 +266,16 @@ class Watchdog {
   }
 
   start() {
-    const startedMs = performance.now();
+    const [startedMs, startedWallMs] = [performance.now(), Date.now()];
     this.#timer = setTimeout(async () => {
       const stats = await this.#connection.pc?.getStats().catch(() => null);
       if (!this.#isStopped) {
         this.#nowMs += Math.min(performance.now() - startedMs, MAX_STEP_MS);
+        if (Date.now() - startedWallMs > SLEEP_MS) {
+          this.#survivedAtMs = this.#nowMs + SURVIVED_MS;
+        } else if (this.#nowMs >= this.#survivedAtMs) {
+          this.lastAwakeMs = Date.now();
+        }
         this.start();
         this.#read(stats ?? new Map());
         this.#judge();

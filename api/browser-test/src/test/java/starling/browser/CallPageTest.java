@@ -11,6 +11,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The page on which people meet, by keyboard alone. */
 @Tag("trial")
@@ -87,6 +89,9 @@ class CallPageTest {
                 .until("document.getElementById('videoinput').length === 2").assertUsable();
         reader.reach("#videoinput").page().press("ArrowDown");
         reader.until(shown.formatted(1)).until("document.getElementById('level').value > 0");
+        reader.page().press("Escape");
+        reader.use("#video").reads("#video", "Start video").use("#video").use("#settings-button")
+                .until(shown.formatted(1));
         reader.page().call(
                 "() => { document.getElementById('preview').srcObject.getTracks()[0].dispatchEvent(new Event('ended')); }");
         reader.reads("#video", "Start video").reads(".problem", "Your camera was disconnected").reach("#audiooutput")
@@ -94,7 +99,48 @@ class CallPageTest {
         reader.until("localStorage.starling_speaker === document.getElementById('audiooutput').options[1].value").page()
                 .press("Escape");
 
-        reader.until("document.activeElement.id === 'settings-button'").assertNoErrors();
+        reader.until("document.activeElement.id === 'settings-button'").page()
+                .call("() => { localStorage.starling_video = 'unplugged'; }");
+        reader.use("#video").use("#settings-button").until(shown.formatted(0)).assertNoErrors();
+    }
+
+    @Test
+    void shouldRejoinAfterASleepOnlyOnAClick(Stage stage) throws Exception {
+        Guest ada = Guest.at(Guest.browser(stage, dir), link(stage, 1, stage.channel())).join("Ada");
+        ada.reader().use("#screen");
+        ada.sees("You").sees("Your screen").reader().page().call("""
+                async () => {
+                  const { connection } = await import('/call/meeting.js');
+                  const { trackOf } = await import('/call/devices.js');
+                  window.tracks = [trackOf('audio'), trackOf('video'), (await import('/call/screen.js')).track()];
+                  const { now } = Date;
+                  Date.now = () => now() + 3 * 3600_000;
+                  connection().callbacks.disconnect({ code: 1006 });
+                }""");
+        ada.reader().reads("#notice", "You were offline for a while")
+                .until("!document.body.dataset.state && tracks.every((track) => track.readyState === 'ended')")
+                .use("#again");
+        ada.isIn().reader().reads("#screen", "Share screen").use("#leave");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"CHROMIUM", "FIREFOX"})
+    void shouldRemoveTheTileOfAClosedTab(Browser.Kind kind, Stage stage) throws Exception {
+        assumeTrue(Files.isExecutable(kind.executable()), kind + " is not installed");
+        String channel = stage.channel();
+        Browser browser = Guest.browser(stage, dir);
+        Guest grace = Guest.at(browser, link(stage, 1, channel)).join("Grace");
+        Guest ada = Guest
+                .at(kind == Browser.Kind.FIREFOX ? stage.launch(kind, "firefox") : browser, link(stage, 2, channel))
+                .join("Ada");
+        grace.sees("Ada");
+        long closedMillis = System.currentTimeMillis();
+        ada.reader().page().closeTab();
+        grace.reader().until("document.querySelectorAll('.tile').length === 1");
+        long millis = System.currentTimeMillis() - closedMillis;
+        System.out.println("tab closed: the tile of " + kind + " is gone after " + millis + " ms");
+        assertTrue(millis < 3000, millis + " ms");
+        grace.reader().use("#leave");
     }
 
     @Test
@@ -218,7 +264,7 @@ class CallPageTest {
     }
 
     /** The link. */
-    private static String invite(NodeProcess node, String... arguments) throws Exception {
+    static String invite(NodeProcess node, String... arguments) throws Exception {
         assertEquals(0,
                 node.command("invite", Stream.concat(Stream.of("room"), Stream.of(arguments)).toArray(String[]::new))
                         .waitFor());

@@ -35,6 +35,22 @@ record Guest(Reader reader) {
         return this;
     }
 
+    /** Evaluates JavaScript in which {@code connection} is the page's SDK connection. */
+    String withConnection(String expression) {
+        return reader.page()
+                .call("async () => { const connection = (await import('/call/meeting.js')).connection(); return String("
+                        + expression + "); }")
+                .textValue();
+    }
+
+    /** The page will not get the reason for the end of this connection, as if it were offline at that moment. */
+    Guest missesTheClose() {
+        reader.page().call("async () => { window.meeting = await import('/call/meeting.js'); }");
+        reader.until("meeting.connection().signalingSwitched");
+        withConnection("connection.soraDataChannels.signaling.onmessage = null");
+        return this;
+    }
+
     /** By the words that stand above the pictures for some seconds. */
     Guest wasTold(String text) {
         reader.until("told.includes(`" + text + "`)");

@@ -58,10 +58,19 @@ class InvitationTest {
         assertEquals("INVITATION-EXPIRED ask for a new invitation",
                 stage.participant().refused(with(node, old)).get("reason").textValue());
         assertTrue(NodeProcess.get(node.address().apiUrl() + "metrics").body().contains("invitations_refused_total 1"));
+
+        Guest viewer = new Guest(
+                new Reader(stage.page(invite(node, "other", "--client-id", "eve", "--role", "recvonly").get(2))))
+                .join("Eve");
+        String ticket = viewer.missesTheClose().reader().until("sessionStorage['starling_ticket other']").page()
+                .call("() => sessionStorage['starling_ticket other']").textValue();
+        node.operation("Starling_20261226.RemoveClient", "{\"channel_id\": \"other\", \"client_id\": \"eve\"}");
+        viewer.reader().reads("#notice", "You were removed from the call");
+
         Path logs = node.directory().resolve("log");
         node.await("write the refusal",
                 () -> Files.readString(logs.resolve("auth_webhook_error.jsonl")).contains("INVITATION-EXPIRED"));
-        List<String> secrets = List.of(adas, old, Files.readString(keys).strip().replaceFirst(".* ", ""));
+        List<String> secrets = List.of(adas, old, ticket, Files.readString(keys).strip().replaceFirst(".* ", ""));
         try (Stream<Path> files = Files.walk(logs)) {
             for (Path log : files.filter(Files::isRegularFile).toList()) {
                 assertFalse(secrets.stream().anyMatch(Files.readString(log)::contains), log::toString);

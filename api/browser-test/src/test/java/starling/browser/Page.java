@@ -82,6 +82,11 @@ final class Page implements AutoCloseable {
         driver.command("close", parameters());
     }
 
+    /** Closes the tab as a user does. */
+    void closeTab() {
+        driver.command("closeTab", parameters());
+    }
+
     private ObjectNode parameters() {
         return Driver.parameters().put("page", name);
     }

@@ -143,6 +143,33 @@ class ReconnectTest {
         }
     }
 
+    @Test
+    void shouldContinueWithAnExpiredInvitationUntilRemoved() throws Exception {
+        Path keys = Files.writeString(dir.resolve("keys"), "test HS256 ABCDEFGHIJKLMNOPQRSTUVWXYZ012345");
+        try (Cluster cluster = Cluster.start("reconnect", "127.0.61.",
+                SETTINGS + "invitation_keys_file = " + keys + "\n")) {
+            Browser browser = chromium();
+            NodeProcess first = cluster.node(1);
+            Guest host = Guest.at(browser, CallPageTest.invite(first)).join("Host");
+            String link = CallPageTest.invite(cluster.node(3), "--valid", "20s");
+            long expiredMillis = System.currentTimeMillis() + 20_000;
+            Guest ada = Guest.at(browser, link).join("Ada");
+            String client = "{\"channel_id\": \"room\", \"client_id\": \"" + ada.withConnection("connection.clientId")
+                    + "\"%s}";
+            first.operation("Starling_20261226.Mute", client.formatted(", \"may_unmute\": false"));
+            ada.reader().until("Date.now() > " + expiredMillis).use("#screen");
+            host.sees("Screen of Ada");
+            Guest.at(browser, link).reader().use("#join").reads("#notice", "The invitation has expired");
+
+            ada.reader().use("#screen");
+            cluster.node(3).kill();
+            ada.wasTold("You are back in the call.").sees("Host").reader().use("#audio");
+            ada.wasTold("Only a host can allow that.").missesTheClose();
+            first.operation("Starling_20261226.RemoveClient", client.formatted(""));
+            ada.reader().reads("#notice", "You were removed from the call");
+        }
+    }
+
     private static Reader application(Page page, String url, boolean dataChannels) {
         page.call(APPLICATION, Driver.parameters().put("url", url).put("dataChannels", dataChannels));
         return new Reader(page).until("client.isConnected");
