@@ -106,9 +106,9 @@ class CallPageTest {
 
     @Test
     void shouldRejoinAfterASleepOnlyOnAClick(Stage stage) throws Exception {
-        Guest ada = Guest.at(Guest.browser(stage, dir), link(stage, 1, stage.channel())).join("Ada");
+        Guest ada = Guest.at(Guest.browser(stage, dir), link(stage, 1, stage.channel())).sees("You").join("Ada");
         ada.reader().use("#screen");
-        ada.sees("You").sees("Your screen").reader().page().call("""
+        ada.sees("Your screen").reader().page().call("""
                 async () => {
                   const { connection } = await import('/call/meeting.js');
                   const { trackOf } = await import('/call/devices.js');
