@@ -82,6 +82,21 @@ class CheckConfigMainTest {
                 printed().lines().filter(line -> line.startsWith("  ")).sorted().toList());
     }
 
+    @ParameterizedTest
+    @CsvSource({"'', L1T3", "default_scalability_mode = L1T2, L1T2"})
+    void shouldPreferTheConfigurationToThePackagesDefaults(String given, String mode) throws Exception {
+        Path file = Files.writeString(dir.resolve("a.conf"), given);
+        Files.writeString(dir.resolve("a.conf.defaults"), "# comment\ndefault_scalability_mode = L1T3\n");
+
+        assertEquals(CheckConfigMain.GOOD, check("--strict", file.toString()), printed());
+        assertTrue(printed().contains("default_scalability_mode = " + mode), printed());
+        assertEquals(mode, Environment.settings(Optional.of(file), "1").settings().signaling().defaults()
+                .scalabilityMode().name());
+
+        Files.writeString(dir.resolve("a.conf.defaults"), "api_port = 1\n");
+        assertEquals(CheckConfigMain.PROBLEMS, check(file.toString()));
+    }
+
     @Test
     void shouldNotReplaceTheNodesTokenByThatForCommands() throws Exception {
         Path file = Files.writeString(dir.resolve("a.conf"), "api_token = 0123456789abcdef\n");
@@ -95,7 +110,12 @@ class CheckConfigMainTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             API_PORT=x                        | 1 | STARLING_API_PORT = x (expected: port 0..65535)
-            API_TOKEN=hidden                  | 0 | STARLING_API_TOKEN: ignored
+            API_TOKEN=hidden                  | 3 | the API is open
+            API_PORT="3001"                   | 0 | api_port = 3001 (STARLING_API_PORT)
+            DATA_DIR="DIR/state"              | 0 | /state (STARLING_DATA_DIR)
+            LABEL_FILE="DIR/value"            | 0 | label = *** (STARLING_LABEL_FILE)
+            LABEL=""                          | 3 | STARLING_LABEL = "": is taken whole
+            CLUSTER_SECRET="hidden-0123456789-0123456789-0123456789" | 3 | STARLING_CLUSTER_SECRET = ***: is taken whole
             API_TOKEN=hidden LABEL=a          | 1 | STARLING_API_TOKEN = *** (expected: 16 to
             API_TOKEN_FILE=hidden             | 1 | STARLING_API_TOKEN_FILE: not an absolute path
             API_TOKEN_FILE=DIR/none           | 1 | /none: does not exist (expected: a readable file with
