@@ -132,3 +132,17 @@ export function codecOf(mimeType) {
   }
   return codec;
 }
+
+/** Black key frames of 64x36 pixels, from FFmpeg's `color` source. */
+const BLACK_FRAMES = new Map(Object.entries({
+  'video/vp8': 'sAIAnQEqQAAkAABHCIWFiIWEiAICAAaOT8zHm/FYAP7/q1CA',
+  'video/vp9': 'gkmDQgAD8AI2ADgkHBhKAAAwYAAAE7///VkVgAAAAA==',
+  'video/h264': 'AAAAAWdCwArZBH+fARAAAAMAEAAAAwMg8SJkgAAAAAFoy4PLIAAAAWWIhAryYoAAp7ycnJ111111114=',
+  'video/av1': 'EgAKCgAAAAKv8Z//MAgyDhAAwAAAAoAAAAoFd2SA',
+}));
+
+/** Undefined for audio and unknown codecs. */
+export function blackFrameOf(mimeType) {
+  const encoded = BLACK_FRAMES.get(mimeType?.toLowerCase());
+  return encoded && Uint8Array.from(atob(encoded), (char) => char.charCodeAt(0));
+}

@@ -1,7 +1,10 @@
 // The encoded transforms of e2ee.js. A frame that cannot be encrypted or decrypted is dropped, never passed on.
 
-import { codecOf } from './e2ee-codecs.js';
+import { blackFrameOf, codecOf } from './e2ee-codecs.js';
 import { Decryptor, Encryptor } from './sframe.js';
+
+/** Until then the last good frame stays visible, as a new secret may be on its way. */
+const BLACK_AFTER_MS = 3000;
 
 /** The first one encrypts. */
 let secrets = [];
@@ -23,6 +26,17 @@ async function convert({ source, encryptor, decryptor }, frame) {
     : codec.decrypt(data, (ciphertext) => decryptor.decrypt(secrets, ciphertext));
 }
 
+/** A decoder that gets no frames requests key frames forever, which lowers the quality for all receivers. */
+function replaceWithBlack(track, frame, output) {
+  track.failsSinceMs ??= Date.now();
+  const black = Date.now() - track.failsSinceMs >= BLACK_AFTER_MS && blackFrameOf(frame.getMetadata().mimeType);
+  if (black) {
+    track.needsKeyFrame = true;
+    frame.data = black.buffer;
+    output.enqueue(frame);
+  }
+}
+
 self.onrtctransform = ({ transformer }) => {
   const track = trackOf(transformer.options.id);
   const transform = async (frame, output) => {
@@ -37,9 +51,16 @@ self.onrtctransform = ({ transformer }) => {
     let error = null;
     try {
       frame.data = (await convert(track, frame)).buffer;
-      output.enqueue(frame);
+      track.failsSinceMs = undefined;
+      track.needsKeyFrame &&= frame.type !== 'key';
+      if (!track.needsKeyFrame) {
+        output.enqueue(frame);
+      }
     } catch (e) {
       error = e.message || e.name;
+      if (!source.sending) {
+        replaceWithBlack(track, frame, output);
+      }
     }
     if (source === track.source && track.works !== !error) {
       if (track.works === false && source.kind === 'video' && !source.sending) {

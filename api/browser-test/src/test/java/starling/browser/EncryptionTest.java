@@ -121,6 +121,29 @@ class EncryptionTest {
         seesMore(receiver, sender);
     }
 
+    @ParameterizedTest
+    @CsvSource({"VP8, CHROMIUM", "VP9, CHROMIUM", "H264, CHROMIUM", "AV1, CHROMIUM", "VP8, FIREFOX"})
+    @Tag("trial")
+    @Tag("media")
+    void shouldStopRequestingKeyFramesWithAWrongSecret(String codec, Browser.Kind kind, Stage stage) {
+        assumeTrue(Files.isExecutable(kind.executable()), kind + " is not installed");
+        String channel = stage.channel();
+        Participant sender = stage.participant().join(encrypted(stage, "sendonly", channel, 1).codec(codec));
+        setSecrets(sender, OTHER_SECRET);
+        Participant receiver = kind == Browser.Kind.FIREFOX
+                ? stage.participant(stage.launch(kind, "firefox", "--allow-loopback-in-peer-connection"))
+                : stage.participant();
+        receiver.join(encrypted(stage, "recvonly", channel, 2)).until("statuses.length === 2", LIMIT);
+
+        List<Integer> requests = receiver.watch(12).join().stream()
+                .map(report -> Participant.inbound(report, sender, "video").get("pliCount").intValue()).toList();
+        assertEquals(requests.get(7), requests.get(11), "key frame requests by second: " + requests);
+
+        setSecrets(receiver, OTHER_SECRET);
+        receiver.until("r.inbound.some((s) => s.frameWidth > 64)", LIMIT);
+        seesMore(receiver, sender);
+    }
+
     @Test
     @Tag("trial")
     @Tag("media")
