@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import starling.cluster.membership.ClusterView;
 import starling.cluster.membership.NodeRef;
 import starling.cluster.placement.ChannelPlacement;
@@ -31,7 +32,7 @@ final class ChannelHome {
     private final LongSupplier nanoClock;
     /** The nodes that clients may be on their way to. */
     private final Set<NodeRef> claimed = new LinkedHashSet<>();
-    private NodeRef node;
+    private @Nullable NodeRef node;
     /** Whether the home was only proposed to unauthenticated clients, whose allowed regions are not known yet. */
     private boolean proposed;
     private Optional<SessionId> session = Optional.empty();
