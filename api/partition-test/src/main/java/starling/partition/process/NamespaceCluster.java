@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -42,42 +43,50 @@ final class NamespaceCluster implements ClusterUnderTest, AutoCloseable {
         this.namespacePrefix = namespacePrefix;
     }
 
-    /** Starts the nodes and makes them a cluster: with a secret if their number is odd, so that both kinds are tried. */
-    static NamespaceCluster start(int nodes, boolean relay, boolean standby, boolean regions, String namespacePrefix,
-            Path root,
-            Path directory)
-            throws IOException, InterruptedException {
+    /** Gives each node an empty directory and its configuration, and starts none. The nodes are numbered from 1. */
+    static NamespaceCluster prepare(List<NodeFiles> nodes, String namespacePrefix) throws IOException {
         NamespaceCluster cluster = new NamespaceCluster(namespacePrefix);
+        for (NodeFiles node : nodes) {
+            delete(node.directory());
+            node.write();
+            cluster.files.add(node);
+            cluster.processes.add(new NamespaceNode(node, namespacePrefix + node.number()));
+        }
+        return cluster;
+    }
+
+    /** Starts the nodes and makes them a cluster. Node 1 must not be temporary. */
+    static NamespaceCluster start(List<NodeFiles> nodes, String namespacePrefix)
+            throws IOException, InterruptedException {
+        NamespaceCluster cluster = prepare(nodes, namespacePrefix);
         try {
-            for (int number = 1; number <= nodes; number++) {
-                NodeFiles files = new NodeFiles(number, directory.resolve("node-0" + number));
-                delete(files.directory());
-                files.write(relay, standby, regions, nodes % 2 == 1);
-                NamespaceNode process = new NamespaceNode(files, namespacePrefix + number, root);
-                cluster.files.add(files);
-                cluster.processes.add(process);
-                process.start();
-            }
-            for (int number = 1; number <= nodes; number++) {
-                cluster.awaitStatus(number, "health");
-            }
-            String names = JSON.writeValueAsString(cluster.files.stream().map(NodeFiles::name).toList());
-            HttpResponse<String> formed = cluster
-                    .api(1, "Sora_20221221.InitCluster", "{\"node_name_list\":" + names + "}")
-                    .toCompletableFuture().get(START_SECONDS, TimeUnit.SECONDS);
-            if (formed.statusCode() != 200) {
-                throw new IOException("InitCluster: " + formed.body());
-            }
-            for (int number = 1; number <= nodes; number++) {
-                cluster.awaitStatus(number, "ready");
-            }
+            cluster.form();
             return cluster;
-        } catch (ExecutionException | java.util.concurrent.TimeoutException e) {
-            cluster.close();
-            throw new IOException("the cluster could not be formed", e);
         } catch (IOException | InterruptedException | RuntimeException e) {
             cluster.close();
             throw e;
+        }
+    }
+
+    private void form() throws IOException, InterruptedException {
+        for (NamespaceNode process : processes) {
+            process.start();
+        }
+        for (NodeFiles node : files) {
+            awaitStatus(node.number(), "health");
+        }
+        String names = JSON
+                .writeValueAsString(files.stream().filter(node -> !node.isTemporary()).map(NodeFiles::name).toList());
+        HttpResponse<String> formed = api(1, "Sora_20221221.InitCluster", "{\"node_name_list\":" + names + "}")
+                .toCompletableFuture().join();
+        if (formed.statusCode() != 200) {
+            throw new IOException("InitCluster: " + formed.body());
+        }
+        for (NodeFiles node : files) {
+            if (node.isTemporary()) {
+                operate(new Action.Register(node.number(), 1)).toCompletableFuture().join();
+            }
+            awaitStatus(node.number(), "ready");
         }
     }
 
@@ -119,7 +128,7 @@ final class NamespaceCluster implements ClusterUnderTest, AutoCloseable {
         iptables(from, command, "OUTPUT", "-d", file(to).host(), "-j", "DROP");
     }
 
-    private void iptables(int node, String... rule) throws IOException, InterruptedException {
+    void iptables(int node, String... rule) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(
                 List.of("ip", "netns", "exec", namespacePrefix + node, "iptables", "-w"));
         command.addAll(List.of(rule));
@@ -176,7 +185,14 @@ final class NamespaceCluster implements ClusterUnderTest, AutoCloseable {
                 HttpResponse.BodyHandlers.ofString());
     }
 
-    private void awaitStatus(int node, String path) throws IOException, InterruptedException {
+    /** @param path on the API port, without the first slash */
+    CompletableFuture<HttpResponse<String>> get(int node, String path) {
+        return http.sendAsync(
+                HttpRequest.newBuilder(URI.create(file(node).apiUrl() + path)).timeout(Duration.ofSeconds(5)).build(),
+                HttpResponse.BodyHandlers.ofString());
+    }
+
+    void awaitStatus(int node, String path) throws IOException, InterruptedException {
         long limit = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_SECONDS);
         String last = "no answer";
         while (System.nanoTime() < limit) {
@@ -185,15 +201,12 @@ final class NamespaceCluster implements ClusterUnderTest, AutoCloseable {
                         + Files.readString(file(node).directory().resolve("console.log")));
             }
             try {
-                HttpResponse<String> answer = http.send(
-                        HttpRequest.newBuilder(URI.create(file(node).apiUrl() + path)).timeout(Duration.ofSeconds(2))
-                                .build(),
-                        HttpResponse.BodyHandlers.ofString());
+                HttpResponse<String> answer = get(node, path).get();
                 if (answer.statusCode() == 200) {
                     return;
                 }
                 last = answer.body();
-            } catch (IOException e) {
+            } catch (ExecutionException e) {
                 last = e.toString();
             }
             TimeUnit.MILLISECONDS.sleep(200);
@@ -214,7 +227,7 @@ final class NamespaceCluster implements ClusterUnderTest, AutoCloseable {
         return files.get(node - 1);
     }
 
-    private NamespaceNode process(int node) {
+    NamespaceNode process(int node) {
         return processes.get(node - 1);
     }
 

@@ -1,7 +1,6 @@
 package starling.partition.process;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -13,18 +12,16 @@ final class NamespaceNode {
 
     private final NodeFiles files;
     private final String namespace;
-    private final Path root;
     private Process process;
 
-    NamespaceNode(NodeFiles files, String namespace, Path root) {
+    NamespaceNode(NodeFiles files, String namespace) {
         this.files = files;
         this.namespace = namespace;
-        this.root = root;
     }
 
     void start() throws IOException {
         ProcessBuilder builder = new ProcessBuilder(List.of("ip", "netns", "exec", namespace,
-                root.resolve("scripts/starling").toString(), "foreground", "--config",
+                files.tree().resolve("scripts/starling").toString(), "foreground", "--config",
                 files.configuration().toString())).redirectErrorStream(true).redirectOutput(
                         ProcessBuilder.Redirect.appendTo(files.directory().resolve("console.log").toFile()));
         Map<String, String> environment = builder.environment();

@@ -6,14 +6,37 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
-/** The files of one node of the test, and the addresses they give it. */
-record NodeFiles(int number, Path directory) {
+/**
+ * The files of one node of the test, and the addresses they give it.
+ *
+ * @param tree the built source tree that it runs from
+ * @param settings replace the defaults of {@link #write}; an empty value removes a key
+ */
+record NodeFiles(int number, Path directory, Path tree, Map<String, String> settings) {
     static final String NETWORK = "10.77.0.";
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int SIGNALING_PORT = 5000;
     private static final int API_PORT = 3000;
+
+    NodeFiles with(String key, Object value) {
+        Map<String, String> changed = new HashMap<>(settings);
+        changed.put(key, value.toString());
+        return new NodeFiles(number, directory, tree, changed);
+    }
+
+    boolean isTemporary() {
+        return Boolean.parseBoolean(settings.get("cluster_temporary_node"));
+    }
+
+    /** The site that scripts/regions/wan puts it in. */
+    String region() {
+        return List.of("eu", "asia", "us").get((number - 1) % 3);
+    }
 
     String host() {
         return NETWORK + number;
@@ -50,17 +73,15 @@ record NodeFiles(int number, Path directory) {
         return told.subList(Math.max(0, told.size() - most), told.size());
     }
 
-    /** @param secret whether nodes let in only each other; without it they speak by certificates that prove nothing */
-    void write(boolean relay, boolean standby, boolean regions, boolean secret) throws IOException {
+    void write() throws IOException {
+        Map<String, Object> all = new TreeMap<>(Map.of("node_name", name(), "listen_address", host(),
+                "signaling_port", SIGNALING_PORT, "api_port", API_PORT, "api_loopback_address_only", false,
+                "media_loops", 1, "cluster", true, "cluster_signaling_url", signalingUrl(),
+                "cluster_api_url", apiUrl()));
+        List.of("log", "data", "archive").forEach(name -> all.put(name + "_dir", directory.resolve(name)));
+        all.putAll(settings);
+        all.values().removeIf(""::equals);
         Files.createDirectories(directory);
-        Files.writeString(configuration(), String.join("\n", "node_name = " + name(), "listen_address = " + host(),
-                "signaling_port = " + SIGNALING_PORT, "api_port = " + API_PORT, "log_dir = " + directory.resolve("log"),
-                "data_dir = " + directory.resolve("data"), "api_loopback_address_only = false", "media_loops = 1",
-                "cluster = true",
-                secret ? "cluster_secret = the-secret-of-the-schedules" : "",
-                "cluster_relay = " + relay, "cluster_standby = " + standby,
-                regions ? "region = " + List.of("eu", "asia", "us").get((number - 1) % 3) : "",
-                "cluster_signaling_url = " + signalingUrl(),
-                "cluster_api_url = " + apiUrl(), ""));
+        Files.write(configuration(), all.keySet().stream().map(key -> key + " = " + all.get(key)).toList());
     }
 }

@@ -2,9 +2,14 @@ package starling.partition.process;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -43,6 +48,15 @@ public final class PartitionTestMain implements Callable<Integer> {
     @Option(names = "--regions", description = "The nodes are in three regions, with 80 to 200 ms RTT and 1 %% loss between them. Includes --relay.")
     private boolean regions;
 
+    @Option(names = "--tree", paramLabel = "DIR", description = "Run the nodes from this built source tree, such as that of an older version.")
+    private @Nullable Path tree;
+
+    @Option(names = "--tree-nodes", split = ",", paramLabel = "NODE", description = "Only these nodes, numbered from 1, run from --tree.")
+    private List<Integer> treeNodes = new ArrayList<>();
+
+    @Option(names = "--set", paramLabel = "KEY=VALUE", description = "A further setting for all nodes.")
+    private Map<String, String> settings = new HashMap<>();
+
     @Option(names = "--append", description = "Add one JSON line per run to this file, and sum up all of its lines.")
     private Path append;
 
@@ -65,6 +79,10 @@ public final class PartitionTestMain implements Callable<Integer> {
             OUT.println("--runs " + runs + ", --nodes " + sizes + " (expected: at least 1, and sizes of 2 to 5)");
             return 2;
         }
+        if (tree == null ? !treeNodes.isEmpty() : !Files.isDirectory(tree.resolve("api/target/starling/lib"))) {
+            OUT.println("--tree " + tree + " (expected: a source tree after mvn -pl api -am package -DskipTests)");
+            return 2;
+        }
         moves |= standby;
         relay |= moves || regions;
         int broken = 0;
@@ -83,11 +101,27 @@ public final class PartitionTestMain implements Callable<Integer> {
         return broken == 0 ? 0 : 1;
     }
 
+    /** Clusters of an odd size have a secret, so that both kinds are tried. */
+    private List<NodeFiles> nodes(int size) {
+        List<NodeFiles> nodes = new ArrayList<>();
+        for (int number = 1; number <= size; number++) {
+            Path from = tree != null && (treeNodes.isEmpty() || treeNodes.contains(number)) ? tree : root;
+            NodeFiles node = new NodeFiles(number, directory.resolve("node-0" + number), from, Map.of());
+            node = node.with("cluster_relay", relay).with("cluster_standby", standby ? "true" : "")
+                    .with("cluster_secret", size % 2 == 1 ? "the-secret-of-the-schedules" : "")
+                    .with("region", regions ? node.region() : "");
+            for (Map.Entry<String, String> setting : settings.entrySet()) {
+                node = node.with(setting.getKey(), setting.getValue());
+            }
+            nodes.add(node);
+        }
+        return nodes;
+    }
+
     private int runAll(int size, long firstSeed, int count) throws IOException, InterruptedException {
         int broken = 0;
-        OUT.println("Starting " + size + " nodes");
-        try (NamespaceCluster cluster = NamespaceCluster.start(size, relay, standby, regions, namespaces, root,
-                directory)) {
+        OUT.println("Starting " + size + " nodes in " + directory);
+        try (NamespaceCluster cluster = NamespaceCluster.start(nodes(size), namespaces)) {
             for (int i = 0; i < count; i++) {
                 OUT.println("seed " + (firstSeed + i) + ", " + size + " nodes");
                 Report report = run(cluster, firstSeed + i);
