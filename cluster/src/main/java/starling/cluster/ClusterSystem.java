@@ -36,6 +36,7 @@ import starling.cluster.channel.SlotGuide;
 import starling.cluster.journal.PurgeReportActor;
 import starling.cluster.journal.VanishedSessions;
 import starling.cluster.members.MemberCalls;
+import starling.cluster.members.MissedOrders;
 import starling.cluster.membership.ClusterView;
 import starling.cluster.membership.LocalNode;
 import starling.cluster.membership.MemberNode;
@@ -52,6 +53,8 @@ import starling.core.id.ChannelId;
 import starling.media.channel.BranchNews;
 import starling.media.feature.CoordinatorRequest;
 import starling.media.members.MemberPort;
+import starling.media.members.OrderPort;
+import starling.media.port.Branch;
 import starling.media.port.Clocks;
 
 /**
@@ -149,6 +152,8 @@ final class ClusterSystem {
     /** Lets operations called on other nodes reach this node's members. */
     void serveMembers(MemberPort members) {
         memberCalls = MemberCalls.start(system, view, members);
+        here.whenJoined(() -> members.service(OrderPort.class).ifPresent(orders -> new MissedOrders(memberCalls, orders, nanoClock)
+                .fetch(here.branches().branches().stream().map(Branch::channel).toList())));
         moves = Optional.of(ClusterMoves.start(system, view, memberCalls, members, nanoClock));
     }
 

@@ -78,6 +78,7 @@ import starling.media.channel.HubNews;
 import starling.media.channel.Moderated;
 import starling.media.channel.NewsPage;
 import starling.media.channel.NodeLife;
+import starling.media.channel.PendingTakeovers;
 import starling.media.channel.RecordingPart;
 import starling.media.features.filters.FilterPage;
 import starling.media.features.state.ChangeState;
@@ -88,6 +89,7 @@ import starling.media.members.ChoiceCall;
 import starling.media.members.ConnectionHistory;
 import starling.media.members.ConnectionRtcStats;
 import starling.media.members.EncodingWish;
+import starling.media.members.EndOrder;
 import starling.media.members.Examined;
 import starling.media.members.ExaminedChannel;
 import starling.media.members.ListedConnection;
@@ -116,7 +118,7 @@ final class MessageExamples {
             new NodeUrls("ws://127.0.0.1:5000/signaling", "http://127.0.0.1:3000/"), "2026.1.0",
             new NodeFacts.Sharing(
                     Optional.of(new RelayFacts(Long.MIN_VALUE, "::1", List.of(49010, 49011), "c2VjcmV0")),
-                    PlacementRule.ANY_NODE, true, true, true),
+                    PlacementRule.ANY_NODE, true, true, true, true),
             Map.of("cluster_relay", "true", "api_token", "salt:hash"));
     private static final ChannelCounts COUNTS = new ChannelCounts(1, 2, 3);
     private static final NodeLife LIFE = new NodeLife("node-02@127.0.0.2", Long.MAX_VALUE);
@@ -218,7 +220,15 @@ final class MessageExamples {
                         new ListedSession(BRANCH.channel(), BRANCH.session(), FACTS.membership().memberSince(), 1, 2, 3,
                                 "{}", true))),
                 new MembershipActor.Report(FACTS),
-                new BranchesActor.FindBranch(new ChannelId("sora"), asker()),
+                new BranchesActor.FindBranch(new ChannelId("sora"), asker(), Set.of()),
+                new BranchesActor.FindBranch(new ChannelId("sora"), asker(), Set.of(7L)),
+                new MembersActor.Reached(true, 3, Optional.of(List.of(NODE.name()))),
+                new MembersActor.AskOrders(List.of(BRANCH.channel()), asker()),
+                new MembersActor.Orders(List.of(new EndOrder.Aged(new EndOrder(MemberSelection.all(BRANCH.channel()),
+                        Optional.of(BRANCH.session()), "{}", true), 1500))),
+                new ChannelActor.BranchSays(NODE, new BranchNews.Summary(BRANCH.channel(), 1, 1, BRANCH.session(), 0, COUNTS, NewsPage.ONLY, List.of())
+                        .with(Optional.of(new PendingTakeovers(List.of(MEMBER.connectionId()), List.of(MEMBER.clientId()))))),
+                new BranchesActor.ToBranch(BRANCH.channel(), new HubNews.Checked(1, 2, 3, Optional.empty(), Optional.of(List.of()))),
                 new ChannelActor.Place(NODE, true, true, asker()),
                 new ChannelActor.Find(BRANCH.channel(), NODE, true, asker()), new ChannelActor.NoBranch(NODE),
                 new ChannelActor.BranchSays(NODE, new BranchNews.Summary(BRANCH.channel(), 5, 6, BRANCH.session(), 2,

@@ -54,6 +54,7 @@ final class MovingMembers implements MovePort {
     MemberPort port() {
         return fake(MemberPort.class, (method, arguments) -> switch (method) {
             case "moves" -> this;
+            case "service" -> Optional.empty();
             case "afterMove" -> handedOver;
             case "hasBranch" -> !here.isEmpty();
             case "channelOf" -> {

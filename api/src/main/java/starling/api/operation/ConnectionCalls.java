@@ -66,7 +66,7 @@ record ConnectionCalls(Owner owner, AllMembers members) {
             String reason = body.has(REASON) ? JsonText.of(body.get(REASON)).toString() : "";
             refuseIfTooLong(reason, OperationError.REASON_TOO_LARGE, REASON + ": ");
             return owner.check(selection)
-                    .thenCompose(here -> members.reach(to -> new MembersActor.Disconnect(selection, reason, to)))
+                    .thenCompose(here -> members.end(to -> new MembersActor.Disconnect(selection, reason, to)))
                     .thenApply(reached -> {
                         selector.refuseIfNobody(reached, body);
                         return selector.echo(body);

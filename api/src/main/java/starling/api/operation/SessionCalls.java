@@ -79,7 +79,7 @@ record SessionCalls(Owner owner, AllMembers members) {
         ChannelId channel = Ids.channel(parameters);
         SessionId session = Ids.session(parameters);
         return owner.check(channel)
-                .thenCompose(here -> members.reach(to -> new MembersActor.EndSession(channel, session, to)))
+                .thenCompose(here -> members.end(to -> new MembersActor.EndSession(channel, session, to)))
                 .thenApply(reached -> {
                     if (!reached.found()) {
                         throw Ids.noSession(parameters);

@@ -2,6 +2,7 @@ package starling.cluster.channel;
 
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Adapter;
+import java.util.stream.Collectors;
 import starling.cluster.membership.ClusterView;
 import starling.cluster.membership.MemberNode;
 import starling.cluster.membership.NodeRef;
@@ -22,7 +23,8 @@ final class BranchMail {
 
     /** Does the node have a branch? */
     void ask(MemberNode node) {
-        send(node, new BranchesActor.FindBranch(id, context.getSelf()));
+        send(node, new BranchesActor.FindBranch(id, context.getSelf(),
+                view.table().nodes().stream().map(member -> member.ref().incarnation()).collect(Collectors.toSet())));
     }
 
     /** Lost if the node is no member. */

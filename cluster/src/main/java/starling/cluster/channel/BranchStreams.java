@@ -20,6 +20,7 @@ import starling.media.channel.BranchNews;
 import starling.media.channel.HubNews;
 import starling.media.channel.NewsPage;
 import starling.media.channel.NodeLife;
+import starling.media.channel.PendingTakeovers;
 
 /**
  * What a channel's bookkeeping sends to each branch about the others, numbered so that a lost message is noticed. Branches whose
@@ -94,9 +95,9 @@ final class BranchStreams {
         });
     }
 
-    /** All branches are known: from now on it is known how many there are, too. */
-    void complete() {
-        complete = true;
+    /** Whether all branches are known, and so the size of the audience. */
+    void complete(boolean known) {
+        complete = known;
     }
 
     /** Tells each branch how large the audience of the others is, if it was told otherwise before, and who of it came or went last. */
@@ -133,11 +134,12 @@ final class BranchStreams {
     }
 
     /** Tells a branch the hash of what it should know of the others. */
-    void checked(NodeRef branch) {
+    void checked(NodeRef branch, boolean knowsTakeovers) {
         Stream stream = streams.get(branch);
         if (stream != null) {
             send.accept(branch, new HubNews.Checked(stream.id, stream.next++,
-                    book.hash(node -> areTogether(node, branch))));
+                    book.hash(node -> areTogether(node, branch)), Optional.empty(),
+                    Optional.of(book.pending().toList()).filter(all -> knowsTakeovers && all.size() < PendingTakeovers.MAX)));
         }
     }
 

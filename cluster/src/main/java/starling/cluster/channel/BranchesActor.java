@@ -7,6 +7,8 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.Set;
 import starling.cluster.membership.NodeRef;
 import starling.cluster.node.ClusterMessage;
 import starling.core.id.ChannelId;
@@ -24,8 +26,13 @@ public final class BranchesActor extends AbstractBehavior<BranchesActor.Command>
     /** Everything this actor understands. */
     public sealed interface Command extends ClusterMessage {}
 
-    /** Asks for the summary of a channel's branch here; told {@link ChannelActor.NoBranch} if there is none. */
-    public record FindBranch(ChannelId channel, ActorRef<ChannelActor.Command> replyTo) implements Command {}
+    /** Asks for the summary of a channel's branch here; told {@link ChannelActor.NoBranch} if there is none. See {@link BranchPort#awaitsRestore}. */
+    public record FindBranch(ChannelId channel, ActorRef<ChannelActor.Command> replyTo,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Set<Long> memberships) implements Command {
+        public FindBranch {
+            memberships = memberships == null ? Set.of() : Set.copyOf(memberships);
+        }
+    }
 
     /** Tells a channel's branch here of the others. */
     public record ToBranch(ChannelId channel, HubNews news) implements Command {}
@@ -53,7 +60,8 @@ public final class BranchesActor extends AbstractBehavior<BranchesActor.Command>
     }
 
     private Behavior<Command> onFindBranch(FindBranch message) {
-        if (!branches.attach(message.channel())) {
+        // Without an answer, the coordinator keeps waiting and asks again.
+        if (!branches.awaitsRestore(message.channel(), message.memberships()) && !branches.attach(message.channel())) {
             message.replyTo().tell(new ChannelActor.NoBranch(self));
         }
         return this;

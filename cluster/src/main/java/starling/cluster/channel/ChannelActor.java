@@ -266,7 +266,7 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
     /** What the branch knows agrees. It may have asked because a node is gone. */
     private void checked(NodeRef node) {
         removeGone(other -> !other.equals(node) && view.table().byRef(other).isEmpty());
-        streams.checked(node);
+        streams.checked(node, roll.knowsTakeovers());
         book.branch(node).ifPresent(features::resend);
         settle();
     }
@@ -309,6 +309,7 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
     }
 
     private Behavior<Command> onChange(Change message) {
+        removeGone();
         changes.add(message, !roll.isOpen());
         armFeatures();
         return this;
@@ -401,6 +402,7 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
 
     /** The node restarted before the cluster noticed that its previous process had ended. */
     private void replaced(NodeRef predecessor) {
+        awaitStandbys();
         streams.close(predecessor);
         desk.gone(predecessor);
         settle();
@@ -422,21 +424,23 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
 
     private void answerWaiting() {
         if (roll.close()) {
-            streams.complete();
+            streams.complete(true);
             audienceChanged();
             settle();
+            features.closed();
             changes.settle();
-            features.participantsLeft();
         }
         waiting.answer(this::decide);
         armTick();
     }
 
     private Optional<PlaceReply> decide(Place request, boolean stranger) {
+        if (!roll.isOpen()) {
+            removeGone();
+        }
         if (roll.isOpen()) {
             return Optional.empty();
         }
-        removeGone();
         return PlaceAnswer.of(
                 home.choose(request.contacted(), request.redirected(), request.gathered(), stranger), view,
                 (node, url) -> new Placed(node, url, home.claim(node, stranger), book.counts()));
@@ -449,6 +453,9 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
     /** The branches hear of lost nodes by themselves. A node that is back already tells itself what it had. */
     private void removeGone(Predicate<NodeRef> isGone) {
         List<ChannelBook.Held> gone = book.removeGone(isGone);
+        if (!gone.isEmpty()) {
+            awaitStandbys();
+        }
         for (ChannelBook.Held lost : gone) {
             streams.close(lost.node());
             features.closed();
@@ -465,6 +472,15 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
         if (!gone.isEmpty()) {
             audienceChanged();
             settle();
+        }
+    }
+
+    /** Holds joins and commands until every node has reported its pending takeovers. */
+    private void awaitStandbys() {
+        if (roll.reopen()) {
+            streams.complete(false);
+            roll.missing().forEach(mail::ask);
+            armTick();
         }
     }
 

@@ -2,15 +2,19 @@ package starling.cluster.channel;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import starling.cluster.membership.NodeRef;
+import starling.core.id.ClientId;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
 import starling.core.member.ChannelCounts;
@@ -18,6 +22,7 @@ import starling.core.member.MemberFacts;
 import starling.media.channel.Audience;
 import starling.media.channel.BranchNews;
 import starling.media.channel.MembersHash;
+import starling.media.channel.PendingTakeovers;
 
 /**
  * What is known of a channel's branches, one per node: soft state, built from what they tell. Pure; not thread safe; its time
@@ -44,6 +49,8 @@ final class ChannelBook {
         private final long life;
         private final SessionId session;
         private final Map<ConnectionId, Listed> members = new LinkedHashMap<>();
+        private final Set<ConnectionId> pending;
+        private final List<ClientId> pendingClients;
         private long revision;
         private int connections;
         private ChannelCounts counts;
@@ -57,6 +64,8 @@ final class ChannelBook {
             this.life = first.life();
             this.session = first.session();
             this.revision = first.revision();
+            this.pending = new HashSet<>(first.takeovers().map(PendingTakeovers::connections).orElse(List.of()));
+            this.pendingClients = first.takeovers().map(PendingTakeovers::clients).orElse(List.of());
             heard(first.connections(), first.counts(), first.audience(), nowNanos);
         }
 
@@ -172,6 +181,15 @@ final class ChannelBook {
                 .map(MemberFacts::connectionId).toList();
     }
 
+    /** The participants that standbys may still take over. */
+    Stream<ConnectionId> pending() {
+        return branches.values().stream().flatMap(held -> held.pending.stream());
+    }
+
+    Stream<ClientId> pendingClients() {
+        return branches.values().stream().filter(held -> !held.pending.isEmpty()).flatMap(held -> held.pendingClients.stream());
+    }
+
     MovingAudience moving() {
         return moving;
     }
@@ -248,6 +266,7 @@ final class ChannelBook {
             known.revision++;
             moving.heard(known.audience, change.audience(), nowNanos);
             known.heard(change.connections(), change.counts(), change.audience(), nowNanos);
+            change.arrived().forEach(each -> known.pending.remove(each.connection()));
             change.left().forEach(known::remove);
             change.joined().forEach(member -> known.add(member, nowNanos));
         });

@@ -1,17 +1,16 @@
 package starling.cluster.channel;
 
 import java.util.List;
-import java.util.stream.Stream;
-import starling.core.terms.ClientDefaults;
-import starling.media.feature.ChannelFeature;
-
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import starling.cluster.journal.LostSessions;
 import starling.cluster.membership.MembershipEvents;
 import starling.cluster.membership.NodeRef;
 import starling.core.id.ChannelId;
+import starling.core.terms.ClientDefaults;
 import starling.media.channel.NodeLife;
+import starling.media.feature.ChannelFeature;
 import starling.media.port.BranchPort;
 
 /** What is on this node of the cluster's channels, in all lives of its clustered half. Thread safe. */
@@ -21,6 +20,7 @@ public final class ChannelsHere implements MembershipEvents {
     private final ClientDefaults settings;
     private final LostSessions lost = new LostSessions();
     private final Set<ChannelId> kept = ConcurrentHashMap.newKeySet();
+    private volatile Runnable onJoined = () -> {};
 
     /** @param features run in the coordinators on this node, with these {@code settings} */
     public ChannelsHere(BranchPort branches, List<ChannelFeature> features, ClientDefaults settings) {
@@ -69,7 +69,13 @@ public final class ChannelsHere implements MembershipEvents {
     /** Another life of the clustered half has begun: every branch tells its bookkeeping what it has. */
     @Override
     public void joined() {
+        onJoined.run();
         branches.attachAll();
+    }
+
+    /** Replaces the task of the previous life of the clustered half. */
+    public void whenJoined(Runnable task) {
+        onJoined = task;
     }
 
     @Override

@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import starling.cluster.membership.NodeRef;
+import starling.core.id.ClientId;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
 import starling.core.member.MemberFacts;
@@ -140,9 +141,9 @@ final class CoordinatorFeatures implements Coordinator {
         parts.values().forEach(part -> part.resend(to));
     }
 
-    /** Local channels have ended. The session and its state end with the last one. */
+    /** Local channels have ended. The session and its state end with the last one, unless a standby restores it. */
     void closed() {
-        if (book.isEmpty()) {
+        if (book.isEmpty() && knowsAllNodes()) {
             replicas.values().forEach(Replica::reset);
         }
         participantsLeft();
@@ -201,6 +202,11 @@ final class CoordinatorFeatures implements Coordinator {
     @Override
     public Optional<MemberFacts> participant(ConnectionId id) {
         return book.member(id);
+    }
+
+    @Override
+    public Stream<ClientId> pendingClients() {
+        return book.pendingClients();
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import starling.cluster.membership.ClusterView;
 import starling.cluster.membership.MemberNode;
+import starling.cluster.membership.NodeFacts;
 import starling.cluster.membership.NodeRef;
 
 /** Which members have said whether they have a branch of a channel. Part of {@link ChannelActor}. */
@@ -21,6 +22,26 @@ final class RollCall {
     /** Whether somebody has not answered since the bookkeeping began; members that come later do not open it again. */
     boolean isOpen() {
         return open;
+    }
+
+    /** A node was lost. Its participants may be pending on any other node, so all have to answer again. Returns false if there are no standbys. */
+    boolean reopen() {
+        if (!hasStandbys()) {
+            return false;
+        }
+        answered.clear();
+        open = true;
+        return true;
+    }
+
+    /** Whether every pending takeover has been reported. */
+    boolean knowsTakeovers() {
+        return !open && hasStandbys() && view.table().nodes().stream().flatMap(node -> view.facts(node).stream())
+                .allMatch(facts -> facts.sharing().takeovers());
+    }
+
+    private boolean hasStandbys() {
+        return view.table().nodes().stream().flatMap(node -> view.facts(node).stream()).anyMatch(NodeFacts::hasStandbys);
     }
 
     void answered(NodeRef node) {

@@ -166,7 +166,7 @@ final class SessionDesk {
         }
         List<ConnectionId> given = new ArrayList<>();
         List<ConnectionId> refused = new ArrayList<>();
-        int others = unreported();
+        int others = unreported() + (int) book.pending().filter(id -> !holders.containsKey(id)).count();
         for (ConnectionId id : news.connections()) {
             if (branch.seats.contains(id)) {
                 given.add(id);

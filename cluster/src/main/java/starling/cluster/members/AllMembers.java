@@ -28,7 +28,6 @@ import starling.core.id.ClientId;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
 import starling.media.features.filters.FilterPage;
-import starling.media.features.moderation.LocalModeration;
 import starling.media.members.CapturedPart;
 import starling.media.members.ChoiceCall;
 import starling.media.members.ConnectionRtcStats;
@@ -41,7 +40,9 @@ import starling.media.members.MemberMetadata;
 import starling.media.members.MemberPort;
 import starling.media.members.MemberSelection;
 import starling.media.members.ModerationOrder;
+import starling.media.members.OrderPort;
 import starling.media.members.SpotlightWish;
+import starling.media.move.StandbyPort;
 import starling.media.port.ResourceAnswer;
 import starling.media.port.ResourceRequest;
 import starling.media.streaming.AudioStreamingPort.Subscription;
@@ -107,26 +108,26 @@ public final class AllMembers {
      * @return how many connections it has sent away; a {@link ClusterException} unless all have answered
      */
     public CompletionStage<Integer> moderate(ModerationOrder order, List<String> nodes) {
-        CompletionStage<Integer> removed = confirmedBy(self,
-                here.ask(order.channel(), new LocalModeration.Enforce(order)));
-        Optional<MemberCalls> calls = cluster.get();
-        for (MemberNode node : calls.map(MemberCalls::others).orElse(List.of())) {
-            if (nodes.contains(node.name().value())) {
-                CompletionStage<Integer> there = calls.orElseThrow()
-                        .ask(node, MembersActor.Reached.class, to -> new MembersActor.Moderate(order, to))
-                        .thenApply(MembersActor.Reached::members);
-                removed = removed.thenCombine(confirmedBy(node.name().value(), there), Integer::sum);
-            }
-        }
-        return removed;
+        return nodes.isEmpty() ? done(0) : deliver(to -> new MembersActor.Moderate(order, to)).enforced(nodes);
     }
 
-    private static CompletionStage<Integer> confirmedBy(String node, CompletionStage<Integer> answer) {
-        return answer.exceptionally(silent -> {
-            throw new ClusterException(ClusterError.NODE_UNREACHABLE, "it is decided, but " + node
-                    + " has members of the channel and has not confirmed it (expected: a node that answers, of a"
-                    + " version with moderation; call again to be sure)");
-        });
+    /** Ends the selected connections, also those whose takeover is pending. Fails with a {@link ClusterException} if the outcome is unknown. */
+    public CompletionStage<MembersActor.Reached> end(Function<ActorRef<MembersActor.Reached>, MembersActor.ToSelected> order) {
+        MemberSelection selection = order.apply(nobody.narrow()).selection();
+        if (selection.connection().isEmpty()) {
+            return deliver(order).ended(selection);
+        }
+        return reach(order).thenCompose(owner -> owner.members() > 0 && here.service(StandbyPort.class).isEmpty()
+                ? done(owner)
+                : deliver(order).ended(selection).thenApply(all -> owner.members() == 0 && all.members() > 0 ? all : owner));
+    }
+
+    private OrderDelivery deliver(Function<ActorRef<MembersActor.Reached>, ? extends MembersActor.Question<MembersActor.Reached>> order) {
+        Optional<MemberCalls> others = cluster.get();
+        OrderDelivery delivery = new OrderDelivery(self, others.isPresent(), here.service(OrderPort.class).filter(OrderPort::mayBeReplaced).isPresent());
+        delivery.expect(self, order.apply(nobody.narrow()).answer(here));
+        others.ifPresent(calls -> calls.others().forEach(node -> delivery.expect(node.name().value(), calls.ask(node, MembersActor.Reached.class, order))));
+        return delivery;
     }
 
     /**

@@ -3,6 +3,7 @@ package starling.cluster.members;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +29,7 @@ import starling.media.members.ConnectionHistory;
 import starling.media.members.ConnectionRtcStats;
 import starling.media.members.ConnectionStats;
 import starling.media.members.EncodingWish;
+import starling.media.members.EndOrder;
 import starling.media.members.ExaminedChannel;
 import starling.media.members.ListedConnection;
 import starling.media.members.ListedSession;
@@ -35,6 +37,7 @@ import starling.media.members.MemberMetadata;
 import starling.media.members.MemberPort;
 import starling.media.members.MemberSelection;
 import starling.media.members.ModerationOrder;
+import starling.media.members.OrderPort;
 import starling.media.members.RtcStatsPage;
 import starling.media.members.SpotlightWish;
 import starling.media.port.ResourceAnswer;
@@ -141,7 +144,8 @@ public final class MembersActor {
             ActorRef<Reached> replyTo) implements ToSelected {
         @Override
         public CompletionStage<Reached> answer(MemberPort here) {
-            return done(new Reached(here.hasBranch(selection.channel()), here.disconnect(selection, reason)));
+            Reached pending = recorded(here, new EndOrder(selection, Optional.empty(), reason, false));
+            return done(pending.plus(new Reached(here.hasBranch(selection.channel()), here.disconnect(selection, reason))));
         }
     }
 
@@ -162,8 +166,9 @@ public final class MembersActor {
 
         @Override
         public CompletionStage<Reached> answer(MemberPort here) {
+            Reached pending = recorded(here, new EndOrder(selection(), Optional.of(session), "", false));
             int count = here.count(selection());
-            return done(new Reached(here.endSession(channel, session), count));
+            return done(pending.plus(new Reached(here.endSession(channel, session), count)));
         }
     }
 
@@ -171,8 +176,10 @@ public final class MembersActor {
     public record Moderate(ModerationOrder order, ActorRef<Reached> replyTo) implements Question<Reached> {
         @Override
         public CompletionStage<Reached> answer(MemberPort here) {
+            Optional<OrderPort> orders = here.service(OrderPort.class);
+            int pending = orders.map(port -> port.record(order)).orElse(0);
             return here.ask(order.channel(), new LocalModeration.Enforce(order))
-                    .thenApply(removed -> new Reached(true, removed));
+                    .thenApply(removed -> new Reached(true, pending + removed, orders.map(port -> port.standbyNodes(order.channel()))));
         }
     }
 
@@ -327,8 +334,33 @@ public final class MembersActor {
     /**
      * @param found whether there is such a channel, session or connection on the node
      * @param members to whom it was done
+     * @param nodes further nodes that have to confirm the order; empty if the node does not know
      */
-    public record Reached(boolean found, int members) implements ClusterMessage {}
+    public record Reached(boolean found, int members,
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<List<String>> nodes) implements ClusterMessage {
+        public Reached {
+            nodes = nodes == null ? Optional.empty() : nodes;
+        }
+
+        public Reached(boolean found, int members) {
+            this(found, members, Optional.empty());
+        }
+
+        Reached plus(Reached other) {
+            return new Reached(found || other.found, members + other.members, nodes);
+        }
+    }
+
+    /** Asks for the orders that a rejoining node may have missed. */
+    public record AskOrders(List<ChannelId> channels, ActorRef<Orders> replyTo) implements Question<Orders>, TaggedMessage {
+        @Override
+        public CompletionStage<Orders> answer(MemberPort here) {
+            return done(new Orders(here.service(OrderPort.class).map(port -> port.recent(channels)).orElse(List.of())));
+        }
+    }
+
+    /** The answer to {@link AskOrders}. */
+    public record Orders(List<EndOrder.Aged> orders) implements TaggedMessage {}
 
     /** A page; a short one is the last. */
     public record Connections(List<ListedConnection> items) implements Page<ListedConnection, ConnectionId> {
@@ -490,6 +522,13 @@ public final class MembersActor {
             question.answerBy(members);
             return Behaviors.same();
         });
+    }
+
+    /** Call it before ending the members, so that a connection that is taken over meanwhile is not missed. */
+    private static Reached recorded(MemberPort here, EndOrder order) {
+        Optional<OrderPort> orders = here.service(OrderPort.class);
+        int pending = orders.map(port -> port.record(order)).orElse(0);
+        return new Reached(pending > 0, pending, orders.flatMap(port -> port.otherNodes(order.selection().channel())));
     }
 
     /** @param full as many items as a page has unless it is the last */

@@ -85,7 +85,7 @@ public final class ClusterView {
         return new NodeFacts(self.name(),
                 new NodeMembership(self.incarnation(), epoch, memberSince, local.temporary(), local.region()),
                 local.mode(), local.places(), local.urls(), local.version(),
-                new NodeFacts.Sharing(local.relay(), local.settings().rule(), true, local.hosts(), true),
+                new NodeFacts.Sharing(local.relay(), local.settings().rule(), true, local.hosts(), true, true),
                 local.settings().told());
     }
 

@@ -27,6 +27,11 @@ public record MemberNode(NodeName name, NodeRef ref, Address address, boolean se
         return facts.filter(known -> !known.sharing().epochs()).isPresent();
     }
 
+    /** False for release 091de297 and older, and until the node's first report. */
+    public boolean knowsPendingTakeovers() {
+        return facts.filter(known -> known.sharing().takeovers()).isPresent();
+    }
+
     MemberNode withFacts(NodeFacts newFacts) {
         return new MemberNode(name, ref, address, serving, reachable, Optional.of(newFacts));
     }

@@ -32,6 +32,11 @@ public record NodeFacts(String nodeName, @JsonUnwrapped NodeMembership membershi
         settings = settings == null ? Map.of() : Map.copyOf(settings);
     }
 
+    /** Whether {@code cluster_standby} is set. The first release does not report it. */
+    public boolean hasStandbys() {
+        return "true".equals(settings.get("cluster_standby"));
+    }
+
     /** The same with other figures. */
     NodeFacts with(NodePlaces other) {
         return new NodeFacts(nodeName, membership, mode, other, urls, version, sharing, settings);
@@ -45,14 +50,16 @@ public record NodeFacts(String nodeName, @JsonUnwrapped NodeMembership membershi
      * @param moves whether it can move connections, and follow those that have moved; an older release does not say so
      * @param hosts whether a connection has been on its way to it since it started
      * @param epochs whether its connection entities keep locations and epochs; an older release does not say so
+     * @param takeovers whether it reports pending takeovers and keeps orders for nodes that rejoin
      */
     public record Sharing(Optional<RelayFacts> relay, PlacementRule rule,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean moves,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean hosts,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean epochs) {
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean epochs,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean takeovers) {
         /** Of a node that none has moved to. */
         public Sharing(Optional<RelayFacts> relay, PlacementRule rule, boolean moves) {
-            this(relay, rule, moves, false, false);
+            this(relay, rule, moves, false, false, false);
         }
 
         public Sharing {

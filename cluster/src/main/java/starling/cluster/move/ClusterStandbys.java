@@ -13,6 +13,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.NullMarked;
 import starling.cluster.members.MemberCalls;
+import starling.cluster.members.MembersActor;
 import starling.cluster.membership.ClusterView;
 import starling.cluster.membership.MemberNode;
 import starling.cluster.membership.NodeFacts;
@@ -23,6 +24,7 @@ import starling.core.id.ConnectionId;
 import starling.core.id.RegionName;
 import starling.media.channel.NodeLife;
 import starling.media.members.MemberPort;
+import starling.media.members.MemberSelection;
 import starling.media.move.MoveAnswer;
 import starling.media.move.StandbyNodes;
 import starling.media.move.StandbyPort;
@@ -49,8 +51,13 @@ public record ClusterStandbys(ClusterView view, MemberCalls calls, MemberPort he
     }
 
     @Override
-    public boolean isMember(NodeLife node) {
-        return member(node).isPresent();
+    public Optional<NodeLife> memberNamed(String node) {
+        return view.table().byName(node).map(member -> life(member.ref()));
+    }
+
+    @Override
+    public void disconnect(MemberSelection connection, String reason) {
+        calls.askAll(MembersActor.Reached.class, to -> new MembersActor.Disconnect(connection, reason, to));
     }
 
     @Override
@@ -62,7 +69,7 @@ public record ClusterStandbys(ClusterView view, MemberCalls calls, MemberPort he
         List<MemberNode> able = calls.others().stream()
                 .filter(node -> RegionName.isAllowed(view.regionOf(node.name().value()), allowedRegions))
                 .filter(node -> node.reachable()
-                        && node.facts().filter(facts -> hasStandbys(facts) && facts.mode() == NodeMode.NORMAL)
+                        && node.facts().filter(facts -> facts.hasStandbys() && facts.mode() == NodeMode.NORMAL)
                                 .isPresent())
                 .toList();
         List<MemberNode> near = able.stream()
@@ -73,11 +80,6 @@ public record ClusterStandbys(ClusterView view, MemberCalls calls, MemberPort he
                 .sorted(Comparator.comparingLong(
                         node -> new SplittableRandom(Objects.hash(channel.value(), node.node())).nextLong()))
                 .toList();
-    }
-
-    /** The previous release does not report the setting. */
-    private static boolean hasStandbys(NodeFacts facts) {
-        return "true".equals(facts.settings().get("cluster_standby"));
     }
 
     @Override
@@ -96,7 +98,7 @@ public record ClusterStandbys(ClusterView view, MemberCalls calls, MemberPort he
         List<CompletableFuture<?>> answers = new ArrayList<>();
         // A node that has not reported yet is asked, too.
         for (MemberNode node : view.table().nodes().stream()
-                .filter(each -> each.serving() && view.facts(each).map(ClusterStandbys::hasStandbys).orElse(true))
+                .filter(each -> each.serving() && view.facts(each).map(NodeFacts::hasStandbys).orElse(true))
                 .toList()) {
             for (int from = 0; from < connections.size(); from += PAGE) {
                 List<ConnectionId> page = List

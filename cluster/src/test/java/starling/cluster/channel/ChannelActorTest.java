@@ -14,7 +14,10 @@ import akka.cluster.sharding.typed.javadsl.ClusterSharding;
 import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -44,6 +47,9 @@ import starling.core.member.MemberFacts;
 import starling.core.member.Role;
 import starling.core.member.SessionSpotlight;
 import starling.core.member.SessionTerms;
+import starling.core.rights.Moderation;
+import starling.core.rights.ModerationChange;
+import starling.core.rights.Ruling;
 import starling.core.spotlight.SpotlightChange;
 import starling.core.terms.ClientDefaults;
 import starling.media.actor.LocalRegistry;
@@ -52,6 +58,7 @@ import starling.media.channel.BranchNews;
 import starling.media.channel.HubNews;
 import starling.media.channel.NewsPage;
 import starling.media.channel.NodeLife;
+import starling.media.channel.PendingTakeovers;
 import starling.media.features.Features;
 import starling.media.port.Branch;
 import starling.testing.VirtualTime;
@@ -715,6 +722,65 @@ class ChannelActorTest {
         for (int i = 0; i < 3; i++) {
             expectQuestion();
         }
+    }
+
+    private void startWithStandbys() throws InterruptedException {
+        planCluster(PlacementRule.GATHER);
+        List.of(A, B, C).forEach(node -> cluster.node(node, NodeMode.NORMAL, true, Map.of("cluster_standby", "true")));
+        startKnown();
+    }
+
+    private void restored(NodeRef standby, Branch branch, List<ConnectionId> pending) {
+        channel.tell(new ChannelActor.BranchSays(standby, ((BranchNews.Summary) summary(new Branch(ROOM, branch.session(), 0)))
+                .with(Optional.of(new PendingTakeovers(pending, List.of(new ClientId("pending")))))));
+    }
+
+    private static <T> T last(Class<T> type) {
+        return QUESTIONS.stream().filter(BranchesActor.ToBranch.class::isInstance).map(sent -> ((BranchesActor.ToBranch) sent).news())
+                .filter(type::isInstance).map(type::cast).reduce((older, newer) -> newer).orElseThrow();
+    }
+
+    @Test
+    void shouldHoldJoinsAndCommandsUntilTheStandbysHaveReported() throws Exception {
+        startWithStandbys();
+        Branch branch = branch(1);
+        opened(B, branch);
+        cluster.remove(B);
+        TestProbe<ModerationChanged> caller = kit.createTestProbe();
+
+        place(A, false);
+        channel.tell(new ChannelActor.ChangeModeration(new ModerationChange(ModerationChange.Kind.LOCK, Optional.empty(), Ruling.NONE,
+                Optional.empty()), caller.getRef()));
+        found(A, Optional.empty());
+        client.expectNoMessage(A_WHILE);
+        restored(C, branch, List.of(ConnectionId.random(new Random(1), 1)));
+
+        assertEquals(Optional.of(branch.session()), client.expectMessageClass(ChannelActor.Placed.class).session());
+        ModerationChanged locked = caller.receiveMessage();
+        assertEquals(List.of(C.name()), locked.nodes());
+        assertEquals(Set.of(new ClientId("pending")), Moderation.parse(locked.moderated().text()).orElseThrow().rulings().keySet());
+    }
+
+    @Test
+    void shouldKeepTheSessionAndTheSeatsOfPendingParticipants() throws Exception {
+        startWithStandbys();
+        Random random = new Random(1);
+        List<ConnectionId> ids = Stream.generate(() -> ConnectionId.random(random, 1)).limit(4).toList();
+        SessionTerms two = new SessionTerms(2, "");
+        Branch branch = branch(0);
+        opened(B, branch);
+        reported(B, branch, two, ids.subList(0, 2));
+        cluster.remove(B);
+
+        opened(A, branch);
+        reported(A, branch, two, List.of());
+        assertEquals(Set.of(C.name()), last(HubNews.Attached.class).pending(), "A must not end the session");
+        restored(C, branch, ids.subList(0, 1));
+        channel.tell(new ChannelActor.BranchSays(A, new BranchNews.SeatsWanted(ROOM, life(branch), 1, ids.subList(2, 4))));
+        channel.tell(new ChannelActor.BranchSays(A, new BranchNews.Check(ROOM, life(branch), 1, 0, ChannelCounts.NONE, 0)));
+
+        assertEquals(ids.subList(2, 3), last(HubNews.Seats.class).given());
+        assertEquals(Optional.of(ids.subList(0, 1)), last(HubNews.Checked.class).takeovers());
     }
 
     private static void expectQuestion() throws InterruptedException {

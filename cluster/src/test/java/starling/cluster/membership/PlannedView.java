@@ -71,7 +71,7 @@ public final class PlannedView {
         NodeFacts facts = new NodeFacts(node.name(),
                 new NodeMembership(node.incarnation(), 1, Instant.EPOCH, false, region(node)),
                 mode, new NodePlaces(connections, 0, 10), urls(node), "2026.1.0",
-                new NodeFacts.Sharing(Optional.empty(), rule, moves, false, moves), settings);
+                new NodeFacts.Sharing(Optional.empty(), rule, moves, false, moves, moves), settings);
         nodes.put(node.name(),
                 new MemberNode(new NodeName(node.name()), node, address, true, reachable, Optional.of(facts)));
         view.publish(NodeTable.of(nodes));

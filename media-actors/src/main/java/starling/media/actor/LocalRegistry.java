@@ -1,6 +1,7 @@
 package starling.media.actor;
 
 import akka.actor.typed.ActorRef;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -154,7 +156,7 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
 
     /** What a step of a move changes here; told by the parent of all connections before the branch hears of it. */
     void moved(MemberMove step) {
-        Optional<SessionTally> tally = Optional.ofNullable(branches.get(step.channel())).map(Local::tally);
+        Optional<SessionTally> tally = tally(step.channel());
         if (step instanceof MemberMove.Describe describe) {
             members.described(describe.id(), clock.instant().plus(MemberMove.DESCRIBED));
             waits.begin(describe.id());
@@ -276,8 +278,35 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
 
     @Override
     public void nodeGone(NodeLife gone) {
+        // In this order, a local channel knows its pending participants when it sees the removal, and sees that before they arrive.
+        Runnable takeOver = service(Standbys.class).map(standbys -> standbys.orphan(gone)).orElse(() -> {});
         branches.values().forEach(local -> local.actor().tell(new BranchCommand.NodeGone(gone)));
-        membershipChanged(standbys -> standbys.nodeGone(gone));
+        membershipChanged(standbys -> takeOver.run());
+    }
+
+    @Override
+    public boolean awaitsRestore(ChannelId channel, Set<Long> memberships) {
+        return service(Standbys.class).filter(standbys -> standbys.awaitsRemoval(channel, memberships)
+                || (!hasBranch(channel) && !standbys.pending(channel).isEmpty())).isPresent();
+    }
+
+    @Override
+    public Set<ConnectionId> pending(ChannelId channel) {
+        return service(Standbys.class).map(standbys -> standbys.pending(channel)).orElse(Set.of());
+    }
+
+    @Override
+    public Optional<MemberMove.Takeover> takeover(ChannelId channel) {
+        return service(Standbys.class).flatMap(standbys -> standbys.takeover(channel));
+    }
+
+    Optional<SessionTally> tally(ChannelId channel) {
+        return Optional.ofNullable(branches.get(channel)).map(Local::tally);
+    }
+
+    Stream<Member> olderThan(ChannelId channel, Duration age) {
+        Instant then = clock.instant().minus(age);
+        return members.rows(Optional.of(channel)).filter(row -> row.joined().isBefore(then)).map(MemberTable.Row::member);
     }
 
     private boolean tell(ChannelId channel, BranchCommand message) {

@@ -38,7 +38,9 @@ import starling.media.actor.connection.StandbyActor;
 import starling.media.actor.connection.Standbys;
 import starling.media.actor.connection.Turnstile;
 import starling.media.features.Features;
+import starling.media.members.EndOrders;
 import starling.media.members.MemberSelection;
+import starling.media.members.OrderPort;
 import starling.media.move.Handover;
 import starling.media.move.MoveAnswer;
 import starling.media.move.MoveForm;
@@ -103,13 +105,15 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
         this.registry = registry;
         this.turnstile = new Turnstile(node.limit().joins(), node.media()::handshakeDelayNanos,
                 context.getExecutionContext());
+        EndOrders orders = new EndOrders();
         this.standbys = node.settings().signaling().standby()
-                ? Optional.of(new Standbys(node, context.getSelf()))
+                ? Optional.of(new Standbys(node, context.getSelf(), orders))
                 : Optional.empty();
         standbys.ifPresent(table -> {
             registry.provide(Standbys.class, table);
             registry.provide(StandbyPort.class, table);
         });
+        registry.provide(OrderPort.class, new LocalOrders(node, registry, orders, standbys));
         registry.nodeStarted(context.getSelf(), node.media());
         registry.provide(RecorderPort.class, node.recorder());
         if (node.settings().signaling().moves()) {

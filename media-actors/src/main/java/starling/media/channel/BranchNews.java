@@ -8,6 +8,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
@@ -63,11 +64,13 @@ public sealed interface BranchNews {
      * @param members this part's listed members, oldest first
      * @param moderated the revision of the {@link Moderation} that has gone before it
      * @param states the revisions of all feature states that were sent before it, by name; the first release sends only {@code moderated}
+     * @param takeovers on the first page, if there are any
      */
     record Summary(ChannelId channel, long life, long revision, SessionId session, int connections,
             ChannelCounts counts, @JsonUnwrapped NewsPage part, List<MemberFacts> members,
             Audience audience, @JsonInclude(JsonInclude.Include.NON_DEFAULT) long moderated,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> states) implements BranchNews {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> states,
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<PendingTakeovers> takeovers) implements BranchNews {
         public Summary {
             requireNonNull(channel, "channel");
             requireNonNull(session, "session");
@@ -76,18 +79,24 @@ public sealed interface BranchNews {
             members = List.copyOf(members);
             audience = audience == null ? Audience.NONE : audience;
             states = states == null ? Map.of() : Map.copyOf(states);
+            takeovers = takeovers == null ? Optional.empty() : takeovers;
         }
 
         /** Where nothing was ever decided. */
         public Summary(ChannelId channel, long life, long revision, SessionId session, int connections,
                 ChannelCounts counts, NewsPage part, List<MemberFacts> members, Audience audience) {
-            this(channel, life, revision, session, connections, counts, part, members, audience, 0, Map.of());
+            this(channel, life, revision, session, connections, counts, part, members, audience, 0, Map.of(), Optional.empty());
         }
 
         /** The same behind a moderation and feature states of these revisions. */
         public Summary behind(long moderation, Map<String, Long> revisions) {
             return new Summary(channel, life, revision, session, connections, counts, part, members, audience,
-                    moderation, revisions);
+                    moderation, revisions, takeovers);
+        }
+
+        public Summary with(Optional<PendingTakeovers> pending) {
+            return new Summary(channel, life, revision, session, connections, counts, part, members, audience,
+                    moderated, states, pending.filter(any -> part.first()));
         }
 
         /** Of a branch without an audience. */

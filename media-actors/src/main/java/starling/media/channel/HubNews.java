@@ -126,11 +126,18 @@ public sealed interface HubNews {
      *
      * @param hash {@link MembersHash} of all other branches' members
      * @param audience as with {@link Change}
+     * @param takeovers all participants whose takeover is pending; empty if that is not known
      */
     record Checked(long stream, long number, long hash,
-            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Audience> audience) implements HubNews {
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Audience> audience,
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<List<ConnectionId>> takeovers) implements HubNews {
         public Checked {
             audience = audience == null ? Optional.empty() : audience;
+            takeovers = takeovers == null ? Optional.empty() : takeovers;
+        }
+
+        public Checked(long stream, long number, long hash, Optional<Audience> audience) {
+            this(stream, number, hash, audience, Optional.empty());
         }
 
         /** The audience is as it was. */

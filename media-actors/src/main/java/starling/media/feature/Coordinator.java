@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import starling.core.id.ClientId;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
 import starling.core.member.MemberFacts;
@@ -36,6 +37,9 @@ public interface Coordinator {
     Stream<MemberFacts> participants();
 
     Optional<MemberFacts> participant(ConnectionId id);
+
+    /** Clients whose takeover is pending; without hidden ones and those that have no client id. */
+    Stream<ClientId> pendingClients();
 
     Optional<SessionId> session();
 

@@ -1,6 +1,10 @@
 package starling.media.move;
 
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.BinaryOperator;
 import org.jspecify.annotations.NullMarked;
 import starling.core.id.SessionId;
 import starling.core.member.MemberFacts;
@@ -15,4 +19,12 @@ import starling.media.channel.FeatureState;
  */
 @NullMarked
 public record ChannelCopy(SessionId session, SessionTerms terms, List<FeatureState> states,
-        List<MemberFacts> participants, SessionPast past, boolean alone) {}
+        List<MemberFacts> participants, SessionPast past, boolean alone) {
+    /** The same with this state, unless it has a newer revision of it. */
+    public ChannelCopy with(FeatureState state) {
+        Map<String, FeatureState> byName = new LinkedHashMap<>();
+        states.forEach(own -> byName.put(own.name(), own));
+        byName.merge(state.name(), state, BinaryOperator.maxBy(Comparator.comparingLong(FeatureState::revision)));
+        return new ChannelCopy(session, terms, List.copyOf(byName.values()), participants, past, alone);
+    }
+}

@@ -2,11 +2,13 @@ package starling.media.move;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.NullMarked;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.media.channel.NodeLife;
+import starling.media.members.MemberSelection;
 
 /** The cluster as connections and their standbys need it, during one membership of this node. Any thread; never blocks. */
 @NullMarked
@@ -16,7 +18,7 @@ public interface StandbyNodes {
 
     NodeLife self();
 
-    boolean isMember(NodeLife node);
+    Optional<NodeLife> memberNamed(String node);
 
     /** The other nodes that can be standbys, of this region if it has room. The order depends only on the channel, so that its connections fail over together. */
     List<NodeLife> candidates(ChannelId channel, List<String> allowedRegions);
@@ -26,4 +28,7 @@ public interface StandbyNodes {
 
     /** Finds those of the connections that have come to some node from another. Fails while a node is silent or may still take one over. */
     CompletionStage<Map<ConnectionId, Successor>> successors(List<ConnectionId> connections);
+
+    /** Has every other node end the connection. Delivery is not guaranteed. {@code reason} is JSON text, or empty. */
+    void disconnect(MemberSelection connection, String reason);
 }

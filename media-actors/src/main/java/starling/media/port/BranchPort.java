@@ -2,6 +2,7 @@ package starling.media.port;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import starling.core.id.ChannelId;
 import starling.media.channel.HubNews;
 import starling.media.channel.NodeLife;
@@ -33,4 +34,13 @@ public interface BranchPort {
 
     /** A node has left the cluster, or was removed from it: its members are gone from every channel. */
     void nodeGone(NodeLife node);
+
+    /**
+     * Whether this node has standbys in the channel that no local channel reports yet, although their owner was removed.
+     *
+     * @param memberships the incarnations of the members that the asking node knows; empty from an older release
+     */
+    default boolean awaitsRestore(ChannelId channel, Set<Long> memberships) {
+        return false;
+    }
 }

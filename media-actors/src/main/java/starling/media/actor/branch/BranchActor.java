@@ -84,16 +84,18 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
                 });
         this.session = new BranchSession(branch, register, parent, known.isPresent(), members, reports, features,
                 this::enter);
-        this.voice = new BranchVoice(branch, members, book, features, session);
+        PendingParticipants pending = new PendingParticipants(() -> register.pending(id), members);
+        this.voice = new BranchVoice(branch, members, book, features, session, pending);
         this.places = new SenderPlaces(node);
         Onward onward = new Onward();
-        this.hearing = new BranchHearing(branch, session, voice, features,
+        this.hearing = new BranchHearing(branch, session, voice, features, pending,
                 new RemoteArrivals(id, signaling.names(), members, events, reports, features, places, onward),
                 this::changed, this::announce);
         this.moves = new BranchMoves(branch,
-                new BranchParts(members, book, features, events, places, session, voice, hearing), onward);
+                new BranchParts(members, book, features, events, places, session, voice, hearing, pending), onward);
         session.begin();
-        voice.summary();
+        // The first summary ends the coordinator's wait for this node, so it must already have the restored state.
+        register.takeover(id).ifPresentOrElse(moves.copies()::restore, voice::summary);
         voice.armCheck(true);
         hearing.begin();
         armUpdates();
@@ -130,7 +132,7 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
                         run(message -> moves.copies().checkpoint(message, moves.going())))
                 .onMessage(BranchCommand.StandbyReleased.class,
                         run(message -> moves.copies().released(message)))
-                .onMessage(BranchHearing.TakeoverElapsed.class, run(message -> hearing.takeoverElapsed()))
+                .onMessage(BranchHearing.OrphansDue.class, run(message -> hearing.checkOrphans()))
                 .onMessage(Flush.class, run(message -> flush()))
                 .onMessage(UpdateDue.class, run(message -> update()))
                 .onMessage(LocalFeatures.Task.class, run(message -> message.task().run()))

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.function.Consumer;
 import starling.core.id.ConnectionId;
 import starling.core.member.ChannelCounts;
@@ -29,10 +30,11 @@ final class BranchHearing {
     /** For so many seconds a member that is no longer on its node may turn up on one that has not been heard of yet. */
     static final int SEARCH_SECONDS = 3;
 
-    /** The participants of a dead node stay in the channel until no standby has taken one over for this long. */
+    /** While the coordinator does not name the pending takeovers, the participants of a dead node stay until none has arrived for this long. */
     static final Duration TAKEOVER = Duration.ofSeconds(8);
+    private static final Duration ORPHAN_CHECK = Duration.ofSeconds(1);
 
-    record TakeoverElapsed() implements BranchCommand {}
+    record OrphansDue() implements BranchCommand {}
 
     /** One of them is over. */
     record Searched() implements BranchCommand {}
@@ -44,6 +46,7 @@ final class BranchHearing {
     private final BranchSession session;
     private final BranchVoice voice;
     private final LocalFeatures features;
+    private final PendingParticipants pending;
     private final RemoteArrivals arrivals;
     private final Consumer<RemoteArrivals.Change> changed;
     private final Consumer<BranchCommand.Connected> announce;
@@ -54,18 +57,20 @@ final class BranchHearing {
     private final Queue<BranchCommand.Connected> early = new ArrayDeque<>();
     private boolean waiting;
     private int searchedSeconds;
+    private long orphansUntilNanos;
 
     /**
      * @param changed told what has changed for the members here
      * @param announce announces a member of this node
      */
     BranchHearing(BranchContext branch, BranchSession session, BranchVoice voice, LocalFeatures features,
-            RemoteArrivals arrivals, Consumer<RemoteArrivals.Change> changed,
+            PendingParticipants pending, RemoteArrivals arrivals, Consumer<RemoteArrivals.Change> changed,
             Consumer<BranchCommand.Connected> announce) {
         this.branch = branch;
         this.session = session;
         this.voice = voice;
         this.features = features;
+        this.pending = pending;
         this.arrivals = arrivals;
         this.changed = changed;
         this.announce = announce;
@@ -115,7 +120,7 @@ final class BranchHearing {
     private void found(ConnectionId id) {
         missing.found(id);
         if (orphans.found(id)) {
-            branch.later(new TakeoverElapsed(), TAKEOVER);
+            orphansUntilNanos = branch.now() + TAKEOVER.toNanos();
         }
     }
 
@@ -130,11 +135,32 @@ final class BranchHearing {
         orphans.add(unknown.stream().map(MemberFacts::connectionId).toList(), Optional.of(lost));
         changed.accept(arrivals.apply(lost, new RemoteMembers.Difference(unknown, List.of(), Map.of()),
                 session.session(), branch.now()));
-        branch.later(new TakeoverElapsed(), TAKEOVER);
+        orphansUntilNanos = branch.now() + TAKEOVER.toNanos();
+        branch.later(new OrphansDue(), ORPHAN_CHECK);
     }
 
-    void takeoverElapsed() {
-        changed.accept(arrivals.remove(orphans.take(this::lost), session.session(), branch.now()));
+    /** Reports this node's pending takeovers if they have changed, or asks for those of the others. */
+    void checkOrphans() {
+        if (branch.now() - orphansUntilNanos >= 0) {
+            keepOrphans(List.of());
+        }
+        Set<ConnectionId> here = pending.all();
+        if (pending.needsReport()) {
+            voice.attach();
+        } else if (orphans.hasOthersThan(here)) {
+            voice.check(remote.isEmpty());
+        }
+        if (!orphans.isEmpty() || !here.isEmpty()) {
+            branch.later(new OrphansDue(), ORPHAN_CHECK);
+        }
+    }
+
+    /** Orphans that are pending neither here nor on another node have left. */
+    private void keepOrphans(List<ConnectionId> elsewhere) {
+        Set<ConnectionId> awaited = pending.all();
+        awaited.addAll(elsewhere);
+        orphansUntilNanos = branch.now() + TAKEOVER.toNanos();
+        changed.accept(arrivals.remove(orphans.takeExcept(awaited, this::lost), session.session(), branch.now()));
     }
 
     /** A listed member that has gone from here with so many moves is nowhere. */
@@ -159,6 +185,7 @@ final class BranchHearing {
         } else if (news instanceof HubNews.Checked checked) {
             if (remote.hasBegun(checked.stream()) && remote.checked(checked)) {
                 told(new RemoteArrivals.Change(false, false), arrivals.count(remote.audience()));
+                checked.takeovers().filter(any -> remote.knowsAll()).ifPresent(this::keepOrphans);
             } else {
                 voice.attach();
             }
@@ -170,6 +197,10 @@ final class BranchHearing {
         if (remote.knowsAll()) {
             endSearch();
         }
+        if (remote.hasBranches()) {
+            session.onOtherNode();
+        }
+        branch.tally().otherNodes(remote.nodeNames());
         features.each(part -> part.received(news));
         if (waiting && remote.isComplete()) {
             announceEarly();

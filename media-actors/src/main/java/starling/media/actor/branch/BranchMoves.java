@@ -52,9 +52,13 @@ final class BranchMoves {
         parts.book().steady(true);
         lookLater();
         if (step instanceof MemberMove.Expect expect) {
-            expect.takeover().ifPresent(copies::restore);
+            expect.takeover().ifPresent(takeover -> {
+                parts.pending().expect(expect.id());
+                copies.restore(takeover);
+            });
             coming.expect(expect);
         } else if (step instanceof MemberMove.Forget forget) {
+            parts.pending().forget(forget.id());
             coming.forget(forget.id());
         } else if (step instanceof MemberMove.Describe describe) {
             going.describe(describe.id());
@@ -67,7 +71,10 @@ final class BranchMoves {
             checkedUntilNanos = stepNanos + CHECKED_NANOS;
             boolean tracks = coming.arrive(arrive);
             if (parts.members().here(id) != null) {
+                parts.pending().arrived(id);
                 going.returned(id);
+            } else {
+                parts.pending().forget(id);
             }
             return tracks;
         }
@@ -82,7 +89,7 @@ final class BranchMoves {
         } else if (going.isWaiting() || checkedUntilNanos - branch.now() > 0) {
             parts.voice().check(parts.hearing().isAlone());
         }
-        if (branch.now() - stepNanos < MemberMove.DESCRIBED.toNanos()) {
+        if (coming.isWaitedFor() || branch.now() - stepNanos < MemberMove.DESCRIBED.toNanos()) {
             lookLater();
         } else {
             parts.book().steady(false);

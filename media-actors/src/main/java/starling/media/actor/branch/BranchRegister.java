@@ -1,8 +1,12 @@
 package starling.media.actor.branch;
 
 import akka.actor.typed.ActorRef;
+import java.util.Optional;
+import java.util.Set;
 import starling.core.id.ChannelId;
+import starling.core.id.ConnectionId;
 import starling.media.actor.command.BranchCommand;
+import starling.media.actor.command.MemberMove;
 import starling.media.port.Branch;
 
 /** Where the rest of a node finds its branches. Thread safe. */
@@ -16,4 +20,10 @@ public interface BranchRegister {
 
     /** The channel may have a new one already; that one stays. */
     void branchEnded(ChannelId channel, ActorRef<BranchCommand> actor);
+
+    /** The channel's connections whose owner was removed, and which this node may still take over. */
+    Set<ConnectionId> pending(ChannelId channel);
+
+    /** The channel as their owner had it; empty if there are none. */
+    Optional<MemberMove.Takeover> takeover(ChannelId channel);
 }

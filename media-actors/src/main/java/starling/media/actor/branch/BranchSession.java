@@ -12,6 +12,7 @@ import starling.core.member.SessionTerms;
 import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.ConnectionCommand;
 import starling.media.actor.command.NodeCommand;
+import starling.media.move.ChannelCopy;
 import starling.media.port.Branch;
 import starling.media.port.NodeContext;
 import starling.media.port.SessionEnd;
@@ -47,6 +48,8 @@ final class BranchSession implements SessionGate.Door {
     private long idleJoins;
     /** Whether the session began here, or anybody has been in it here. */
     private boolean used;
+    /** Whether this is only a copy of a session that was on one removed node. That node may still run it, and reports its end. */
+    private boolean provisional;
     /** How often the bookkeeping was asked in vain whether this is the last branch. */
     private int silences;
 
@@ -97,6 +100,16 @@ final class BranchSession implements SessionGate.Door {
     void expect() {
         joins++;
         gate.moveBegins();
+    }
+
+    void restore(ChannelCopy copy) {
+        provisional = copy.alone() && !gate.isOpen();
+        gate.restore(copy.terms());
+    }
+
+    /** Another node has a part of the channel, and may leave the session's reports to this one. */
+    void onOtherNode() {
+        provisional = false;
     }
 
     /** It is here. */
@@ -210,15 +223,16 @@ final class BranchSession implements SessionGate.Door {
             return;
         }
         node.events().sessionDestroyed(channel, session());
-        if (ending.isLast()) {
-            reports.sessionDestroyed(SessionEnd.IDLE);
-        } else if (endsWith(end, alone)) {
-            reports.sessionDestroyed(end);
+        if (endsWith(end, alone)) {
+            reports.sessionDestroyed(ending.isLast() ? SessionEnd.IDLE : end);
         }
     }
 
     /** Whether the session is over with this branch, which tells of it; parameters as with {@link #over}. */
     boolean endsWith(SessionEnd end, boolean alone) {
+        if (provisional && !used) {
+            return false;
+        }
         return ending.isDecided() ? ending.isLast() : reports.isTeller() && (end == SessionEnd.TERMINATED_API || alone);
     }
 

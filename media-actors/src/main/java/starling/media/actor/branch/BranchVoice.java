@@ -1,7 +1,9 @@
 package starling.media.actor.branch;
 
 import java.time.Duration;
+import java.util.Optional;
 import starling.media.actor.command.BranchCommand;
+import starling.media.channel.PendingTakeovers;
 import starling.media.feature.LocalPart;
 import starling.media.port.NodeContext;
 
@@ -25,11 +27,13 @@ final class BranchVoice {
     private final BranchBook book;
     private final LocalFeatures features;
     private final BranchSession session;
+    private final PendingParticipants pending;
     private long nextAttachNanos;
     private long nextAudienceNanos;
 
     BranchVoice(BranchContext branch, ChannelMembers members, BranchBook book, LocalFeatures features,
-            BranchSession session) {
+            BranchSession session, PendingParticipants pending) {
+        this.pending = pending;
         this.branch = branch;
         this.node = branch.node();
         this.members = members;
@@ -52,8 +56,9 @@ final class BranchVoice {
     void summary() {
         nextAttachNanos = branch.now() + BranchContext.ATTACH_DISTANCE.toNanos();
         features.publish();
+        Optional<PendingTakeovers> takeovers = pending.report();
         book.summary(session.session(), members.size(), members.countsHere(), branch.now())
-                .forEach(page -> node.cluster().tell(page.behind(features.admissionRevision(), features.revisions())));
+                .forEach(page -> node.cluster().tell(page.behind(features.admissionRevision(), features.revisions()).with(takeovers)));
         session.gate().report();
         features.each(LocalPart::attached);
     }

@@ -20,7 +20,7 @@ import starling.media.move.ChannelCopy;
 @NullMarked
 final class ChannelCopies {
     /** Further participants are announced again after a takeover, if the standby had no part of the channel. */
-    private static final int MAX_PARTICIPANTS = 100;
+    static final int MAX_PARTICIPANTS = 100;
     /** A standby restores the channel from its newest checkpoint, so a change needs new ones from only a few connections. */
     private static final int CARRIERS = 2;
 
@@ -43,6 +43,7 @@ final class ChannelCopies {
             return;
         }
         byStandby.computeIfAbsent(asked.standby(), any -> new LinkedHashSet<>()).add(entry.id());
+        branch.tally().standbyNodes(byStandby.keySet());
         parts.features().each(part -> part.received(asked));
         long now = branch.now();
         List<MemberFacts> participants = Stream.concat(
@@ -69,6 +70,7 @@ final class ChannelCopies {
     void released(BranchCommand.StandbyReleased message) {
         ConnectionId id = message.connection();
         byStandby.values().removeIf(connections -> connections.remove(id) && connections.isEmpty());
+        branch.tally().standbyNodes(byStandby.keySet());
         parts.features().each(part -> part.received(message));
         version = List.of(); // it may have been about to carry a change
         afterFlush();
@@ -80,7 +82,7 @@ final class ChannelCopies {
         }
         List<?> now = List.of(parts.features().revisions(), parts.session().gate().terms(),
                 parts.members().announcements(),
-                parts.members().announcedSize());
+                parts.members().announcedSize(), parts.hearing().isAlone());
         if (!now.equals(version)) {
             version = now;
             byStandby.values().forEach(connections -> connections.stream().limit(CARRIERS).forEach(this::changed));
@@ -108,7 +110,7 @@ final class ChannelCopies {
         parts.features().merge(copy.states());
         if (same) {
             session.reports().inherit(copy.past());
-            session.gate().restore(copy.terms());
+            session.restore(copy);
         }
         parts.voice().summary();
     }

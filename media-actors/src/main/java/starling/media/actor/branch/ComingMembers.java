@@ -77,7 +77,8 @@ final class ComingMembers {
             if (restored || (ready && member.session().equals(session.session()))) {
                 waiting.remove(member.id());
                 member.connection().tell(new MemberMove.Expected());
-            } else if (ready || branch.now() - each.sinceNanos() >= PATIENCE.toNanos()) {
+            } else if (member.takeover().isEmpty() // its standby has its own deadline
+                    && (ready || branch.now() - each.sinceNanos() >= PATIENCE.toNanos())) {
                 refuse(member.connection());
                 forget(member.id());
             }

@@ -1,6 +1,8 @@
 package starling.media.actor.branch;
 
 import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import starling.core.member.RecordingOrder;
 import starling.core.member.SessionTerms;
@@ -9,7 +11,7 @@ import starling.media.members.ListedSession;
 import starling.media.move.ChannelTies;
 import starling.media.port.Branch;
 
-/** How many connections one session has had on this node. Thread safe. */
+/** What other threads may read of a local channel: its counts, and the nodes that it involves. Thread safe. */
 public final class SessionTally {
     private Instant created;
     private int connections;
@@ -17,6 +19,8 @@ public final class SessionTally {
     private int peak;
     private SessionTerms terms = SessionTerms.NONE;
     private Optional<RecordingOrder> recording = Optional.empty();
+    private volatile Optional<List<String>> otherNodes = Optional.empty();
+    private volatile List<String> standbyNodes = List.of();
 
     public SessionTally(Instant created) {
         this.created = created;
@@ -75,5 +79,22 @@ public final class SessionTally {
         return new ListedSession(branch.channel(), branch.session(), created, connections, total, peak,
                 terms.metadata(),
                 terms.spotlight().isPresent());
+    }
+
+    /** Empty while not all nodes with a part of the channel are known. */
+    public Optional<List<String>> otherNodes() {
+        return otherNodes;
+    }
+
+    void otherNodes(Optional<List<String>> names) {
+        otherNodes = names;
+    }
+
+    public List<String> standbyNodes() {
+        return standbyNodes;
+    }
+
+    void standbyNodes(Collection<String> names) {
+        standbyNodes = List.copyOf(names);
     }
 }

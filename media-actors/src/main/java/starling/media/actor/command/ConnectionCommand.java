@@ -10,6 +10,7 @@ import starling.core.json.Json;
 import starling.core.json.JsonText;
 import starling.core.member.CloseReason;
 import starling.core.member.RemoteTrack;
+import starling.media.members.EndOrder;
 import starling.media.move.MoveAnswer;
 import starling.media.move.MoveOutcome;
 import starling.media.move.MoveRequest;
@@ -40,6 +41,11 @@ public interface ConnectionCommand {
     /** The application or a moderator sends the client away, or has done so before; {@code reason} is for it, and may be empty. */
     record Removed(String reason) implements ConnectionCommand {
         private static final String KEY = "removed";
+
+        /** The close reason that the client gets. */
+        public String closeReason() {
+            return ("REMOVED " + reason).strip();
+        }
 
         /** As the {@code reason} of a {@link Disconnect}: for webhooks, and for the next node of one who moves. */
         public JsonText apiReason() {
@@ -75,4 +81,9 @@ public interface ConnectionCommand {
 
     /** The node stops. */
     record ShutDown() implements ConnectionCommand {}
+
+    /** The {@link Disconnect} or {@link Removed} that the connection has missed. */
+    static ConnectionCommand of(EndOrder order) {
+        return Removed.orDisconnect(order.reason().isEmpty() ? JsonText.NONE : JsonText.parse(order.reason()).orElse(JsonText.NONE));
+    }
 }

@@ -39,7 +39,7 @@ record Appointment(StandbyNodes nodes, NodeLife standby, ConnectionId connection
 
     /** Whether owner and standby both are still the members that they were. */
     boolean holds(StandbyNodes now) {
-        return now.self().equals(nodes.self()) && now.isMember(standby);
+        return now.self().equals(nodes.self()) && now.memberNamed(standby.node()).equals(Optional.of(standby));
     }
 
     /**
@@ -49,11 +49,14 @@ record Appointment(StandbyNodes nodes, NodeLife standby, ConnectionId connection
      * @return where the connection has continued; empty if it is still the owner's
      */
     CompletionStage<Optional<StandbyNodes.Successor>> release(StandbyNodes now, int epoch) {
-        boolean present = now.isMember(standby);
+        boolean wasRemoved = !now.self().equals(nodes.self());
+        // After a site cut, the standby has rejoined as a new member, too.
+        Optional<NodeLife> there = now.memberNamed(standby.node()).filter(life -> wasRemoved || life.equals(standby));
+        boolean present = there.isPresent();
         CompletionStage<MoveAnswer> released = present
-                ? now.ask(standby, new StandbyRequest(connection, number, StandbyRequest.Step.RELEASE, new byte[0]))
+                ? now.ask(there.get(), new StandbyRequest(connection, number, StandbyRequest.Step.RELEASE, new byte[0]))
                 : CompletableFuture.completedStage(MoveAnswer.DONE);
-        if (now.self().equals(nodes.self())) { // the owner was never removed, which a takeover needs
+        if (!wasRemoved) { // which a takeover needs
             return released.thenApply(any -> Optional.empty());
         }
         return released.thenCompose(any -> now.successors(List.of(connection))).thenApply(found -> {

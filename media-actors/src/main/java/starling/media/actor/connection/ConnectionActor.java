@@ -351,7 +351,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
     private Behavior<ConnectionCommand> onRemoved(ConnectionCommand.Removed message) {
         effects.disconnected(message.apiReason());
         return run(protocol.onDisconnectRequested(CloseReason.DISCONNECTED_API.code(),
-                ("REMOVED " + message.reason()).strip(), now()));
+                message.closeReason(), now()));
     }
 
     private Behavior<ConnectionCommand> onEnded(ConnectionCommand.Ended message) {

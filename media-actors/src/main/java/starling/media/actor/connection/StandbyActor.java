@@ -12,22 +12,23 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import starling.core.id.ConnectionId;
 import starling.core.media.LocalTransport;
 import starling.core.media.TransportKind;
+import starling.core.member.CloseReason;
 import starling.core.signaling.ClientProtocol;
 import starling.media.actor.command.ConnectionCommand;
 import starling.media.actor.command.MemberMove;
 import starling.media.actor.command.NodeCommand;
-import starling.media.move.ChannelCopy;
+import starling.media.members.EndOrder;
 import starling.media.move.Handover;
 import starling.media.move.Late;
 import starling.media.move.MoveAnswer;
 import starling.media.move.MoveForm;
-import starling.media.move.Preparation;
 import starling.media.move.StandbyRequest;
 import starling.media.port.FairPlaces;
 import starling.media.port.NodeContext;
@@ -40,7 +41,7 @@ import starling.media.port.NodeContext;
 public final class StandbyActor extends AbstractBehavior<ConnectionCommand> {
 
     private static final Logger LOG = LoggerFactory.getLogger(StandbyActor.class);
-    /** From the owner's removal to the takeover. */
+    /** From the owner's removal until the call is known to be broken. A broken call waits for as long as its checkpoint is valid. */
     private static final Duration WINDOW = Duration.ofSeconds(20);
     /** A client that only listens sends RTCP at least this often. */
     private static final Duration TURNED = Duration.ofMillis(7500);
@@ -50,8 +51,11 @@ public final class StandbyActor extends AbstractBehavior<ConnectionCommand> {
             .on(ConnectionMedia.Reached.class, StandbyActor::onReached)
             .on(Orphaned.class, StandbyActor::onOrphaned)
             .on(ConnectionMedia.ClientTurned.class, StandbyActor::onClientTurned)
-            .on(Begin.class, (actor, begin) -> actor.prepare())
-            .on(MemberMove.Expected.class, (actor, expected) -> actor.takeOver())
+            .on(OwnerExited.class, (actor, exited) -> actor.onBroken())
+            .on(MemberMove.Expected.class, StandbyActor::onExpected)
+            .on(Begin.class, (actor, begin) -> actor.takeOver())
+            .on(ConnectionCommand.Disconnect.class, StandbyActor::onOrdered)
+            .on(ConnectionCommand.Removed.class, StandbyActor::onOrdered)
             .on(ConnectionCommand.Ended.class, (actor, ended) -> actor.giveUp(ended.reason().text()))
             .on(ConnectionMedia.Ended.class, (actor, ended) -> Behaviors.stopped())
             .on(ConnectionCommand.ShutDown.class, (actor, stop) -> Behaviors.stopped())
@@ -61,11 +65,13 @@ public final class StandbyActor extends AbstractBehavior<ConnectionCommand> {
     /**
      * The cluster has removed the owner.
      *
-     * @param newest the latest checkpoint of any connection of the same channel
+     * @param missed the channel's orders since the appointment, which the owner may not have carried out
      * @param enqueue asks for {@link Begin}
      */
-    record Orphaned(StoredCheckpoint checkpoint, StoredCheckpoint newest,
+    record Orphaned(StoredCheckpoint checkpoint, Supplier<MemberMove.Takeover> channel, List<EndOrder> missed,
             Runnable enqueue) implements ConnectionCommand {}
+
+    record OwnerExited() implements ConnectionCommand {}
 
     record Dismissed() implements ConnectionCommand {}
 
@@ -87,6 +93,8 @@ public final class StandbyActor extends AbstractBehavior<ConnectionCommand> {
     private Optional<LocalTransport> transport = Optional.empty();
     private Optional<Orphaned> orphaned = Optional.empty();
     private Optional<FairPlaces.Place> place = Optional.empty();
+    private boolean broken;
+    private boolean channelReady;
 
     private StandbyActor(ActorContext<ConnectionCommand> context, NodeContext node, Turnstile turnstile,
             ActorRef<NodeCommand> nodeActor, ArrivalActor.Protocols protocols, ConnectionId id,
@@ -153,9 +161,41 @@ public final class StandbyActor extends AbstractBehavior<ConnectionCommand> {
 
     private Behavior<ConnectionCommand> onOrphaned(Orphaned message) {
         orphaned = Optional.of(message);
+        Optional<EndOrder> order = message.missed().stream().filter(message.checkpoint()::isSelectedBy).findFirst();
+        if (order.isPresent()) {
+            return onOrdered(ConnectionCommand.of(order.get()));
+        }
+        MemberMove.Takeover takeover = message.channel().get();
+        nodeActor.tell(new MemberMove.Expect(opening.connection().channel(), id, takeover.channel().session(),
+                getContext().getSelf(), Optional.of(takeover)));
         expireIn(WINDOW);
-        if (node.clocks().nanos() < turnedUntilNanos) {
-            message.enqueue().run();
+        return node.clocks().nanos() < turnedUntilNanos ? onBroken() : this;
+    }
+
+    /** The former owner reports the end. This only keeps the client from reconnecting by itself. */
+    private Behavior<ConnectionCommand> onOrdered(ConnectionCommand order) {
+        CloseReason cause = CloseReason.DISCONNECTED_API;
+        node.events().connectionClosed(id, orphaned.map(known -> known.checkpoint().read().connection().member()), cause,
+                order instanceof ConnectionCommand.Removed removed ? removed.closeReason() : cause.text());
+        return Behaviors.stopped();
+    }
+
+    private Behavior<ConnectionCommand> onBroken() {
+        if (!broken) {
+            broken = true;
+            expireIn(Appointment.EXPIRY);
+        }
+        return enqueueIfReady();
+    }
+
+    private Behavior<ConnectionCommand> onExpected(MemberMove.Expected message) {
+        channelReady = true;
+        return enqueueIfReady();
+    }
+
+    private Behavior<ConnectionCommand> enqueueIfReady() {
+        if (broken && channelReady) {
+            orphaned.orElseThrow().enqueue().run();
         }
         return this;
     }
@@ -168,28 +208,18 @@ public final class StandbyActor extends AbstractBehavior<ConnectionCommand> {
             // While its ICE checks are answered, the client does not notice that it has to reconnect.
             return giveUp("the client sends here, but the cluster has not removed that node");
         }
-        orphaned.map(Orphaned::enqueue).ifPresent(Runnable::run);
-        return this;
+        return orphaned.isPresent() ? onBroken() : this;
     }
 
     private Behavior<ConnectionCommand> onDismissed(Dismissed message) {
-        boolean broken = orphaned.isPresent() && (place.isPresent() || node.clocks().nanos() < turnedUntilNanos);
         return broken ? giveUp("this node could not take over in time") : Behaviors.stopped();
     }
 
-    private Behavior<ConnectionCommand> prepare() {
-        Preparation connection = opening.connection();
-        place = node.limit().take(connection.client(), () -> {}).filter(FairPlaces.Place::keep);
+    private Behavior<ConnectionCommand> takeOver() {
+        place = node.limit().take(opening.connection().client(), () -> {}).filter(FairPlaces.Place::keep);
         if (place.isEmpty()) {
             return giveUp("this node has reached its max_connections of " + node.limit().max());
         }
-        ChannelCopy channel = orphaned.orElseThrow().newest().read().channel();
-        nodeActor.tell(new MemberMove.Expect(connection.channel(), id, channel.session(), getContext().getSelf(),
-                Optional.of(new MemberMove.Takeover(opening.owner(), channel))));
-        return this;
-    }
-
-    private Behavior<ConnectionCommand> takeOver() {
         long now = node.clocks().nanos();
         StoredCheckpoint checkpoint = orphaned.orElseThrow().checkpoint();
         long ageNanos = now - checkpoint.receivedNanos;
@@ -214,10 +244,8 @@ public final class StandbyActor extends AbstractBehavior<ConnectionCommand> {
     private Behavior<ConnectionCommand> onPostStop(PostStop signal) {
         expiry.cancel();
         media.dismiss();
-        place.ifPresent(taken -> {
-            taken.release();
-            nodeActor.tell(new MemberMove.Forget(opening.connection().channel(), id));
-        });
+        place.ifPresent(FairPlaces.Place::release);
+        orphaned.ifPresent(any -> nodeActor.tell(new MemberMove.Forget(opening.connection().channel(), id)));
         return this;
     }
 }

@@ -18,9 +18,11 @@ import starling.core.signaling.Effect;
 import starling.core.signaling.StandbyOffers;
 import starling.media.channel.NodeLife;
 import starling.media.engine.MediaCheckpoint;
+import starling.media.members.MemberSelection;
 import starling.media.move.MoveForm;
 import starling.media.move.StandbyNodes;
 import starling.media.move.StandbyRequest;
+import starling.media.port.ClusterPort;
 import starling.media.port.MovedConnection;
 
 /**
@@ -66,6 +68,7 @@ final class StandbyKeeper {
     List<Effect> filter(List<Effect> wanted) {
         Optional<Effect.Close> close = wanted.stream().filter(Effect.Close.class::isInstance)
                 .map(Effect.Close.class::cast).findAny();
+        boolean mayBeReplaced = close.isPresent() && mayBeReplaced();
         if (close.isPresent() || (phase == Phase.OFFERED && !offers().offersStandby())) {
             release();
         } else if (phase == Phase.IDLE && isReady()) {
@@ -73,7 +76,7 @@ final class StandbyKeeper {
             steps.after(DELAY.multipliedBy(1L << Math.min(failures, MAX_DOUBLINGS)), this::appoint);
         }
         List<Effect> now = checkpoints == null ? wanted : checkpoints.filter(wanted);
-        if (phase == Phase.RELEASING && close.filter(this::isDoubtful).isPresent()) {
+        if (phase == Phase.RELEASING && close.filter(how -> isDoubtful(how, mayBeReplaced)).isPresent()) {
             doubted = close.get();
             parts.media().close();
             return now.stream().filter(effect -> !(effect instanceof Effect.Close)).toList();
@@ -81,8 +84,16 @@ final class StandbyKeeper {
         return now;
     }
 
-    private boolean isDoubtful(Effect.Close how) {
+    /** Whether the cluster may have removed this node since the appointment. */
+    private boolean mayBeReplaced() {
+        ClusterPort cluster = parts.node().cluster();
+        return appointment != null && (!cluster.serves()
+                || !cluster.standbys().map(StandbyNodes::self).equals(Optional.of(appointment.nodes().self())));
+    }
+
+    private boolean isDoubtful(Effect.Close how, boolean mayBeReplaced) {
         return DOUBTFUL.contains(how.cause())
+                || (mayBeReplaced && (how.cause() == CloseReason.DISCONNECTED_API || how.cause() == CloseReason.LIFETIME_EXPIRED))
                 || (how.cause() == CloseReason.CLUSTER_NO_MAJORITY && !parts.media().answers());
     }
 
@@ -223,11 +234,22 @@ final class StandbyKeeper {
         steps.await(parts.node().cluster().standbys().map(nodes -> over.release(nodes, copied.belonging().moves()))
                 .orElseGet(() -> CompletableFuture.failedStage(new IllegalStateException("this node is no member"))),
                 successor -> {
-                    successor.ifPresent(there -> parts.effects()
-                            .depart(new MovedConnection(copied.member(), copied.belonging(), there.node(),
-                                    copied.transport())));
+                    if (successor.isPresent()) {
+                        leaveTo(successor.get().node(), copied);
+                    } else if (mayBeReplaced()) { // a standby that has restarted may have forgotten its takeover
+                        offers().probe(parts.now());
+                    }
                     onReleased();
                 }, unknown);
+    }
+
+    private void leaveTo(String successor, MovedConnection copied) {
+        ConnectionEffects effects = parts.effects();
+        if (doubted != null && doubted.cause() == CloseReason.DISCONNECTED_API) {
+            parts.node().cluster().standbys().ifPresent(nodes -> nodes.disconnect(MemberSelection.of(effects.channel(), effects.id()),
+                    effects.apiReason().toString()));
+        }
+        effects.depart(new MovedConnection(copied.member(), copied.belonging(), successor, copied.transport()));
     }
 
     private void onReleased() {

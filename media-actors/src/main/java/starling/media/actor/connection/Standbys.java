@@ -1,23 +1,29 @@
 package starling.media.actor.connection;
 
 import akka.actor.typed.ActorRef;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.media.actor.command.ConnectionCommand;
 import starling.media.actor.command.MemberMove;
 import starling.media.actor.command.NodeCommand;
+import starling.media.actor.connection.StandbyChannel.Entry;
 import starling.media.channel.NodeLife;
+import starling.media.members.EndOrder;
+import starling.media.members.EndOrders;
+import starling.media.members.ModerationOrder;
 import starling.media.move.MoveAnswer;
 import starling.media.move.MoveForm;
 import starling.media.move.StandbyPort;
@@ -32,31 +38,18 @@ public final class Standbys implements StandbyPort {
     /** Beyond this the oldest arrivals are forgotten, and a former owner that returns reports their end a second time. */
     private static final int MAX_ARRIVALS = 100_000;
 
-    private static final class Entry {
-        final long appointment;
-        final StandbyRequest.Opening opening;
-        final ActorRef<ConnectionCommand> actor;
-        final CompletableFuture<MoveAnswer> released = new CompletableFuture<>();
-        @Nullable
-        StoredCheckpoint checkpoint;
-        boolean orphaned;
-
-        Entry(long appointment, StandbyRequest.Opening opening, ActorRef<ConnectionCommand> actor) {
-            this.appointment = appointment;
-            this.opening = opening;
-            this.actor = actor;
-        }
-    }
-
     private final NodeContext node;
     private final ActorRef<NodeCommand> nodeActor;
+    private final EndOrders orders;
     private final Map<ConnectionId, Entry> entries = new HashMap<>();
+    private final Map<ChannelId, StandbyChannel> channels = new HashMap<>();
     private final Map<ConnectionId, Integer> arrivals = new LinkedHashMap<>();
     private final TakeoverQueue takeovers = new TakeoverQueue();
     private long takenOver;
     private boolean warm;
 
-    public Standbys(NodeContext node, ActorRef<NodeCommand> nodeActor) {
+    public Standbys(NodeContext node, ActorRef<NodeCommand> nodeActor, EndOrders orders) {
+        this.orders = orders;
         this.node = node;
         this.nodeActor = nodeActor;
     }
@@ -98,7 +91,8 @@ public final class Standbys implements StandbyPort {
             return;
         }
         StandbyRequest.Opening opening = MoveForm.OPENING.read(request.body());
-        Entry entry = new Entry(request.appointment(), opening, start.apply(opening));
+        Entry entry = new Entry(request, opening, start.apply(opening), node.clocks().nanos());
+        channels.computeIfAbsent(entry.channel(), any -> new StandbyChannel()).entries.add(entry);
         entries.put(request.connection(), entry);
         entry.actor.tell(asked);
     }
@@ -113,28 +107,70 @@ public final class Standbys implements StandbyPort {
         return hasBacklog() ? Optional.of("it is taking over the calls of a dead node") : node.cluster().refusesMoves();
     }
 
-    /** The cluster has removed a node. */
-    public synchronized void nodeGone(NodeLife gone) {
-        List<Entry> orphans = entries.values().stream()
-                .filter(entry -> !entry.orphaned && entry.opening.owner().equals(gone))
-                .sorted(Comparator.comparing((Entry entry) -> entry.opening.connection().channel().value())
-                        .thenComparingLong(entry -> entry.checkpoint == null ? 0 : -entry.checkpoint.receivedNanos))
-                .toList();
-        if (orphans.isEmpty()) {
-            return;
+    /** The cluster has removed a node: its connections are pending from now on. Returns the task that starts their takeovers, channel by channel. */
+    public synchronized Runnable orphan(NodeLife gone) {
+        Map<ActorRef<ConnectionCommand>, ConnectionCommand> messages = new LinkedHashMap<>();
+        for (StandbyChannel channel : channels.values()) {
+            Supplier<MemberMove.Takeover> takeover = channel.takeover(gone);
+            channel.entries.stream().filter(entry -> !entry.orphaned && entry.opening.owner().equals(gone))
+                    .forEach(entry -> messages.put(entry.actor, orphan(entry, takeover)));
         }
-        Map<ChannelId, StoredCheckpoint> newest = new HashMap<>();
-        for (Entry entry : orphans) {
-            entry.orphaned = true;
-            StoredCheckpoint own = entry.checkpoint;
-            entry.actor.tell(own == null
-                    ? new ConnectionCommand.ShutDown()
-                    : new StandbyActor.Orphaned(own,
-                            newest.computeIfAbsent(entry.opening.connection().channel(), any -> own),
-                            () -> enqueue(entry)));
+        return () -> {
+            messages.forEach(ActorRef::tell);
+            if (!messages.isEmpty()) {
+                node.cluster().hasExited(gone.node()).thenAccept(exited -> messages.keySet().stream()
+                        .filter(any -> exited).forEach(actor -> actor.tell(new StandbyActor.OwnerExited())));
+            }
+        };
+    }
+
+    private ConnectionCommand orphan(Entry entry, Supplier<MemberMove.Takeover> takeover) {
+        entry.orphaned = true;
+        StoredCheckpoint own = entry.checkpoint;
+        if (own == null) {
+            return new ConnectionCommand.ShutDown();
         }
-        node.cluster().hasExited(gone.node())
-                .thenAccept(exited -> orphans.stream().filter(entry -> exited).forEach(this::enqueue));
+        List<EndOrder> missed = orders.since(entry.channel(), entry.openedNanos);
+        // A terminated session must not be restored. The actor checks the other orders, because that needs its checkpoint.
+        entry.pending = missed.stream().noneMatch(order -> order.session().equals(Optional.of(entry.opening.connection().session())));
+        return new StandbyActor.Orphaned(own, takeover, missed, () -> enqueue(entry));
+    }
+
+    private synchronized List<Entry> pendingEntries(ChannelId id) {
+        return Stream.ofNullable(channels.get(id)).flatMap(StandbyChannel::pending).toList();
+    }
+
+    public Set<ConnectionId> pending(ChannelId id) {
+        return pendingEntries(id).stream().map(entry -> entry.id).collect(Collectors.toSet());
+    }
+
+    /** Empty unless the channel has pending connections here. */
+    public Optional<MemberMove.Takeover> takeover(ChannelId id) {
+        Optional<Supplier<MemberMove.Takeover>> found;
+        synchronized (this) {
+            found = Optional.ofNullable(channels.get(id)).flatMap(channel -> channel.pending().findFirst()
+                    .map(entry -> channel.takeover(entry.opening.owner())));
+        }
+        return found.map(Supplier::get);
+    }
+
+    /** Whether an owner is missing from these memberships, but this node has not seen its removal. */
+    public synchronized boolean awaitsRemoval(ChannelId id, Set<Long> memberships) {
+        return !memberships.isEmpty() && Stream.ofNullable(channels.get(id)).flatMap(channel -> channel.entries.stream())
+                .anyMatch(entry -> !entry.orphaned && entry.checkpoint != null && !memberships.contains(entry.opening.owner().incarnation()));
+    }
+
+    /** Ends the pending connections that the order selects; returns their number. */
+    public int end(EndOrder order) {
+        List<Entry> selected = pendingEntries(order.selection().channel()).stream()
+                .filter(entry -> order.selection().connection().orElse(entry.id).equals(entry.id))
+                .filter(entry -> entry.checkpoint != null && entry.checkpoint.isSelectedBy(order)).toList();
+        selected.forEach(entry -> entry.actor.tell(ConnectionCommand.of(order)));
+        return selected.size();
+    }
+
+    public synchronized void moderate(ModerationOrder order) {
+        Optional.ofNullable(channels.get(order.channel())).ifPresent(channel -> channel.moderate(order));
     }
 
     private synchronized void enqueue(Entry entry) {
@@ -145,7 +181,7 @@ public final class Standbys implements StandbyPort {
 
     /** This node was out of the cluster, so the owners have given it up. */
     public synchronized void rejoined() {
-        entries.values().forEach(entry -> entry.actor.tell(new StandbyActor.Dismissed()));
+        List.copyOf(entries.values()).forEach(entry -> entry.actor.tell(new StandbyActor.Dismissed()));
     }
 
     /** Follows the connections that come and go, by a takeover or a migration. */
@@ -169,6 +205,7 @@ public final class Standbys implements StandbyPort {
             return false;
         }
         entries.remove(id);
+        channels.computeIfPresent(entry.channel(), (any, channel) -> channel.entries.remove(entry) && channel.entries.isEmpty() ? null : channel);
         takeovers.remove(entry.actor);
         entry.released.complete(MoveAnswer.DONE);
         return true;

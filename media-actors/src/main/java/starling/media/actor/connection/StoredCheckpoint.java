@@ -2,6 +2,7 @@ package starling.media.actor.connection;
 
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import starling.media.members.EndOrder;
 import starling.media.move.MoveForm;
 import starling.media.move.StandbyRequest;
 
@@ -22,5 +23,9 @@ final class StoredCheckpoint {
             parsed = MoveForm.CHECKPOINT.decompress(compressed);
         }
         return parsed;
+    }
+
+    boolean isSelectedBy(EndOrder order) {
+        return order.selects(read().connection().member(), read().channel().session());
     }
 }

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import starling.core.id.ConnectionId;
 import starling.media.channel.NodeLife;
@@ -19,6 +20,10 @@ public final class MissingMembers {
 
     public boolean isEmpty() {
         return missing.isEmpty();
+    }
+
+    public boolean hasOthersThan(Set<ConnectionId> ids) {
+        return !ids.containsAll(missing.keySet());
     }
 
     public void add(List<ConnectionId> members, Optional<NodeLife> lostWith) {
@@ -36,12 +41,18 @@ public final class MissingMembers {
      * @param lost told who of them was on which node that is gone
      */
     public List<ConnectionId> take(BiConsumer<NodeLife, List<ConnectionId>> lost) {
+        return takeExcept(Set.of(), lost);
+    }
+
+    /** The same, but these stay missing. */
+    public List<ConnectionId> takeExcept(Set<ConnectionId> awaited, BiConsumer<NodeLife, List<ConnectionId>> lost) {
+        Map<ConnectionId, Optional<NodeLife>> taken = new LinkedHashMap<>(missing);
+        taken.keySet().removeAll(awaited);
+        missing.keySet().retainAll(awaited);
         Map<NodeLife, List<ConnectionId>> byNode = new LinkedHashMap<>();
-        missing.forEach(
+        taken.forEach(
                 (id, with) -> with.ifPresent(node -> byNode.computeIfAbsent(node, key -> new ArrayList<>()).add(id)));
         byNode.forEach(lost);
-        List<ConnectionId> all = List.copyOf(missing.keySet());
-        missing.clear();
-        return all;
+        return List.copyOf(taken.keySet());
     }
 }

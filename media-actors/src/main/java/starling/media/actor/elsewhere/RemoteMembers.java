@@ -102,6 +102,11 @@ public final class RemoteMembers {
         return isComplete() && !pending;
     }
 
+    /** The nodes with a local channel; empty unless all are known. */
+    public Optional<List<String>> nodeNames() {
+        return knowsAll() ? Optional.of(branches.stream().map(NodeLife::node).toList()) : Optional.empty();
+    }
+
     /** The node of this name, in the life in which it has a branch. */
     public Optional<NodeLife> branchOn(String node) {
         return branches.stream().filter(each -> each.node().equals(node)).findAny();

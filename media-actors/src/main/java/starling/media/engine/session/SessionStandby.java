@@ -9,8 +9,8 @@ import starling.media.engine.way.SessionTools;
 /** What a session reports for the sake of a standby: on the owner that a checkpoint is due, on the standby that the client sends there. One loop's thread. */
 @NullMarked
 final class SessionStandby {
-    /** From a takeover to the client's answer. SDKs give a silent connection up after as long. */
-    private static final long ANSWER_NANOS = 10_000_000_000L;
+    /** From a takeover to the client's answer. As for any offer; ICE ends the session of an absent client sooner. */
+    private static final long ANSWER_NANOS = 30_000_000_000L;
     private static final long REPORT_NANOS = 1_000_000_000L;
 
     private final SessionTools session;

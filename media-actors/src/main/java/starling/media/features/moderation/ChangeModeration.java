@@ -3,6 +3,7 @@ package starling.media.features.moderation;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import starling.core.id.ClientId;
 import starling.core.id.SessionId;
 import starling.core.member.MemberFacts;
@@ -44,9 +45,10 @@ public record ChangeModeration(ModerationChange change) implements CoordinatorRe
 
     /** Senders first. A client without a client id would return under another one, and a hidden client must not appear in any list. */
     private static List<ClientId> present(Coordinator coordinator) {
-        return coordinator.participants()
+        return Stream.concat(coordinator.participants()
                 .filter(each -> !each.clientId().value().equals(each.connectionId().value())
                         && each.rights().filter(Rights::hidden).isEmpty())
-                .sorted(Comparator.comparing(each -> !each.role().sends())).map(MemberFacts::clientId).toList();
+                .sorted(Comparator.comparing(each -> !each.role().sends())).map(MemberFacts::clientId),
+                coordinator.pendingClients()).toList();
     }
 }

@@ -16,6 +16,7 @@ import java.util.concurrent.TimeoutException;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.media.channel.NodeLife;
+import starling.media.members.MemberSelection;
 import starling.media.move.MoveAnswer;
 import starling.media.move.StandbyNodes;
 import starling.media.move.StandbyPort;
@@ -82,7 +83,16 @@ final class ScriptedStandbys {
         }
 
         @Override
-        public boolean isMember(NodeLife node) {
+        public Optional<NodeLife> memberNamed(String node) {
+            return members.keySet().stream().filter(life -> life.node().equals(node)).findAny();
+        }
+
+        @Override
+        public void disconnect(MemberSelection connection, String reason) {
+            members.values().forEach(node -> node.registry.disconnect(connection, reason));
+        }
+
+        private boolean isMember(NodeLife node) {
             return members.containsKey(node);
         }
 

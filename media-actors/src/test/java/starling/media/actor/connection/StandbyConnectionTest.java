@@ -1,6 +1,7 @@
 package starling.media.actor.connection;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -16,22 +17,32 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import starling.core.id.ClientId;
 import starling.core.id.ConnectionId;
 import starling.core.media.TransportKind;
+import starling.core.member.ChannelCounts;
 import starling.core.member.Member;
 import starling.core.member.MemberFacts;
 import starling.core.member.MemberNames;
 import starling.core.member.SessionTerms;
+import starling.core.rights.Moderation;
 import starling.core.signaling.Label;
+import starling.media.channel.Audience;
 import starling.media.channel.BranchNews;
 import starling.media.channel.FeatureState;
 import starling.media.channel.HubNews;
+import starling.media.channel.Moderated;
 import starling.media.channel.NewsPage;
 import starling.media.channel.NodeLife;
 import starling.media.engine.MediaCloseReason;
 import starling.media.engine.MediaEvents;
 import starling.media.engine.MediaStats;
+import starling.media.members.EndOrder;
+import starling.media.members.MemberSelection;
+import starling.media.members.ModerationOrder;
+import starling.media.members.OrderPort;
 import starling.media.move.MoveOutcome;
 import starling.media.port.ChannelReport;
 import starling.media.port.ConnectionLimit;
@@ -396,5 +407,146 @@ class StandbyConnectionTest extends TwoNodesAndACall {
         run(50);
 
         assertNothingOn(b);
+    }
+
+    private static OrderPort orders(MovingNode node) {
+        return node.registry.service(OrderPort.class).orElseThrow();
+    }
+
+    private static EndOrder disconnect(MemberSelection selection) {
+        return new EndOrder(selection, Optional.empty(), "", false);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false,false", "false,true", "true,false", "true,true"})
+    void shouldNotContinueAConnectionThatWasDisconnected(boolean afterRemoval, boolean terminated) throws InterruptedException {
+        callWithStandby();
+        if (afterRemoval) {
+            cluster.remove(a);
+        }
+        assertEquals(afterRemoval ? 1 : 0, orders(b).record(new EndOrder(MemberSelection.all(MovingNode.ROOM),
+                Optional.of(MovingNode.SESSION).filter(any -> terminated), "", false)));
+        if (!afterRemoval) {
+            cluster.kill(a);
+        }
+        run(100);
+
+        assertNothingOn(b);
+        assertChannelEndsOn(b);
+        assertEquals(List.of(), b.reports);
+    }
+
+    @Test
+    void shouldContinueDespiteEarlierOrdersAndOrdersForOthers() throws InterruptedException {
+        orders(b).record(disconnect(MemberSelection.all(MovingNode.ROOM)));
+        callWithStandby();
+        orders(b).record(disconnect(MemberSelection.of(MovingNode.ROOM, new ClientId("other"))));
+        cluster.kill(a);
+        run(1_500);
+
+        assertCallOn(b);
+    }
+
+    @Test
+    void shouldReplayAMissedOrderOnlyToOlderConnections() throws InterruptedException {
+        callWithStandby();
+        EndOrder order = disconnect(MemberSelection.all(MovingNode.ROOM));
+
+        orders(a).replay(new EndOrder.Aged(order, 3_600_000));
+        assertCallOn(a);
+        orders(a).replay(new EndOrder.Aged(order, 0));
+        assertEquals(1, reports(a, ChannelReport.ConnectionDestroyed.class));
+    }
+
+    @Test
+    void shouldReportPendingParticipantsAndConfirmedModerationInTheFirstSummary() throws InterruptedException {
+        callWithStandby();
+        Moderated locked = new Moderated(1, new Moderation(true, Map.of()).text());
+        assertEquals(List.of(b.node()), orders(a).standbyNodes(MovingNode.ROOM));
+        orders(b).record(new ModerationOrder(MovingNode.ROOM, MovingNode.SESSION, locked, Optional.empty()));
+        Set<Long> withoutA = Set.of(ScriptedStandbys.life(b).incarnation());
+        assertTrue(b.registry.awaitsRestore(MovingNode.ROOM, withoutA));
+        b.attaches = false;
+
+        cluster.remove(a);
+
+        assertFalse(b.registry.awaitsRestore(MovingNode.ROOM, withoutA));
+        assertEquals(1, b.fixture.cluster.news.stream().filter(BranchNews.Summary.class::isInstance).count());
+        assertEquals(List.of(id), lastNews(BranchNews.Summary.class).takeovers().orElseThrow().connections());
+        assertEquals(locked, lastNews(BranchNews.Moderation.class).moderated());
+    }
+
+    @Test
+    void shouldReportNoEndOfASessionThatStaysWithItsRemovedOwner() throws InterruptedException {
+        callWithStandby();
+        cluster.remove(a);
+        run(100);
+        b.registry.tell(MovingNode.ROOM, new HubNews.Teller(b.branchLife, true));
+        run(21_000);
+
+        assertChannelEndsOn(b);
+        assertEquals(0, reports(b, ChannelReport.SessionDestroyed.class));
+    }
+
+    @Test
+    void shouldKeepExactlyThePendingParticipants() throws InterruptedException {
+        callWithStandby();
+        ConnectionId pendingElsewhere = sender();
+        ConnectionId lost = sender();
+        run(1_000);
+        cluster.kill(a);
+        run(1_000);
+
+        for (int number = 1; number <= 3; number++) {
+            b.registry.tell(MovingNode.ROOM, new HubNews.Checked(b.stream, number, 0, Optional.empty(), Optional.of(List.of(pendingElsewhere))));
+            run(5_000);
+            assertEquals(List.of(lost.value()), b.sent(Label.NOTIFY, "connection.destroyed").stream()
+                    .map(json -> ClientText.read(json).path("connection_id").asText()).toList());
+        }
+    }
+
+    @Test
+    void shouldWaitForASlowCoordinator() throws InterruptedException {
+        callWithStandby();
+        a.registry.tell(MovingNode.ROOM, new HubNews.Checked(a.stream, 1, 0,
+                Optional.of(new Audience(new ChannelCounts(0, 0, 1), 1, Optional.empty()))));
+        run(1_000);
+        b.attaches = false;
+        cluster.kill(a);
+        run(40_000);
+        assertEquals(List.of(), b.events);
+
+        b.attaches = true;
+        run(1_500);
+        assertCallOn(b);
+    }
+
+    @Test
+    void shouldHaveAStandbyAgainSoonAfterOwnerAndStandbyRejoin() throws InterruptedException {
+        callWithStandby();
+        cluster.remove(a);
+        cluster.remove(b);
+        run(5_000);
+        cluster.join(b);
+        cluster.join(a);
+        run(5_000);
+
+        assertCallOn(a);
+        assertStandby(c);
+    }
+
+    @Test
+    void shouldPassADisconnectFromAFormerOwnerToTheSuccessor() throws InterruptedException {
+        callWithStandby();
+        cluster.remove(a);
+        b.media.events(id).clientTurned();
+        run(1_500);
+
+        a.registry.disconnect(MemberSelection.of(MovingNode.ROOM, id), "");
+        cluster.join(a);
+        run(2_000);
+
+        assertEquals(0, reports(a, ChannelReport.ConnectionDestroyed.class));
+        assertEquals(1, reports(b, ChannelReport.ConnectionDestroyed.class));
     }
 }

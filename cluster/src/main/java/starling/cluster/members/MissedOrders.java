@@ -1,0 +1,47 @@
+package starling.cluster.members;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.NullMarked;
+import starling.cluster.membership.NodeRef;
+import starling.core.id.ChannelId;
+import starling.media.members.EndOrder;
+import starling.media.members.OrderPort;
+
+/** Fetches and applies the disconnects that this node has missed while it was no member (ADR 68). Thread safe. */
+@NullMarked
+public record MissedOrders(MemberCalls calls, OrderPort here, LongSupplier nanoClock) {
+    /** An answer has up to 100 orders. */
+    private static final int CHANNELS_PER_QUESTION = 10;
+    private static final int ATTEMPTS = 50;
+    private static final Executor LATER = CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS);
+
+    public void fetch(List<ChannelId> channels) {
+        calls.others().forEach(node -> fetch(node.ref(), channels, ATTEMPTS));
+    }
+
+    private void fetch(NodeRef from, List<ChannelId> channels, int attempts) {
+        if (channels.isEmpty() || attempts == 0) {
+            return;
+        }
+        Runnable retry = () -> LATER.execute(() -> fetch(from, channels, attempts - 1));
+        List<ChannelId> some = channels.stream().limit(CHANNELS_PER_QUESTION).toList();
+        long askedNanos = nanoClock.getAsLong();
+        // The node's version is unknown until its first report.
+        calls.others().stream().filter(node -> node.ref().equals(from) && node.knowsPendingTakeovers()).findAny()
+                .ifPresentOrElse(node -> calls.ask(node, MembersActor.Orders.class, to -> new MembersActor.AskOrders(some, to))
+                        .whenComplete((answer, silence) -> {
+                            if (silence != null) {
+                                retry.run();
+                                return;
+                            }
+                            // Erring towards an older order spares a client that has joined after it.
+                            long rttMillis = TimeUnit.NANOSECONDS.toMillis(nanoClock.getAsLong() - askedNanos);
+                            answer.orders().forEach(each -> here.replay(new EndOrder.Aged(each.order(), each.ageMillis() + rttMillis)));
+                            fetch(from, channels.subList(some.size(), channels.size()), attempts);
+                        }), retry);
+    }
+}

@@ -1,0 +1,68 @@
+package starling.media.actor;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+import starling.core.id.ChannelId;
+import starling.media.actor.branch.SessionTally;
+import starling.media.actor.command.ConnectionCommand;
+import starling.media.actor.connection.Standbys;
+import starling.media.members.EndOrder;
+import starling.media.members.EndOrders;
+import starling.media.members.MemberSelection;
+import starling.media.members.ModerationOrder;
+import starling.media.members.OrderPort;
+import starling.media.port.NodeContext;
+
+/** Applies orders to this node's standbys, and missed orders to its connections. Thread safe. */
+@NullMarked
+record LocalOrders(NodeContext node, LocalRegistry registry, EndOrders log, Optional<Standbys> standbys) implements OrderPort {
+    @Override
+    public int record(EndOrder order) {
+        log.add(order, node.clocks().nanos());
+        return standbys.map(table -> table.end(order)).orElse(0);
+    }
+
+    @Override
+    public int record(ModerationOrder order) {
+        standbys.ifPresent(table -> table.moderate(order));
+        return order.removal().map(removal -> record(new EndOrder(MemberSelection.of(order.channel(), removal.client()),
+                Optional.empty(), new ConnectionCommand.Removed(removal.reason()).apiReason().toString(),
+                removal.sparesHidden()))).orElse(0);
+    }
+
+    @Override
+    public List<EndOrder.Aged> recent(List<ChannelId> channels) {
+        return log.recent(Set.copyOf(channels), node.clocks().nanos());
+    }
+
+    @Override
+    public void replay(EndOrder.Aged missed) {
+        EndOrder order = missed.order();
+        ChannelId channel = order.selection().channel();
+        if (order.session().isPresent()) {
+            registry.endSession(channel, order.session().get());
+            return;
+        }
+        registry.branch(channel).ifPresent(branch -> registry.olderThan(channel, Duration.ofMillis(missed.ageMillis()))
+                .filter(member -> order.selects(member, branch.session()))
+                .forEach(member -> registry.tell(member.connectionId(), ConnectionCommand.of(order))));
+    }
+
+    @Override
+    public Optional<List<String>> otherNodes(ChannelId channel) {
+        return registry.tally(channel).flatMap(SessionTally::otherNodes);
+    }
+
+    @Override
+    public List<String> standbyNodes(ChannelId channel) {
+        return registry.tally(channel).map(SessionTally::standbyNodes).orElse(List.of());
+    }
+
+    @Override
+    public boolean mayBeReplaced() {
+        return standbys.isPresent() && !node.cluster().serves();
+    }
+}

@@ -1,0 +1,80 @@
+package starling.media.actor.connection;
+
+import akka.actor.typed.ActorRef;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import starling.core.id.ChannelId;
+import starling.core.id.ConnectionId;
+import starling.media.actor.command.ConnectionCommand;
+import starling.media.actor.command.MemberMove;
+import starling.media.channel.NodeLife;
+import starling.media.channel.StateMessages;
+import starling.media.members.ModerationOrder;
+import starling.media.move.ChannelCopy;
+import starling.media.move.MoveAnswer;
+import starling.media.move.StandbyRequest;
+
+/** The standbys that this node holds in one channel. Guarded by {@link Standbys}. */
+@NullMarked
+final class StandbyChannel {
+    /** One standby. It is <em>pending</em> from its owner's removal until it takes over or ends. */
+    static final class Entry {
+        final ConnectionId id;
+        final long appointment;
+        final StandbyRequest.Opening opening;
+        final ActorRef<ConnectionCommand> actor;
+        final long openedNanos;
+        final CompletableFuture<MoveAnswer> released = new CompletableFuture<>();
+        @Nullable
+        StoredCheckpoint checkpoint;
+        boolean orphaned;
+        boolean pending;
+
+        Entry(StandbyRequest request, StandbyRequest.Opening opening, ActorRef<ConnectionCommand> actor, long nowNanos) {
+            this.id = request.connection();
+            this.appointment = request.appointment();
+            this.opening = opening;
+            this.actor = actor;
+            this.openedNanos = nowNanos;
+        }
+
+        ChannelId channel() {
+            return opening.connection().channel();
+        }
+    }
+
+    final Set<Entry> entries = new LinkedHashSet<>(2);
+    /** Confirmed to the caller, so it must hold even if the owner dies before its next checkpoint. */
+    private Optional<ModerationOrder> moderation = Optional.empty();
+
+    void moderate(ModerationOrder order) {
+        if (moderation.filter(known -> known.session().equals(order.session())
+                && known.moderated().revision() > order.moderated().revision()).isEmpty()) {
+            moderation = Optional.of(order);
+        }
+    }
+
+    Stream<Entry> pending() {
+        return entries.stream().filter(entry -> entry.pending);
+    }
+
+    /** The channel by the newest checkpoint from that owner. The supplier parses it, so call that outside the lock. */
+    Supplier<MemberMove.Takeover> takeover(NodeLife owner) {
+        Optional<ModerationOrder> confirmed = moderation;
+        Optional<StoredCheckpoint> newest = entries.stream().filter(entry -> entry.opening.owner().equals(owner))
+                .flatMap(entry -> Stream.ofNullable(entry.checkpoint))
+                .max(Comparator.comparingLong(checkpoint -> checkpoint.receivedNanos));
+        return () -> {
+            ChannelCopy copy = newest.orElseThrow().read().channel();
+            return new MemberMove.Takeover(owner, confirmed.filter(order -> order.session().equals(copy.session()))
+                    .map(order -> copy.with(StateMessages.state(order.moderated()))).orElse(copy));
+        };
+    }
+}

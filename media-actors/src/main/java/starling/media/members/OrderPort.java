@@ -1,0 +1,31 @@
+package starling.media.members;
+
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import starling.core.id.ChannelId;
+
+/** Makes API calls hold for connections whose node has missed them (ADR 68). Any thread; never blocks. */
+@NullMarked
+public interface OrderPort {
+    /** Keeps the order for later takeovers and for nodes that rejoin. Returns the number of pending takeovers that it ends. */
+    int record(EndOrder order);
+
+    /** The same for a removal. The standbys here also keep the new state. */
+    int record(ModerationOrder order);
+
+    /** The newest orders for these channels; as many as fit into one message. */
+    List<EndOrder.Aged> recent(List<ChannelId> channels);
+
+    /** Ends the selected connections that are older than the order. */
+    void replay(EndOrder.Aged missed);
+
+    /** The other nodes that have a part of the channel; empty if this node does not know. */
+    Optional<List<String>> otherNodes(ChannelId channel);
+
+    /** The standby nodes of the channel's connections here. */
+    List<String> standbyNodes(ChannelId channel);
+
+    /** Whether standbys may have taken over connections that this node still lists. */
+    boolean mayBeReplaced();
+}
