@@ -24,6 +24,8 @@ import starling.cluster.drain.NodeDrain;
 import starling.cluster.formation.FormationTimes;
 import starling.cluster.journal.JournalStore;
 import starling.cluster.journal.SessionsJournal;
+import starling.cluster.journal.StoredArrivals;
+import starling.cluster.journal.Survivors;
 import starling.cluster.members.AllMembers;
 import starling.cluster.members.Dismissals;
 import starling.cluster.members.MemberCalls;
@@ -165,8 +167,10 @@ final class RunningNode implements StarlingNode {
                 local, registry, Clocks.SYSTEM, random);
         supervisor.reportTo(journal.vanished(), journal::purged);
         supervisor.serveMembers(registry);
-        if (settings.signaling().standby()) {
-            journal.vanished().spareSurvivors(supervisor::standbys);
+        if (settings.cluster().enabled() && settings.signaling().standby()) {
+            registry.provide(StoredArrivals.class, journal.storeArrivals());
+            journal.vanished().spareSurvivors(new Survivors(supervisor::standbys, () -> allServe(supervisor),
+                    CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS), System::nanoTime));
         }
         local.measureBy(media::load);
         Supplier<Optional<Destinations>> others = () -> supervisor.current().filter(life -> life.view().member())
@@ -274,6 +278,12 @@ final class RunningNode implements StarlingNode {
             backbone.close();
             throw e;
         }
+    }
+
+    private static boolean allServe(NodeSupervisor supervisor) {
+        return supervisor.serves() && supervisor.current().filter(life -> supervisor.listNodes().stream()
+                .allMatch(node -> life.view().table().byName(node.nodeName()).filter(MemberNode::serving).isPresent()))
+                .isPresent();
     }
 
     /** What the serving members have reported; empty while this node is no member. */

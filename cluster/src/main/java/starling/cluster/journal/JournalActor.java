@@ -18,6 +18,7 @@ import akka.persistence.typed.javadsl.SignalHandler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import starling.cluster.journal.JournalRecord.Changed;
 import starling.cluster.journal.JournalRecord.LifeStarted;
@@ -139,6 +140,7 @@ final class JournalActor extends EventSourcedBehavior<JournalActor.Command, Jour
     /** Also runs after a recovery: a {@link LifeStarted} that timed out may have been committed without its callback. */
     private void startWriting(State state) {
         work.open().wakeBy(() -> context.getSelf().tell(new Changes()));
+        work.open().recoverArrivals(state.arrivals());
         work.open().journalHas(state.open().keySet());
         if (!openingLogged) {
             openingLogged = true;
@@ -178,7 +180,7 @@ final class JournalActor extends EventSourcedBehavior<JournalActor.Command, Jour
     }
 
     private Effect<JournalRecord, State> onChecked(State state, Checked command) {
-        if (state.vanished().isEmpty() || command.sessions().isEmpty()) {
+        if (state.vanished().isEmpty() || command.sessions().isEmpty() || !work.mayReport()) {
             timers.startSingleTimer(Report.class, new Report(), ASK_AGAIN);
             return Effect().none();
         }
@@ -187,7 +189,7 @@ final class JournalActor extends EventSourcedBehavior<JournalActor.Command, Jour
     }
 
     private Effect<JournalRecord, State> onProbe(State state, Probe command) {
-        return Effect().persist(new Changed(List.of(), List.of())).thenRun(written -> marked());
+        return Effect().persist(new Changed(List.of(), List.of(), Map.of())).thenRun(written -> marked());
     }
 
     private Effect<JournalRecord, State> onPurged(State state, Purged command) {

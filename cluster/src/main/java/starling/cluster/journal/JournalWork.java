@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import starling.cluster.journal.JournalRecord.OpenEntry;
@@ -55,7 +56,12 @@ record JournalWork(NodeName node, OpenSessions open, VanishedSessions vanished, 
         Map<String, List<OpenEntry>> bySession = new LinkedHashMap<>();
         entries.forEach(entry -> bySession
                 .computeIfAbsent(entry.sessionId() + " " + entry.channelId(), key -> new ArrayList<>()).add(entry));
-        return vanished.withoutSurvivors(bySession.values().stream().map(this::describe).toList());
+        Map<ConnectionId, Integer> epochs = entries.stream().filter(entry -> !entry.connectionId().isEmpty())
+                .collect(Collectors.toMap(entry -> new ConnectionId(entry.connectionId()), OpenEntry::epoch, Math::max));
+        return vanished.survivors().among(epochs).thenApply(survivors -> {
+            survivors.forEach(id -> open.departed(id, epochs.getOrDefault(id, 0)));
+            return bySession.values().stream().flatMap(parts -> describe(parts).without(survivors).stream()).toList();
+        });
     }
 
     private SessionVanished describe(List<OpenEntry> parts) {

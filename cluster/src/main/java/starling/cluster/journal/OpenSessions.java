@@ -15,6 +15,7 @@ import java.util.Set;
 import starling.cluster.journal.JournalRecord.Changed;
 import starling.cluster.journal.JournalRecord.OpenEntry;
 import starling.core.id.ChannelId;
+import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
 import starling.core.media.TransportKind;
 import starling.core.member.Member;
@@ -32,12 +33,33 @@ final class OpenSessions implements NodeEvents {
     /** Differences to the journal: keys of what is to be written as opened or closed, oldest first. */
     private final Map<String, Boolean> pending = new LinkedHashMap<>();
     private final Set<String> inJournal = new LinkedHashSet<>();
+    private final StoredArrivals arrivals = new StoredArrivals();
+    private boolean storesArrivals;
     private Runnable wake = () -> {};
     private boolean awake;
     private boolean ended;
 
     OpenSessions(InstantSource clock) {
         this.clock = requireNonNull(clock, "clock");
+    }
+
+    /** Only a cluster with standbys needs them. */
+    synchronized StoredArrivals storeArrivals() {
+        storesArrivals = true;
+        return arrivals;
+    }
+
+    /** Must precede {@link #journalHas}. */
+    void recoverArrivals(Map<String, Integer> stored) {
+        arrivals.recover(stored);
+    }
+
+    /** The connection has continued on another node. An arrival after this epoch means that it has returned since. */
+    synchronized void departed(ConnectionId id, int epoch) {
+        if (arrivals.epoch(id).filter(arrived -> arrived <= epoch).isPresent()) {
+            arrivals.put(id, StoredArrivals.DEPARTED);
+            wakeWriter();
+        }
     }
 
     /** Is called, once until the next {@link #take}, when there is something to write. */
@@ -47,7 +69,7 @@ final class OpenSessions implements NodeEvents {
 
     @Override
     public void sessionCreated(ChannelId channel, SessionId session) {
-        opened(new OpenEntry(key(channel, session), channel.value(), session.value(), "", clock.instant()));
+        opened(new OpenEntry(key(channel, session), channel.value(), session.value(), "", clock.instant(), 0));
     }
 
     @Override
@@ -57,23 +79,27 @@ final class OpenSessions implements NodeEvents {
 
     @Override
     public void connectionCreated(Member member, SessionId session, TransportKind transport, long setupNanos) {
-        opened(member, session);
+        opened(member, session, 0);
     }
 
     @Override
-    public void connectionMovedHere(MovedConnection moved) {
-        opened(moved.member(), moved.belonging().session());
+    public synchronized void connectionMovedHere(MovedConnection moved) {
+        if (storesArrivals) {
+            arrivals.put(moved.member().connectionId(), moved.belonging().moves());
+        }
+        opened(moved.member(), moved.belonging().session(), moved.belonging().moves());
     }
 
     /** Its end is for the other node to tell, whatever becomes of this one. */
     @Override
     public void connectionMovedAway(MovedConnection moved) {
         closed(moved.member().connectionId().value());
+        departed(moved.member().connectionId(), moved.belonging().moves());
     }
 
-    private void opened(Member member, SessionId session) {
+    private void opened(Member member, SessionId session, int epoch) {
         opened(new OpenEntry(member.connectionId().value(), member.channelId().value(), session.value(),
-                member.connectionId().value(), clock.instant()));
+                member.connectionId().value(), clock.instant(), epoch));
     }
 
     @Override
@@ -120,11 +146,13 @@ final class OpenSessions implements NodeEvents {
             }
             each.remove();
         }
-        return opened.isEmpty() && closed.isEmpty() ? Optional.empty() : Optional.of(new Changed(opened, closed));
+        return opened.isEmpty() && closed.isEmpty() && arrivals.isWritten()
+                ? Optional.empty()
+                : Optional.of(new Changed(opened, closed, arrivals.takeUnwritten()));
     }
 
     synchronized boolean isWritten() {
-        return pending.isEmpty();
+        return pending.isEmpty() && arrivals.isWritten();
     }
 
     private synchronized void opened(OpenEntry entry) {
@@ -142,14 +170,15 @@ final class OpenSessions implements NodeEvents {
 
     private void change(String key, boolean isOpen) {
         pending.remove(key);
-        if (inJournal.contains(key) != isOpen) {
+        boolean newEpoch = Optional.ofNullable(open.get(key)).filter(entry -> entry.epoch() > 0).isPresent();
+        if (newEpoch || inJournal.contains(key) != isOpen) {
             pending.put(key, isOpen);
             wakeWriter();
         }
     }
 
     private void wakeWriter() {
-        if (!awake && !pending.isEmpty()) {
+        if (!awake && !isWritten()) {
             awake = true;
             wake.run();
         }

@@ -11,6 +11,7 @@ import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -20,6 +21,7 @@ import starling.cluster.membership.ClusterView;
 import starling.cluster.membership.MemberNode;
 import starling.cluster.node.ClusterMessage;
 import starling.cluster.node.NodeName;
+import starling.core.id.ConnectionId;
 
 /**
  * Tells, on the node that purged another one, what that had open: asks all nodes what their channels' bookkeeping and branches
@@ -156,8 +158,10 @@ public final class PurgeReportActor extends AbstractBehavior<PurgeReportActor.Co
                             session.session(), Instant.EPOCH, session.total(), session.connections(),
                             SessionVanished.Source.PURGE))
                     .toList();
-            vanished.withoutSurvivors(sessions).exceptionally(unknown -> sessions)
-                    .thenAccept(left -> left.forEach(vanished::publish));
+            Map<ConnectionId, Integer> epochs = new HashMap<>();
+            sessions.forEach(session -> session.connections().forEach(id -> epochs.put(id, 0)));
+            vanished.survivors().among(epochs).thenAccept(
+                    survivors -> sessions.forEach(session -> session.without(survivors).ifPresent(vanished::publish)));
         }
         return this;
     }

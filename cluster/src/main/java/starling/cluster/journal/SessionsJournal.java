@@ -53,6 +53,11 @@ public final class SessionsJournal {
         return open;
     }
 
+    /** From now on the journal also stores which connections have come from other nodes. */
+    public StoredArrivals storeArrivals() {
+        return open.storeArrivals();
+    }
+
     public VanishedSessions vanished() {
         return vanished;
     }

@@ -2,17 +2,11 @@ package starling.cluster.journal;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import starling.core.id.ConnectionId;
-import starling.media.move.StandbyNodes;
+import starling.media.move.SurvivorSearch;
 
 /** Passes on {@link SessionVanished}, and writes each as a line of {@code cluster.jsonl}. Thread safe. */
 public final class VanishedSessions {
@@ -20,20 +14,15 @@ public final class VanishedSessions {
 
     private final List<Consumer<SessionVanished>> listeners = new CopyOnWriteArrayList<>();
 
-    private volatile Optional<Supplier<Optional<StandbyNodes>>> standbys = Optional.empty();
+    private volatile SurvivorSearch survivors = SurvivorSearch.NONE;
 
     /** From now on connections that a standby has continued are not reported. */
-    public void spareSurvivors(Supplier<Optional<StandbyNodes>> cluster) {
-        standbys = Optional.of(cluster);
+    public void spareSurvivors(SurvivorSearch search) {
+        survivors = search;
     }
 
-    /** What is left of these without the connections that have continued elsewhere. Fails while that is unknown. */
-    CompletionStage<List<SessionVanished>> withoutSurvivors(List<SessionVanished> sessions) {
-        List<ConnectionId> all = sessions.stream().flatMap(session -> session.connections().stream()).toList();
-        return standbys.flatMap(Supplier::get).map(nodes -> nodes.successors(all))
-                .orElse(CompletableFuture.completedStage(Map.of()))
-                .thenApply(found -> sessions.stream().flatMap(session -> session.without(found.keySet()).stream())
-                        .toList());
+    public SurvivorSearch survivors() {
+        return survivors;
     }
 
     /** Calls back for everything told from now on, on the thread that tells; must not block. */

@@ -7,9 +7,11 @@ import akka.actor.typed.javadsl.Behaviors;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import starling.cluster.journal.StoredArrivals;
 import starling.cluster.membership.LocalNode;
 import starling.cluster.node.ClusterMessage;
 import starling.cluster.node.TaggedMessage;
@@ -57,10 +59,12 @@ public final class MovesActor {
 
     private MovesActor() {}
 
-    private static Arrivals arrivals(StandbyPort standbys, List<ConnectionId> connections) {
+    private static Arrivals arrivals(StandbyPort standbys, Optional<StoredArrivals> stored, List<ConnectionId> connections) {
         boolean pending = connections.stream().anyMatch(standbys::isOrphaned); // first, so that no takeover falls between both
+        pending |= stored.filter(journal -> !journal.isRecovered()).isPresent();
         Map<String, Integer> epochs = new HashMap<>();
-        connections.forEach(id -> standbys.arrivedEpoch(id).ifPresent(epoch -> epochs.put(id.value(), epoch)));
+        connections.forEach(id -> standbys.arrivedEpoch(id).or(() -> stored.flatMap(journal -> journal.epoch(id)))
+                .ifPresent(epoch -> epochs.put(id.value(), epoch)));
         return new Arrivals(epochs, pending);
     }
 
@@ -79,7 +83,7 @@ public final class MovesActor {
             return Behaviors.same();
         }).onMessage(FindArrivals.class, asked -> {
             asked.replyTo()
-                    .tell(here.service(StandbyPort.class).map(standbys -> arrivals(standbys, asked.connections()))
+                    .tell(here.service(StandbyPort.class).map(standbys -> arrivals(standbys, here.service(StoredArrivals.class), asked.connections()))
                             .orElse(new Arrivals(Map.of(), false)));
             return Behaviors.same();
         }).onMessage(Hand.class, order -> {

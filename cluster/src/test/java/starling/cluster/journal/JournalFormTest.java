@@ -11,7 +11,7 @@ import starling.cluster.RecordedForms;
 /** A journal outlives the release that wrote it, also if the upgrade is taken back. */
 class JournalFormTest {
     private static final JournalRecord.OpenEntry ENTRY = new JournalRecord.OpenEntry("c1", "room", "s1", "c1",
-            Instant.parse("2026-11-23T15:00:00.123456Z"));
+            Instant.parse("2026-11-23T15:00:00.123456Z"), 1);
 
     @Test
     void shouldKeepWhatTheReleasesBeforeHaveWritten() throws Exception {
@@ -20,9 +20,9 @@ class JournalFormTest {
         try {
             new RecordedForms("journal.jsonl", RecordedForms.ofAkka(kit.system())).check(
                     List.of(new JournalRecord.LifeStarted("life"),
-                            new JournalRecord.Changed(List.of(ENTRY), List.of("c0")),
+                            new JournalRecord.Changed(List.of(ENTRY), List.of("c0"), Map.of("c1", 1)),
                             new JournalRecord.VanishedReported(),
-                            new JournalRecord.State("life", Map.of("c1", ENTRY), List.of(ENTRY))));
+                            new JournalRecord.State("life", Map.of("c1", ENTRY), List.of(ENTRY), Map.of("c1", 1))));
         } finally {
             kit.shutdownTestKit();
         }

@@ -74,7 +74,7 @@ class OpenSessionsTest {
 
         open.sessionDestroyed(ROOM, session);
 
-        assertEquals(new Changed(List.of(), List.of(written.get(0).key())), open.take(10).orElseThrow());
+        assertEquals(new Changed(List.of(), List.of(written.get(0).key()), Map.of()), open.take(10).orElseThrow());
     }
 
     @Test
@@ -137,7 +137,7 @@ class OpenSessionsTest {
         change.opened().forEach(entry -> journal.add(entry.key()));
     }
 
-    private static MovedConnection moved() {
+    static MovedConnection moved() {
         Member member = new Member(
                 new Member.Ids(ConnectionId.random(new Random(1), 1), new ClientId("alice"), new BundleId("b"),
                         new ChannelId("room")),
@@ -154,9 +154,21 @@ class OpenSessionsTest {
         String id = moved.member().connectionId().value();
 
         open.connectionMovedHere(moved);
-        assertEquals(List.of(new OpenEntry(id, "room", moved.belonging().session().value(), id, Instant.EPOCH)),
+        assertEquals(List.of(new OpenEntry(id, "room", moved.belonging().session().value(), id, Instant.EPOCH, 1)),
                 open.take(10).orElseThrow().opened());
         open.connectionMovedAway(moved);
-        assertEquals(new Changed(List.of(), List.of(id)), open.take(10).orElseThrow());
+        assertEquals(new Changed(List.of(), List.of(id), Map.of()), open.take(10).orElseThrow());
+    }
+
+    @Test
+    void shouldWriteAnArrivalAgainAfterAFailureAndForgetItAfterADeparture() {
+        StoredArrivals arrivals = open.storeArrivals();
+        MovedConnection moved = moved();
+        open.connectionMovedHere(moved);
+        open.take(10);
+        open.recoverArrivals(Map.of());
+        assertEquals(Map.of(moved.member().connectionId().value(), 1), open.take(10).orElseThrow().arrivals());
+        open.connectionMovedAway(moved);
+        assertEquals(Optional.empty(), arrivals.epoch(moved.member().connectionId()));
     }
 }

@@ -57,6 +57,7 @@ import starling.core.member.Member;
 import starling.core.member.Role;
 import starling.core.settings.JournalSettings;
 import starling.media.move.StandbyNodes;
+import starling.media.port.MovedConnection;
 
 /** Lives of one node after each other, on a real file. */
 @Tag("slow")
@@ -165,11 +166,27 @@ class SessionsJournalTest {
         StandbyNodes nodes = (StandbyNodes) Proxy.newProxyInstance(getClass().getClassLoader(),
                 new Class<?>[]{StandbyNodes.class}, (proxy, successors, arguments) -> answers.next());
         try (Life second = new Life(IN_FILE, dir, true, "",
-                vanished -> vanished.spareSurvivors(() -> Optional.of(nodes)))) {
+                vanished -> vanished.spareSurvivors(new Survivors(() -> Optional.of(nodes), () -> true, Runnable::run, () -> 0)))) {
             assertEquals(new SessionVanished(NODE, ROOM, SESSION, Instant.EPOCH, 1, List.of(lost),
                     SessionVanished.Source.JOURNAL), second.next());
             second.end();
             assertNull(second.told.poll());
+        }
+    }
+
+    @Test
+    void shouldRememberTheArrivalOfAnEndedConnectionAfterARestart() throws Exception {
+        MovedConnection moved = OpenSessionsTest.moved();
+        try (Life first = new Life(IN_FILE, dir, true)) {
+            first.journal.storeArrivals();
+            first.journal.events().connectionMovedHere(moved);
+            first.journal.events().connectionDestroyed(moved.member(), SESSION, 0);
+            first.written();
+        }
+        try (Life second = new Life(IN_FILE, dir, true)) {
+            StoredArrivals arrivals = second.journal.storeArrivals();
+            Await.await("the recovery", arrivals::isRecovered);
+            assertEquals(Optional.of(1), arrivals.epoch(moved.member().connectionId()));
         }
     }
 
