@@ -28,7 +28,7 @@ const SCENARIOS = new Map([
   ['cpu', { measure: cpu, standbys: [true, false], calls: 8, people: 3, media: ['--video-kbps', 500], warm: 90 }],
   ['heap', { measure: heap, standbys: [true, false], calls: 150, people: 2, media: LOW_RATE, warm: 10 }]]);
 const WINDOW_S = 30; // each connection sends a checkpoint in this time
-const FAILOVER_S = 40; // clients and standbys have given up by then
+const FAILOVER_S = 60; // clients and standbys have given up by then
 const sum = (values) => values.reduce((a, b) => a + b, 0);
 
 function parse(args) {
@@ -91,20 +91,26 @@ class Calls extends Cluster {
     console.log(`cluster_standby = ${this.standby}: ${this.connections} connections after ${Math.round((Date.now() - this.begun) / 1000)} s`);
   }
 
-  /** Summed over the standby nodes. */
-  async metric(name) {
+  async metric(name) { return (await this.metrics(name))[0]; }
+
+  /** Each summed over the standby nodes. */
+  async metrics(...names) {
     const answers = await Promise.all(this.nodes.slice(1).map((node) => http('GET', `${node.api}metrics`)));
-    return sum(answers.map(({ text }) => +(text.match(new RegExp(`^starling_${name}(?:{.*})? (\\S+)$`, 'm'))?.[1] ?? 0)));
+    return names.map((name) => sum(answers.map(({ text }) => +(text.match(new RegExp(`^starling_${name}(?:{.*})? (\\S+)$`, 'm'))?.[1] ?? 0))));
   }
 }
 
 async function failover(cluster) {
   cluster.nodes[0].p.kill('SIGKILL');
   const killed = performance.now(), seconds = () => (performance.now() - killed) / 1000;
-  for (let before = 0; seconds() < FAILOVER_S; await sleep(1000)) {
-    const taken = await cluster.metric('connections_taken_over_total');
-    if (taken !== before) console.log(`${seconds().toFixed(1)} s after kill -9: ${taken} of ${cluster.connections} taken over`);
-    before = taken;
+  const nodes = cluster.nodes.slice(1).map((node) => node.p.pid);
+  const used = () => [sum(nodes.map((pid) => cpuSeconds(pid))), sum(nodes.map((pid) => compilerSeconds(pid))), cpuSeconds(cluster.load.pid)], atKill = used();
+  for (let before = ''; seconds() < FAILOVER_S; await sleep(1000)) {
+    const [taken, held] = await cluster.metrics('connections_taken_over_total', 'standby_connections');
+    const state = `${taken} of ${cluster.connections} taken over, ${held} standbys`, [all, jit, load] = used().map((s, i) => (s - atKill[i]).toFixed(1));
+    if (state !== before) console.log(`${seconds().toFixed(1)} s after kill -9: ${state}; CPU: nodes ${all} s (JIT ${jit} s), load tool ${load} s`);
+    if (Math.min(taken, held) >= cluster.connections) return;
+    before = state;
   }
 }
 

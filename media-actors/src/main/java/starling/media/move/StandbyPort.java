@@ -24,6 +24,6 @@ public interface StandbyPort {
 
     Counts counts();
 
-    /** Whether takeovers wait for their turn. Appointing new standbys would take the CPU from them. */
+    /** Whether a large failover is under way. Appointing new standbys would take the CPU from them. */
     boolean hasBacklog();
 }

@@ -1,6 +1,7 @@
 package starling.media.actor.connection;
 
 import akka.actor.typed.ActorRef;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,6 +39,9 @@ public final class Standbys implements StandbyPort {
     /** Beyond this the oldest arrivals are forgotten, and a former owner that returns reports their end a second time. */
     private static final int MAX_ARRIVALS = 100_000;
 
+    /** After the last takeover of a large failover, its clients need this long to answer. */
+    private static final Duration SETTLING = Duration.ofSeconds(5);
+
     private final NodeContext node;
     private final ActorRef<NodeCommand> nodeActor;
     private final EndOrders orders;
@@ -46,6 +50,7 @@ public final class Standbys implements StandbyPort {
     private final Map<ConnectionId, Integer> arrivals = new LinkedHashMap<>();
     private final TakeoverQueue takeovers = new TakeoverQueue();
     private long takenOver;
+    private long backlogUntilNanos = Long.MIN_VALUE;
     private boolean warm;
 
     public Standbys(NodeContext node, ActorRef<NodeCommand> nodeActor, EndOrders orders) {
@@ -114,6 +119,9 @@ public final class Standbys implements StandbyPort {
             Supplier<MemberMove.Takeover> takeover = channel.takeover(gone);
             channel.entries.stream().filter(entry -> !entry.orphaned && entry.opening.owner().equals(gone))
                     .forEach(entry -> messages.put(entry.actor, orphan(entry, takeover)));
+        }
+        if (messages.size() > TakeoverQueue.MAX_RUNNING) {
+            backlogUntilNanos = node.clocks().nanos() + SETTLING.toNanos();
         }
         return () -> {
             messages.forEach(ActorRef::tell);
@@ -194,7 +202,10 @@ public final class Standbys implements StandbyPort {
             if (arrivals.size() > MAX_ARRIVALS) {
                 arrivals.remove(arrivals.keySet().iterator().next());
             }
-            takenOver += remove(id, arrive.connection()) ? 1 : 0;
+            if (remove(id, arrive.connection())) {
+                takenOver++;
+                backlogUntilNanos = hasBacklog() ? node.clocks().nanos() + SETTLING.toNanos() : backlogUntilNanos;
+            }
         }
     }
 
@@ -230,6 +241,6 @@ public final class Standbys implements StandbyPort {
 
     @Override
     public synchronized boolean hasBacklog() {
-        return takeovers.hasBacklog();
+        return takeovers.hasBacklog() || node.clocks().nanos() < backlogUntilNanos;
     }
 }
