@@ -37,7 +37,8 @@ final class SessionBodies {
     }
 
     ObjectNode destroyed(SessionFacts facts, SessionEnd end) {
-        ObjectNode body = envelope("session.destroyed", facts).put("group_id", facts.session().value());
+        ObjectNode body = envelope("session.destroyed", facts).put("id", VanishedIds.ofEnd(facts.session()))
+                .put("group_id", facts.session().value());
         putCreated(body, facts.created());
         putConnections(body, facts);
         return body.put("destroyed_time", facts.at().getEpochSecond())

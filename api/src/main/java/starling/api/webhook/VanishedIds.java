@@ -13,7 +13,15 @@ final class VanishedIds {
     private VanishedIds() {}
 
     static String of(SessionVanished vanished, String type, String subject) {
-        String text = type + '|' + vanished.node() + '|' + vanished.session() + '|' + subject;
+        return hash(type + '|' + vanished.node() + '|' + vanished.session() + '|' + subject);
+    }
+
+    /** The same on all nodes: one that was cut off does not know that the others have ended the session. */
+    static String ofEnd(SessionId session) {
+        return hash("session.destroyed|" + session);
+    }
+
+    private static String hash(String text) {
         try {
             byte[] hash = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
             return SessionId.random(new SplittableRandom(ByteBuffer.wrap(hash).getLong())).value();

@@ -253,6 +253,9 @@ class ChannelWebhooksTest {
             assertEquals("2026-11-23T10:02:30.000000Z", destroyed.path("destroyed_timestamp").asText());
             await(WebhookCounter.SESSION_SUCCESSFUL, 2);
             assertEquals(updated.toString(), sessionLog.take().path("req").toString());
+
+            tell(new ChannelReport.SessionDestroyed(facts, SessionEnd.MERGED));
+            assertEquals(destroyed.path("id"), receiver.next().body().path("id"), "the id of a repeated end");
         }
     }
 
