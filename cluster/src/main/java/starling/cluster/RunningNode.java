@@ -189,7 +189,7 @@ final class RunningNode implements StarlingNode {
         NodeEvents events = NodeEvents.all(registry, counters, journal.events(), forwardings, captures, new MoveLog(),
                 reconnections, listeners.events());
         Recorder recorder = Recorder.start(Path.of(settings.recording().directory()), settings.webhooks().label(),
-                name.value(), media, events, Clocks.SYSTEM);
+                name.value(), media, events, Clocks.SYSTEM, journal.vanished().survivors());
         NodeContext context = new NodeContext(forActors(settings, name), Clocks.SYSTEM, random, media, supervisor,
                 limit, events, new Approval(reconnections, listeners.sessions()), rpc, recorder,
                 listeners.streams());

@@ -55,6 +55,12 @@ public interface RecorderPort {
      */
     default void shared(Recording recording, boolean others) {}
 
+    /** If this node dies, a standby may continue this participant. Then this node does not write the report. */
+    default void mayContinue(Recording recording, ConnectionId connection, int epoch) {}
+
+    /** Undoes {@link #mayContinue}: the participant has left this node. */
+    default void left(Recording recording, ConnectionId connection) {}
+
     /**
      * A recording is over.
      *

@@ -4,14 +4,20 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import starling.core.id.ConnectionId;
+import starling.media.move.SurvivorSearch;
 
 /**
  * Finishes what processes that died have left behind: at most the last two seconds are lost. One connection at a time, as a long file has to
@@ -25,6 +31,9 @@ final class LeftRecordings {
     private final Executor files;
     private final Consumer<NodeRecording> finished;
     private final Queue<Work> work = new ArrayDeque<>();
+    private final SurvivorSearch survivors;
+    /** Directories that stay locked until the cluster has answered. */
+    private final AtomicInteger waiting = new AtomicInteger();
     private volatile boolean working;
 
     private interface Work {
@@ -32,7 +41,9 @@ final class LeftRecordings {
     }
 
     /** @param finished told of each recording whose files are whole */
-    LeftRecordings(WorkDirectory own, RecordingNews news, Executor files, Consumer<NodeRecording> finished) {
+    LeftRecordings(WorkDirectory own, RecordingNews news, Executor files, Consumer<NodeRecording> finished,
+            SurvivorSearch survivors) {
+        this.survivors = survivors;
         this.own = own;
         this.news = news;
         this.files = files;
@@ -41,7 +52,7 @@ final class LeftRecordings {
 
     /** Any thread. */
     boolean isWorking() {
-        return working;
+        return working || waiting.get() > 0;
     }
 
     /** Looks for them, and begins with the first. */
@@ -49,15 +60,33 @@ final class LeftRecordings {
         boolean idle = work.isEmpty();
         attempt(() -> {
             for (WorkDirectory left : own.abandoned()) {
+                List<NodeRecording> undecided = new ArrayList<>();
                 for (RecordingPlace place : left.places()) {
-                    attempt(() -> add(place));
+                    attempt(() -> add(place, undecided));
                 }
-                work.add(left::close);
+                work.add(() -> close(left, undecided));
             }
         });
         if (idle) {
             next();
         }
+    }
+
+    /** Writes the reports of the recordings that no standby has continued. */
+    private void close(WorkDirectory left, List<NodeRecording> undecided) throws IOException {
+        if (undecided.isEmpty()) {
+            left.close();
+            return;
+        }
+        Map<ConnectionId, Integer> epochs = new HashMap<>();
+        undecided.forEach(recording -> epochs.putAll(recording.continuable()));
+        waiting.incrementAndGet();
+        survivors.among(epochs).thenAcceptAsync(continued -> {
+            undecided.forEach(recording -> attempt(() -> recording.close(recording.lastStop(),
+                    recording.owesReport() && Collections.disjoint(continued, recording.continuable().keySet()) ? news : null)));
+            attempt(left::close);
+            waiting.decrementAndGet();
+        }, files);
     }
 
     private void next() {
@@ -77,7 +106,7 @@ final class LeftRecordings {
         }
     }
 
-    private void add(RecordingPlace place) throws IOException {
+    private void add(RecordingPlace place, List<NodeRecording> undecided) throws IOException {
         Optional<NodeRecording> left = NodeRecording.read(place);
         if (left.isEmpty()) {
             return; // nothing of ours
@@ -92,7 +121,11 @@ final class LeftRecordings {
         connections.forEach(stay -> work.add(() -> finish(recording, stay, names)));
         work.add(() -> {
             finished.accept(recording);
-            recording.close(recording.lastStop(), recording.owesReport() ? news : null);
+            if (recording.owesReport() && !recording.continuable().isEmpty()) {
+                undecided.add(recording);
+            } else {
+                recording.close(recording.lastStop(), recording.owesReport() ? news : null);
+            }
         });
     }
 

@@ -11,8 +11,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -22,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import starling.core.id.ChannelId;
+import starling.core.id.ConnectionId;
 import starling.core.json.JsonText;
 import starling.core.member.Notify;
 import starling.core.member.RecordingOrder;
@@ -53,6 +56,10 @@ final class NodeRecording {
     private boolean moved;
     private boolean shared;
     private boolean reported;
+    /** Whether this process has written the report. */
+    private boolean reportedHere;
+    /** The epochs of the participants here that a standby may continue, and with them the recording. */
+    private final Map<ConnectionId, Integer> continuable = new HashMap<>();
 
     NodeRecording(Recording recording, RecordingPlace place) {
         this.recording = recording;
@@ -101,8 +108,14 @@ final class NodeRecording {
             failed.add(line.get("failed"));
         } else if (line.has("elsewhere")) {
             elsewhere.add(line.get("elsewhere"));
+        } else if (ConnectionId.isValid(line.path("continuable").asText())) {
+            continuable.compute(new ConnectionId(line.get("continuable").asText()),
+                    (id, before) -> line.has("epoch") ? line.get("epoch").asInt() : null);
         }
-        shared = line.path("shared").asBoolean(shared);
+        shared = line.path("other_nodes").asBoolean(line.path("shared").asBoolean(shared));
+        if (!line.path("shared").asBoolean(true)) {
+            continuable.clear();
+        }
         reported |= line.has("reported");
     }
 
@@ -182,6 +195,12 @@ final class NodeRecording {
 
     /** What other nodes have to say. Where one is silent, whom it has recorded has failed, unless it is back and tells of the files. */
     void add(OtherParts others) {
+        // The others may have ended the recording while this node was cut off.
+        Set<Stay> named = others.parts().stream().filter(RecordingPart::reported)
+                .flatMap(part -> Stream.concat(part.archives().stream(), part.failed().stream()))
+                .map(entry -> Stay.of(JsonText.parse(entry).orElseThrow().tree())).collect(Collectors.toSet());
+        reported |= others.parts().stream().anyMatch(RecordingPart::reported)
+                && Stream.concat(archives.stream(), failed.stream()).map(Stay::of).allMatch(named::contains);
         others.parts().forEach(this::add);
         elsewhere.removeIf(each -> others.nodes()
                 .contains(new NodeLife(each.path("node_name").asText(), each.path("node_life").asLong())));
@@ -194,7 +213,8 @@ final class NodeRecording {
 
     /** For another node's report: so many entries as fit into a message. */
     RecordingPart page(int from) {
-        return page(archives, failed, from);
+        RecordingPart page = page(archives, reportedHere ? failedOrSilent().toList() : failed, from);
+        return new RecordingPart(page.archives(), page.failed(), page.last(), reportedHere);
     }
 
     private static RecordingPart page(List<JsonNode> archives, List<JsonNode> failed, int from) {
@@ -213,8 +233,36 @@ final class NodeRecording {
     /** Whether another node writes the report if this one dies. */
     void shared(boolean isShared) {
         if (isShared != shared) {
-            change(JsonNodeFactory.instance.objectNode().put("shared", isShared));
+            shared = isShared;
+            noteSharing(JsonNodeFactory.instance.objectNode());
         }
+    }
+
+    void mayContinue(ConnectionId id, int epoch) {
+        continuable.put(id, epoch);
+        noteSharing(JsonNodeFactory.instance.objectNode().put("continuable", id.value()).put("epoch", epoch));
+    }
+
+    void left(ConnectionId id) {
+        if (continuable.remove(id) != null) {
+            noteSharing(JsonNodeFactory.instance.objectNode().put("continuable", id.value()));
+        }
+    }
+
+    /** Older versions read only {@code shared}, which includes standbys. */
+    private void noteSharing(ObjectNode line) {
+        note(line.put("other_nodes", shared).put("shared", shared || !continuable.isEmpty()));
+    }
+
+    /** Whatever happens now, no other node writes the report. */
+    void claimReport() {
+        if (shared || !continuable.isEmpty()) {
+            change(JsonNodeFactory.instance.objectNode().put("shared", false));
+        }
+    }
+
+    Map<ConnectionId, Integer> continuable() {
+        return Map.copyOf(continuable);
     }
 
     /** Whether the report is for this node to write, if it died before anybody said so. */
@@ -259,6 +307,7 @@ final class NodeRecording {
             LOG.error("RECORDING-REPORT | {} cannot be written: {}", reportFile(), e.toString());
         }
         news.tell(recording.channel(), "recording.report", report.put("file_written", written), null);
+        reportedHere = written;
         return written;
     }
 
@@ -270,10 +319,14 @@ final class NodeRecording {
         // Several nodes may tell of the same files, and one that died may have come back and told of its own.
         Set<Stay> named = new HashSet<>();
         archives.stream().filter(each -> named.add(Stay.of(each))).forEach(json.putArray("archives")::add);
-        Stream.concat(failed.stream(), elsewhere.stream().map(ArchiveMetadata::failed))
+        failedOrSilent()
                 .filter(each -> named.add(Stay.of(each)))
                 .forEach(json.putArray("failed_archives")::add);
         return json;
+    }
+
+    private Stream<JsonNode> failedOrSilent() {
+        return Stream.concat(failed.stream(), elsewhere.stream().map(ArchiveMetadata::failed));
     }
 
     /** When the last of its files ended. */

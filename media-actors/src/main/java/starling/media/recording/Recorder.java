@@ -37,6 +37,7 @@ import starling.media.channel.RecordingPart;
 import starling.media.engine.MediaNode;
 import starling.media.engine.MediaTap;
 import starling.media.engine.Tapping;
+import starling.media.move.SurvivorSearch;
 import starling.media.port.Clocks;
 import starling.media.port.NodeEvents;
 import starling.media.port.RecorderPort;
@@ -88,6 +89,7 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
     private final Thread thread = new Thread(this::run, "recorder");
     private volatile Function<RecordingId, CompletionStage<OtherParts>> others = id -> CompletableFuture
             .completedStage(OtherParts.NONE);
+    private volatile SurvivorSearch survivors = SurvivorSearch.NONE;
     private int taps;
     private volatile boolean running = true;
 
@@ -101,7 +103,7 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
         this.memory = memory;
         this.finishing = finishing;
         this.work = WorkDirectory.of(directory, disk);
-        this.left = new LeftRecordings(work, news, finishing, closed::add);
+        this.left = new LeftRecordings(work, news, finishing, closed::add, epochs -> survivors.among(epochs));
         thread.setDaemon(true);
     }
 
@@ -112,12 +114,17 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
      * @param label the node's, for people
      */
     public static Recorder start(Path directory, String label, String nodeName, MediaNode media, NodeEvents events,
-            Clocks clocks) {
+            Clocks clocks, SurvivorSearch survivors) {
         Recorder recorder = new Recorder(directory, new ArchiveMetadata.NodeLabel(label, nodeName), media::tap,
                 new RecordingNews(events, clocks), RecordingMemory.ofHeap(Runtime.getRuntime().maxMemory()),
                 WorkFile::new, new FinishingThread());
+        recorder.findSurvivorsBy(survivors);
         recorder.launch();
         return recorder;
+    }
+
+    void findSurvivorsBy(SurvivorSearch search) {
+        survivors = search;
     }
 
     void launch() {
@@ -194,6 +201,20 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
                 owesReport(recording, !others);
             }
         });
+    }
+
+    @Override
+    public void mayContinue(Recording recording, ConnectionId connection, int epoch) {
+        order(() -> {
+            Here part = part(recording);
+            finishing.execute(() -> part.files().mayContinue(connection, epoch));
+        });
+    }
+
+    @Override
+    public void left(Recording recording, ConnectionId connection) {
+        order(() -> Optional.ofNullable(recordings.get(recording.order().id()))
+                .ifPresent(part -> finishing.execute(() -> part.files().left(connection))));
     }
 
     private void owesReport(Recording recording, boolean owes) {
@@ -367,12 +388,15 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
             });
             return;
         }
-        finishing.execute(() -> part.files().shared(false)); // whatever happens now, no other node writes it
+        finishing.execute(part.files()::claimReport);
         others.apply(recording.order().id()).whenComplete((parts, failure) -> {
             finishing.execute(() -> {
                 closed.resume(part.files());
                 part.files().add(failure == null ? parts : OtherParts.NONE);
                 part.files().close(end, known != null || part.files().owesReport() ? news : null);
+                if (failure == null && !parts.nodes().isEmpty()) {
+                    closed.add(part.files()); // for a node that returns later
+                }
             });
             finishing.execute(unfinished::decrementAndGet);
         });

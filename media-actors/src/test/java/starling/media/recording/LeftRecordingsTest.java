@@ -9,7 +9,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -17,14 +20,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import starling.core.id.ConnectionId;
 import starling.core.media.Codec;
 import starling.core.member.Member;
 import starling.core.member.RecordingFormat;
 import starling.media.channel.NodeLife;
+import starling.media.channel.OtherParts;
 import starling.media.channel.RecordedElsewhere;
 import starling.media.channel.Recording;
+import starling.media.channel.RecordingPart;
 
 /** What a node does with files that it finds unfinished, and with those that are none of its business. */
 @ParameterizedClass
@@ -133,6 +140,55 @@ class LeftRecordingsTest {
         TestRecorder next = startAgain(copy("shared"));
 
         assertEquals(List.of("archive.available"), next.types());
+        assertEquals(List.of(), TestRecorder.files(next.directory.resolve(".unfinished")));
+    }
+
+    @Test
+    void shouldWriteNoSecondReportAfterAHangUnlessTheFirstLacksAConnection() throws IOException {
+        TestRecorder other = new TestRecorder(Files.createDirectory(temporary.resolve("other")));
+        other.recorder.collectFrom(id -> CompletableFuture
+                .completedStage(new OtherParts(Set.of(new NodeLife("node@3.example", 1)), List.of())));
+        other.recorder.elsewhere(recording, new RecordedElsewhere(sender.member, new NodeLife("node@1.example", 1), 0));
+        other.recorder.close(recording, true);
+        other.turn();
+        CompletionStage<RecordingPart> reported = other.recorder.part(recording.order().id(), 0);
+        other.turn();
+        killed.recorder.collectFrom(id -> reported.thenApply(part -> new OtherParts(Set.of(), List.of(part))));
+
+        killed.recorder.close(recording, true);
+        killed.turn();
+        assertEquals(List.of("archive.started", "archive.available"), killed.types());
+
+        killed.recorder.begin(recording, killed.sender(Codec.OPUS).member, 0);
+        killed.turn();
+        killed.pass(1_000);
+        killed.recorder.close(recording, true);
+        killed.turn();
+        assertEquals("recording.report", killed.types().get(killed.types().size() - 1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldWriteTheReportUnlessAStandbyHasContinued(boolean continued) throws IOException {
+        ConnectionId id = sender.member.connectionId();
+        ConnectionId migrated = killed.sender(Codec.OPUS).member.connectionId();
+        killed.recorder.mayContinue(recording, id, 2);
+        killed.recorder.mayContinue(recording, migrated, 0);
+        killed.recorder.left(recording, migrated);
+        killed.turn();
+        TestRecorder next = new TestRecorder(copy("standby"));
+        CompletableFuture<Set<ConnectionId>> survivors = new CompletableFuture<>();
+        next.recorder.findSurvivorsBy(epochs -> {
+            assertEquals(Map.of(id, 2), epochs);
+            return survivors;
+        });
+        next.recorder.finishLeft();
+        next.turn();
+        assertEquals(List.of("archive.available"), next.types());
+
+        survivors.complete(continued ? Set.of(id) : Set.of());
+        next.turn();
+        assertEquals(!continued, next.types().contains("recording.report"));
         assertEquals(List.of(), TestRecorder.files(next.directory.resolve(".unfinished")));
     }
 

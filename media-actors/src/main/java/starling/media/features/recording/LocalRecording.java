@@ -142,6 +142,10 @@ public final class LocalRecording implements LocalPart {
     @Override
     public void arrived(Participant.Local participant) {
         Member member = participant.member();
+        if (running.isPresent() && node.settings().signaling().standby()) {
+            node.recorder().mayContinue(running.get(), member.connectionId(), participant.moves());
+            markShared();
+        }
         if (running.isPresent() && !member.formats().isEmpty() && !member.capabilities().recordingBlock()) {
             if (member.encrypted()) {
                 LOG.warn(
@@ -168,11 +172,13 @@ public final class LocalRecording implements LocalPart {
     @Override
     public void left(ConnectionId id) {
         running.ifPresent(recording -> node.recorder().end(id));
+        running.ifPresent(recording -> node.recorder().left(recording, id));
     }
 
     @Override
     public void departed(ConnectionId id) {
         running.ifPresent(recording -> node.recorder().movedAway(id));
+        running.ifPresent(recording -> node.recorder().left(recording, id));
     }
 
     @Override
