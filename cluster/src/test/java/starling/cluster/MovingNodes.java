@@ -93,7 +93,7 @@ final class MovingNodes implements AutoCloseable {
     /** One life of a node. */
     final class Node implements ClusterPort, NodeEvents {
         final int number;
-        final NodeRef ref;
+        NodeRef ref;
         final LocalRegistry registry = new LocalRegistry(MovingNodes.this::now);
         final ScriptedMediaNode media = new ScriptedMediaNode();
         final ActorRef<NodeCommand> actor;
@@ -332,6 +332,25 @@ final class MovingNodes implements AutoCloseable {
         }
         pass(Duration.ofMillis(200));
         nodes[number] = new Node(number);
+    }
+
+    /** The cluster removes a node, which keeps its clients. It must not have the coordinator. */
+    void cutOff(int number) {
+        Node node = node(number);
+        node.cut = true;
+        cluster.remove(node.ref);
+        Stream.of(nodes).filter(other -> other != node)
+                .forEach(other -> other.registry.nodeGone(new NodeLife(node.ref.name(), node.ref.incarnation())));
+        pass(Duration.ofSeconds(2));
+    }
+
+    void rejoin(int number) {
+        Node node = node(number);
+        node.cut = false;
+        node.ref = new NodeRef(node.ref.name(), ++lives);
+        cluster.node(node.ref, 0, NodeMode.NORMAL, true);
+        node.registry.attachAll();
+        pass(Duration.ofSeconds(2));
     }
 
     @Override

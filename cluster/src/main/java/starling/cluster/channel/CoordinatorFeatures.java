@@ -53,6 +53,8 @@ final class CoordinatorFeatures implements Coordinator {
     private final Map<Class<?>, CoordinatorPart> parts = new LinkedHashMap<>();
     /** By node name. Each holds one revision of each known state at most. */
     private final Map<String, Reported> early = new HashMap<>();
+    /** The session that the replicas belong to. They outlive its last node while a standby may restore it. */
+    private Optional<SessionId> stateSession = Optional.empty();
 
     CoordinatorFeatures(List<ChannelFeature> features, ClientDefaults settings, Context context) {
         this.context = context;
@@ -73,6 +75,7 @@ final class CoordinatorFeatures implements Coordinator {
 
     /** Handles a message from a local channel. State of an unknown feature is ignored. */
     void received(NodeRef node, BranchNews news) {
+        stateSession = session().or(() -> stateSession);
         StateMessages.read(news).filter(state -> replicas.containsKey(state.name())).ifPresent(state -> {
             early.compute(node.name(),
                     (name, before) -> before != null && before.life() == news.life()
@@ -115,19 +118,33 @@ final class CoordinatorFeatures implements Coordinator {
 
     /** Whether each state that preceded this summary has arrived, or a newer one is known. */
     boolean hasStatesOf(NodeRef node, BranchNews.Summary summary) {
-        return hasState(node, summary.life(), StateMessages.ADMISSION, summary.moderated())
+        return hasState(node, summary, StateMessages.ADMISSION, summary.moderated())
                 && summary.states().entrySet().stream()
-                        .allMatch(state -> hasState(node, summary.life(), state.getKey(), state.getValue()));
+                        .allMatch(state -> hasState(node, summary, state.getKey(), state.getValue()));
     }
 
-    private boolean hasState(NodeRef node, long life, String name, long revision) {
+    private boolean hasState(NodeRef node, BranchNews.Summary summary, String name, long revision) {
         Replica<?> replica = replicas.get(name);
-        return replica == null || replica.revision() >= revision || Optional.ofNullable(early.get(node.name()))
-                .filter(reported -> reported.life() == life).map(reported -> reported.states().get(name))
-                .filter(state -> state.revision() >= revision).isPresent();
+        boolean comparable = !isOtherSession(summary.session())
+                || book.branch(node).filter(known -> known.life() == summary.life()).isPresent();
+        return replica == null || (comparable ? replica.revision() : 0) >= revision
+                || reported(node, summary.life(), name).filter(state -> state.revision() >= revision).isPresent();
+    }
+
+    private Optional<FeatureState> reported(NodeRef node, long life, String name) {
+        return Optional.ofNullable(early.get(node.name())).filter(reported -> reported.life() == life)
+                .map(reported -> reported.states().get(name));
+    }
+
+    private boolean isOtherSession(SessionId id) {
+        return stateSession.filter(own -> !own.equals(id)).isPresent();
     }
 
     void attached(ChannelBook.Held branch) {
+        boolean inUse = book.branches().size() > 1 || replicas.values().stream().anyMatch(replica -> replica.revision() > 0);
+        if (inUse && isOtherSession(branch.session())) {
+            replicas.forEach((name, replica) -> replica.combine(reported(branch.node(), branch.life(), name).orElse(null)));
+        }
         recover(branch);
         resend(branch);
         participantsLeft();

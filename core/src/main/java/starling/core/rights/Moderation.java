@@ -18,14 +18,43 @@ import starling.core.json.Json;
  * and when they come back.
  *
  * @param locked whether newcomers are refused
+ * @param evicts whether the lock has met an unlocked session, whose participants never passed it
  */
-public record Moderation(boolean locked, Map<ClientId, Ruling> rulings) {
+public record Moderation(boolean locked, Map<ClientId, Ruling> rulings, boolean evicts) {
     public static final Moderation NONE = new Moderation(false, Map.of());
     /** Of its text, which fits a message between nodes also if each character is escaped there: a thousand clients. */
     public static final int MAX_BYTES = 96 << 10;
 
     public Moderation {
         rulings = Map.copyOf(rulings);
+    }
+
+    public Moderation(boolean locked, Map<ClientId, Ruling> rulings) {
+        this(locked, rulings, false);
+    }
+
+    /** The decisions of two sessions; the stricter one wins a conflict. Those of the other are taken as far as they fit: bans first, invitations last. */
+    public Moderation combine(Moderation other) {
+        Map<ClientId, Ruling> all = new HashMap<>(rulings);
+        boolean evicting = evicts || other.evicts || locked != other.locked;
+        int room = MAX_BYTES - new Moderation(locked, rulings, evicting).bytes();
+        for (ClientId client : other.rulings.keySet().stream()
+                .sorted(Comparator.comparing((ClientId each) -> !other.of(each).bars())
+                        .thenComparing(each -> other.of(each).uninvited().equals(Ruling.NONE)).thenComparing(ClientId::value))
+                .toList()) {
+            Ruling both = of(client).stricter(other.of(client));
+            int growth = entryBytes(client, both) - (rulings.containsKey(client) ? entryBytes(client, of(client)) : 0);
+            if (growth <= room) {
+                room -= growth;
+                all.put(client, both);
+            }
+        }
+        return new Moderation(locked || other.locked, all, evicting);
+    }
+
+    /** With its comma. */
+    private static int entryBytes(ClientId client, Ruling ruling) {
+        return new Moderation(false, Map.of(client, ruling)).bytes() - NONE.bytes() + 1;
     }
 
     public Ruling of(ClientId client) {
@@ -54,7 +83,7 @@ public record Moderation(boolean locked, Map<ClientId, Ruling> rulings) {
         Map<ClientId, Ruling> all = new HashMap<>(rulings);
         clients.forEach(client -> all.put(client, change.apply(of(client))));
         all.values().removeIf(Ruling.NONE::equals);
-        return new Moderation(locked, all);
+        return new Moderation(locked, all, evicts);
     }
 
     public ObjectNode json() {
@@ -67,7 +96,7 @@ public record Moderation(boolean locked, Map<ClientId, Ruling> rulings) {
 
     /** As it crosses nodes. */
     public String text() {
-        return Json.writeText(json());
+        return Json.writeText(evicts ? json().put("evicts", true) : json());
     }
 
     int bytes() {
@@ -84,7 +113,7 @@ public record Moderation(boolean locked, Map<ClientId, Ruling> rulings) {
                     rulings.put(new ClientId(name), Ruling.read(client));
                 }
             }
-            return new Moderation(json.path("locked").booleanValue(), rulings);
+            return new Moderation(json.path("locked").booleanValue(), rulings, json.path("evicts").booleanValue());
         });
     }
 }

@@ -60,6 +60,15 @@ public record Ruling(Map<String, Boolean> rights, Map<MediaKind, Boolean> mutes,
         return new Ruling(allRights, allMutes, later.rights.containsKey(ENTER) ? later.reason : reason);
     }
 
+    /** Everything that either says; where they disagree, what allows less. */
+    Ruling stricter(Ruling other) {
+        Map<String, Boolean> allRights = new HashMap<>(rights);
+        other.rights.forEach((name, given) -> allRights.merge(name, given, Boolean::logicalAnd));
+        Map<MediaKind, Boolean> allMutes = new HashMap<>(mutes);
+        other.mutes.forEach((kind, mayUnmute) -> allMutes.merge(kind, mayUnmute, Boolean::logicalAnd));
+        return new Ruling(allRights, allMutes, bars() ? reason : other.reason);
+    }
+
     Ruling unmuted(Set<MediaKind> kinds) {
         Map<MediaKind, Boolean> rest = new HashMap<>(mutes);
         rest.keySet().removeAll(kinds);

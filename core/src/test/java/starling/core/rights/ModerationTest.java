@@ -124,4 +124,25 @@ class ModerationTest {
 
         assertEquals(Optional.empty(), change(Kind.RULE, named.apply(full), SOUND, BY_API));
     }
+
+    @Test
+    void shouldCombineTwoSessionsByTheStricterDecision() {
+        ClientId client = new ClientId("a");
+        Moderation mild = new Moderation(false,
+                Map.of(client, new Ruling(Map.of(Ruling.ENTER, true), Map.of(MediaKind.AUDIO, true), "")));
+        Moderation strict = new Moderation(false, Map.of(client, Ruling.bar("spam").then(Ruling.mute(MediaKind.AUDIO, false))));
+        assertEquals(strict, mild.combine(strict));
+        assertEquals(strict, strict.combine(mild));
+    }
+
+    @Test
+    void shouldPreferBansWhenTwoSessionsExceedTheLimit() {
+        List<ClientId> clients = IntStream.range(0, 2400).mapToObj(i -> new ClientId("c" + i)).toList();
+        Ruling mute = Ruling.mute(MediaKind.AUDIO, false);
+        ClientId banned = new ClientId("z");
+        Moderation both = Moderation.NONE.with(clients.subList(0, 1200), was -> mute).combine(Moderation.NONE
+                .with(clients.subList(1200, 2400), was -> mute).with(List.of(banned), was -> Ruling.bar("")));
+        assertTrue(both.of(banned).bars());
+        assertTrue(both.bytes() <= Moderation.MAX_BYTES);
+    }
 }

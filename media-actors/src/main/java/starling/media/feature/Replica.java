@@ -67,9 +67,23 @@ public final class Replica<V> {
         }
     }
 
-    /** Takes over the copy of a local channel if it is newer; returns whether it was. */
+    /** Takes over the copy of a local channel of the same session if it is newer; returns whether it was. */
     public boolean merge(FeatureState state) {
         return state.revision() > revision && read(state);
+    }
+
+    /**
+     * Combines this with the state of another session, whose revisions are not comparable. The result gets a revision that replaces all copies of both.
+     *
+     * @param other null if that session never set the state
+     */
+    public void combine(@Nullable FeatureState other) {
+        V theirs = Optional.ofNullable(other).flatMap(state -> key.read().apply(state.text())).orElse(key.initial());
+        V next = key.combine().map(rule -> rule.apply(value, theirs)).orElse(revision > 0 ? value : theirs);
+        if (!next.equals(value) || (other != null && other.revision() >= revision && !other.equals(snapshot()))) {
+            revision = Math.max(revision, other == null ? 0 : other.revision());
+            set(next);
+        }
     }
 
     /** Sends this copy again. Sends nothing at revision 0. */

@@ -107,10 +107,12 @@ final class ChannelCopies {
         }
         restoredFrom = takeover.lost();
         parts.hearing().awaitTakeover(takeover.lost(), copy.participants());
-        parts.features().merge(copy.states());
         if (same) {
+            parts.features().merge(copy.states());
             session.reports().inherit(copy.past());
             session.restore(copy);
+        } else {
+            parts.features().combine(copy.states());
         }
         parts.voice().summary();
     }

@@ -110,6 +110,12 @@ final class LocalFeatures implements LocalChannel {
                 state -> Optional.ofNullable(replicas.get(state.name())).ifPresent(replica -> replica.merge(state)));
     }
 
+    /** Like {@link #merge}, for the states of another session. */
+    void combine(List<FeatureState> states) {
+        replicas.forEach((name, replica) -> replica
+                .combine(states.stream().filter(state -> state.name().equals(name)).findAny().orElse(null)));
+    }
+
     /** The revisions of the replicas that {@link #publish} sends, by name. */
     Map<String, Long> revisions() {
         return replicas.entrySet().stream().filter(replica -> replica.getValue().revision() > 0)

@@ -38,7 +38,7 @@ import starling.media.move.ChannelTies;
 public final class LocalModeration implements LocalPart {
 
     public static final StateKey<Moderation> STATE = new StateKey<>(StateMessages.MODERATION, Moderation.NONE,
-            Moderation::text, Moderation::parse);
+            Moderation::text, Moderation::parse).combinedBy(Moderation::combine);
     public static final ChannelFeature FEATURE = ChannelFeature.of(LocalModeration::new, STATE);
 
     /** Applies a decision at once. Answers when it is in force, with the number of connections here that it ends. */
@@ -75,6 +75,7 @@ public final class LocalModeration implements LocalPart {
         this.events = new ModerationEvents(channel);
         this.state = channel.state(STATE).onChange((before, now) -> {
             participants.all().forEach(each -> restrict(each, each.member().standing(before).sending()));
+            participants.all().forEach(each -> evict(each, before));
             events.changed(before, now);
         });
     }
@@ -151,8 +152,9 @@ public final class LocalModeration implements LocalPart {
         if (state.revision() > 0) {
             participant.send(new StreamChange.Restricted(sending(participant.member())));
             removal(participant.member()).ifPresent(participant::send);
-            events.missed(participant, Moderation.parse(ties.moderation().text()).orElse(Moderation.NONE),
-                    state.value());
+            Moderation known = Moderation.parse(ties.moderation().text()).orElse(Moderation.NONE);
+            evict(participant, known);
+            events.missed(participant, known, state.value());
         }
     }
 
@@ -176,6 +178,14 @@ public final class LocalModeration implements LocalPart {
             participant.send(new StreamChange.Restricted(sending));
         }
         removal(participant.member()).ifPresent(participant::send);
+    }
+
+    /** After two sessions have merged, the participants of the unlocked one have to pass the lock of the other. */
+    private void evict(Participant.Local participant, Moderation before) {
+        Member member = participant.member();
+        if (state.value().evicts() && !before.locked() && state.value().locksOut(member.clientId(), member.rights())) {
+            participant.send(new ConnectionCommand.Ended(CloseReason.CHANNEL_LOCKED));
+        }
     }
 
     private Sending sending(Member member) {

@@ -16,7 +16,8 @@ import starling.media.feature.StateKey;
  */
 @NullMarked
 public record GetTicketKey(String proposed) implements CoordinatorRequest<GetTicketKey.Key> {
-    private static final StateKey<String> STATE = new StateKey<>("ticket-key", "", key -> key, Optional::of);
+    private static final StateKey<String> STATE = new StateKey<>("ticket-key", "", key -> key, Optional::of)
+            .combinedBy((continuing, ended) -> continuing);
     public static final ChannelFeature FEATURE = ChannelFeature.of(channel -> new LocalPart() {}, STATE)
             .withRequest("ticket-key.get", GetTicketKey.class, Key.class);
 
