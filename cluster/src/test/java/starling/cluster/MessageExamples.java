@@ -330,6 +330,7 @@ final class MessageExamples {
                 new MembersActor.TellRecorder(new RecordingId(BRANCH.session().value()),
                         new RecordingPart(List.of("{\"a\":1}"), List.of("{}"), true), asker()),
                 new MembersActor.AskRecorder(new RecordingId(BRANCH.session().value()), 100, asker()),
+                new MembersActor.Recorded(new RecordingPart(List.of(), List.of("{}"), true, true)),
                 new MembersActor.Recorded(new RecordingPart(List.of("{\"a\":1}"), List.of("{}"), true)),
                 new ChannelActor.BranchSays(NODE, new BranchNews.SessionState(BRANCH.channel(), 5, 6,
                         BRANCH.session(),

@@ -39,7 +39,7 @@ public interface LocalChannel {
     /** Whether this node sends the webhooks about the session. */
     boolean reportsSession();
 
-    /** Whether the channel is on other nodes too, with or without participants, or a standby would continue it. */
+    /** Whether the channel is on other nodes too, with or without participants. */
     boolean hasOtherNodes();
 
     /** Asks the coordinator soon which other nodes still have the channel. */

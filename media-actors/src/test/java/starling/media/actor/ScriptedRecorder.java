@@ -1,8 +1,10 @@
 package starling.media.actor;
 
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import starling.core.id.ConnectionId;
@@ -19,6 +21,7 @@ public final class ScriptedRecorder implements RecorderPort {
 
     /** Whether another node writes the report if this one dies, as it was said last. */
     public volatile boolean shared;
+    public final Set<ConnectionId> continuable = ConcurrentHashMap.newKeySet();
 
     /** The next thing that was wanted. */
     public String next() throws InterruptedException {
@@ -66,5 +69,10 @@ public final class ScriptedRecorder implements RecorderPort {
     @Override
     public CompletionStage<RecordingPart> part(RecordingId recording, int from) {
         return CompletableFuture.completedStage(RecordingPart.NONE);
+    }
+
+    @Override
+    public void mayContinue(Recording recording, ConnectionId connection, int epoch) {
+        continuable.add(connection);
     }
 }

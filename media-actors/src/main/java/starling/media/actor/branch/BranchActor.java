@@ -74,7 +74,7 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
                 new LocalFeatures.Surroundings() {
                     @Override
                     public boolean hasOtherNodes() {
-                        return hearing.remote().hasBranches() || moves.copies().hasStandbys();
+                        return hearing.remote().hasBranches();
                     }
 
                     @Override

@@ -44,7 +44,6 @@ final class ChannelCopies {
         }
         byStandby.computeIfAbsent(asked.standby(), any -> new LinkedHashSet<>()).add(entry.id());
         branch.tally().standbyNodes(byStandby.keySet());
-        parts.features().each(part -> part.received(asked));
         long now = branch.now();
         List<MemberFacts> participants = Stream.concat(
                 members.senders().stream().filter(sender -> sender.node() == null),
@@ -63,15 +62,10 @@ final class ChannelCopies {
                                 session.reports().shortPast(), parts.hearing().isAlone())));
     }
 
-    boolean hasStandbys() {
-        return !byStandby.isEmpty();
-    }
-
     void released(BranchCommand.StandbyReleased message) {
         ConnectionId id = message.connection();
         byStandby.values().removeIf(connections -> connections.remove(id) && connections.isEmpty());
         branch.tally().standbyNodes(byStandby.keySet());
-        parts.features().each(part -> part.received(message));
         version = List.of(); // it may have been about to carry a change
         afterFlush();
     }

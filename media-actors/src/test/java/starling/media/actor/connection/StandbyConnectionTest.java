@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -21,11 +22,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import starling.core.id.ClientId;
 import starling.core.id.ConnectionId;
+import starling.core.id.RecordingId;
+import starling.core.json.JsonText;
 import starling.core.media.TransportKind;
 import starling.core.member.ChannelCounts;
 import starling.core.member.Member;
 import starling.core.member.MemberFacts;
 import starling.core.member.MemberNames;
+import starling.core.member.RecordingOrder;
+import starling.core.member.RecordingTerms;
 import starling.core.member.SessionTerms;
 import starling.core.rights.Moderation;
 import starling.core.signaling.Label;
@@ -129,6 +134,17 @@ class StandbyConnectionTest extends TwoNodesAndACall {
         assertEquals(List.of("here"), c.events);
         assertEquals(List.of(), c.reports);
         assertEquals(List.of(), c.sent(Label.NOTIFY, "connection."));
+    }
+
+    @Test
+    void shouldNotLeaveTheRecordingsReportToAStandbyThatMayFail() throws InterruptedException {
+        callWithStandby();
+        RecordingOrder order = new RecordingOrder(RecordingId.random(a.fixture.random), MovingNode.SESSION,
+                Instant.EPOCH, new RecordingTerms(0, 0, false, JsonText.NONE));
+        a.registry.tell(MovingNode.ROOM, new HubNews.Recording(a.branchLife, 1, order.text()));
+        run(1_000);
+        assertEquals(Set.of(id), a.fixture.recorder.continuable);
+        assertEquals(false, a.fixture.recorder.shared);
     }
 
     @Test
