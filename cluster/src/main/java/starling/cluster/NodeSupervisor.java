@@ -81,7 +81,6 @@ final class NodeSupervisor implements ClusterPort, ClusterOperations {
     private volatile VanishedSessions vanished = new VanishedSessions();
     private volatile Runnable whenPurged = () -> {};
     private volatile Ledger ledger;
-    private volatile Optional<NodeLink> links = Optional.empty();
     private volatile MembershipKeeper keeper;
     private volatile boolean stopping;
 
@@ -114,7 +113,6 @@ final class NodeSupervisor implements ClusterPort, ClusterOperations {
                     + " it and move data_dir/ledger away first)", null);
         }
         ledger = openLedger;
-        links = Optional.of(link);
         MembershipKeeper created = new MembershipKeeper(local.name(), local.temporary(), seeds, link, openLedger, lives,
                 times, clocks, random);
         created.whenForgotten(whenPurged);
@@ -253,8 +251,8 @@ final class NodeSupervisor implements ClusterPort, ClusterOperations {
     }
 
     @Override
-    public CompletionStage<Boolean> hasExited(String node) {
-        return links.orElseThrow().refuses(new NodeName(node));
+    public CompletionStage<Boolean> hasExited(NodeLife gone) {
+        return keeper.hasExited(new NodeName(gone.node()), gone.incarnation());
     }
 
     @Override

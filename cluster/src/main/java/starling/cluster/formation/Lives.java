@@ -9,6 +9,7 @@ import java.util.Map;
 final class Lives {
     /** More than are of interest at a time. */
     static final int MAX_LIVES = 1000;
+    private static final int MAX_REPORTED = 16;
 
     private final Map<Long, Long> processes = new Latest<>();
     private final Map<Long, Boolean> over = new Latest<>();
@@ -52,5 +53,10 @@ final class Lives {
     /** Whether nobody can be served by virtue of this membership any more. */
     boolean isOver(long incarnation) {
         return over.containsKey(incarnation);
+    }
+
+    /** The memberships that ended last. */
+    List<Long> latestOver() {
+        return over.keySet().stream().skip(Math.max(0, over.size() - MAX_REPORTED)).toList();
     }
 }

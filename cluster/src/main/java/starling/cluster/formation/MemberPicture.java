@@ -104,7 +104,7 @@ final class MemberPicture {
         // Of no formation: a member that is not on the list of its own takes itself for removed, and leaves.
         long formation = knowing ? ledger.state().formation().number() : 0;
         return new PingAnswer.Picture(formation, beginning, entrances, ruling ? List.copyOf(listed) : List.of(),
-                ruling ? orders(asking) : List.of());
+                ruling ? orders(asking) : List.of(), lives.latestOver());
     }
 
     /**

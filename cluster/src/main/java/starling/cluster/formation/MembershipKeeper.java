@@ -62,6 +62,7 @@ public final class MembershipKeeper implements AutoCloseable {
     private long nextPingNanos;
     private long notBeforeNanos;
     private long backOffNanos = FIRST_BACK_OFF_NANOS;
+    private List<Long> reportedDead = List.of();
     private boolean forming;
     private boolean forgetting;
     private Runnable forgotten = () -> {};
@@ -142,6 +143,31 @@ public final class MembershipKeeper implements AutoCloseable {
         LedgerState known = state;
         return company.suffices(known.names(), known.majority(), self.value(),
                 name -> link.silentNanos(new NodeName(name)));
+    }
+
+    /** Whether the process that had this membership has ended. Another process may be at its address by now. */
+    public CompletionStage<Boolean> hasExited(NodeName name, long membership) {
+        CompletableFuture<Boolean> proved = new CompletableFuture<>();
+        long deadlineNanos = now() + times.pings().freshNanos();
+        run(() -> awaitProof(membership, deadlineNanos, proved));
+        CompletionStage<Boolean> refused = link.refuses(name);
+        refused.thenAccept(gone -> {
+            if (gone) {
+                proved.complete(true);
+            }
+        });
+        return proved.thenCompose(gone -> gone ? proved : refused);
+    }
+
+    /** A removal can arrive by gossip before the leader's next answer brings the proof. */
+    private void awaitProof(long membership, long deadlineNanos, CompletableFuture<Boolean> proved) {
+        boolean dead = reportedDead.contains(membership) || !leader.dead(List.of(membership)).isEmpty();
+        if (dead || now() - deadlineNanos >= 0) {
+            proved.complete(dead);
+        } else {
+            var unused = loop.schedule(() -> awaitProof(membership, deadlineNanos, proved), times.pings().turnNanos(),
+                    TimeUnit.NANOSECONDS);
+        }
     }
 
     /** Whether this node belongs to a cluster. */
@@ -231,6 +257,7 @@ public final class MembershipKeeper implements AutoCloseable {
                 ping();
             }
             if (!retired) {
+                removeDead();
                 seedJoin.tick(now);
                 form(leader.nextFormation(now));
                 take(node.next(half.state(), now - notBeforeNanos >= 0, now));
@@ -252,15 +279,20 @@ public final class MembershipKeeper implements AutoCloseable {
     /** What waits for silence otherwise is done at once: the removal, and the election of another leader. */
     private void onDeath(String name, long process) {
         leader.died(process);
-        List<Long> dead = node.removable(half.state(), leader::dead, now());
-        if (!dead.isEmpty()) {
-            half.down(dead, dead);
-        }
+        removeDead();
         if (node.target().equals(Optional.of(name))) {
             node.onSilence(name);
         }
         ledger.leaderDied(name);
         nextPingNanos = now();
+    }
+
+    private void removeDead() {
+        List<Long> dead = node.removable(half.state(), leader::dead, now());
+        if (!dead.isEmpty()) {
+            half.down(dead, dead);
+        }
+        log.removalDelayed(node.removalObstacle());
     }
 
     private void ping() {
@@ -294,6 +326,7 @@ public final class MembershipKeeper implements AutoCloseable {
         node.onAnswer(target, answer, half.state(), asked, now);
         log.verdict(target, answer.verdict());
         leader.follow(answer.by());
+        reportedDead = answer.picture().dead();
         List<Long> down = answer.picture().down();
         // The successor of who has answered may have let the same member serve again.
         boolean isDeposed = answer.term() < ledger.status().term();

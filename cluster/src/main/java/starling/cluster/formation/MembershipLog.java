@@ -13,6 +13,7 @@ final class MembershipLog {
 
     private boolean majority;
     private boolean serving;
+    private String removalObstacle = "";
     private LedgerState state = LedgerState.EMPTY;
     private final Map<String, Object> last = new HashMap<>();
 
@@ -52,6 +53,14 @@ final class MembershipLog {
             case KEY_CONFLICT -> LOG.error("NODE-NAME-CONFLICT | {} knows another node with this node's key: rename"
                     + " one", node);
         }
+    }
+
+    /** @param obstacle empty if no removal waits */
+    void removalDelayed(String obstacle) {
+        if (!obstacle.isEmpty() && !obstacle.equals(removalObstacle)) {
+            LOG.warn("REMOVAL-DELAYED | a dead node stays a member for now: {}", obstacle);
+        }
+        removalObstacle = obstacle;
     }
 
     void silence(String node, Throwable failure) {

@@ -37,6 +37,7 @@ final class NodeDuty {
     private List<String> joined = List.of();
     private String leading = "";
     private boolean leaderNotReady;
+    private String removalObstacle = "";
     private long incarnation;
     private List<ViewedMember> view = List.of();
     private long viewNumber;
@@ -96,10 +97,26 @@ final class NodeDuty {
      */
     List<Long> removable(HalfState half, UnaryOperator<List<Long>> deadAmong, long nowNanos) {
         List<Long> dead = deadAmong.apply(half.members().stream().map(ViewedMember::incarnation).toList());
+        removalObstacle = "";
+        if (dead.isEmpty()) {
+            return dead;
+        }
         LedgerState registered = state();
         long remaining = half.members().stream().filter(member -> member.up() && member.reachable()
                 && registered.contains(member.name()) && !dead.contains(member.incarnation())).count();
-        return serves(half, nowNanos) && remaining >= registered.majority() ? dead : List.of();
+        if (remaining < registered.majority()) {
+            removalObstacle = remaining + " registered nodes are reachable (expected: at least "
+                    + registered.majority() + "; start or reconnect the others)";
+        } else if (!serves(half, nowNanos)) {
+            removalObstacle = "this node has no lease (expected: one from the next leader; if this recurs, give the"
+                    + " nodes more CPU or raise cluster_failure_detection)";
+        }
+        return removalObstacle.isEmpty() ? dead : List.of();
+    }
+
+    /** Why the last call of {@link #removable} held dead members back; empty if it did not. */
+    String removalObstacle() {
+        return removalObstacle;
     }
 
     /** The cluster this node belongs to, or is about to belong to. */

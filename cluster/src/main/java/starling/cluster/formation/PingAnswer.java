@@ -2,6 +2,7 @@ package starling.cluster.formation;
 
 import static java.util.Objects.requireNonNull;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -61,15 +62,21 @@ public record PingAnswer(Verdict verdict, String leader, long term, long contact
      * @param members names of members, to be joined through
      * @param listed the memberships that count; all others are over, or not begun
      * @param down memberships to be removed for good
+     * @param dead the latest memberships whose processes have ended for certain; followers have no links to each other, and cannot see that
      */
     public record Picture(long formation, boolean beginning, List<String> members, List<Long> listed,
-            List<Long> down) {
+            List<Long> down, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Long> dead) {
         private static final Picture NONE = new Picture(0, false, List.of(), List.of(), List.of());
 
         public Picture {
             members = members == null ? List.of() : List.copyOf(members);
             listed = listed == null ? List.of() : List.copyOf(listed);
             down = down == null ? List.of() : List.copyOf(down);
+            dead = dead == null ? List.of() : List.copyOf(dead);
+        }
+
+        Picture(long formation, boolean beginning, List<String> members, List<Long> listed, List<Long> down) {
+            this(formation, beginning, members, listed, down, List.of());
         }
     }
 

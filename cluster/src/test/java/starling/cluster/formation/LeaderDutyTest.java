@@ -157,6 +157,7 @@ class LeaderDutyTest {
 
         assertEquals(List.of(103L), answer.picture().down());
         assertEquals(List.of(103L), duty.dead(answer.picture().down()));
+        assertEquals(List.of(103L), answer.picture().dead());
         assertEquals(List.of(101L, 102L), answer.picture().listed().stream().sorted().toList());
         assertEquals(List.of(Pings.name(1), Pings.name(2)), answer.picture().members(), "nobody joins through it");
         assertEquals(Optional.of(false), duty.alive(Pings.name(3), 2 * SECOND));

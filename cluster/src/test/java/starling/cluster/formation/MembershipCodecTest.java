@@ -20,7 +20,7 @@ class MembershipCodecTest {
     static final List<MembershipMessage> MESSAGES = List.of(Pings.member(1, 7, 1, -2),
             Pings.member(1, 7, 1).withView(null), Pings.following(1, 3, 1_000_000),
             new PingAnswer(PingAnswer.Verdict.OK, "", 3, 1_000_000, FormationPlanTest.state(7, 3),
-                    new PingAnswer.Picture(7, true, List.of("a@1"), List.of(Long.MIN_VALUE, 5L), List.of(6L)), 2,
+                    new PingAnswer.Picture(7, true, List.of("a@1"), List.of(Long.MIN_VALUE, 5L), List.of(6L), List.of(6L)), 2,
                     new PingAnswer.Life(77, 101)),
             PingAnswer.refusal(PingAnswer.Verdict.NOT_LEADER, "b@2"), new Request.Reserve("one"),
             new Request.Release("one"), new Request.Create("one", "cluster", List.of("a@1", "b@2")),

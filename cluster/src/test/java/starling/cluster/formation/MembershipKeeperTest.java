@@ -1,6 +1,7 @@
 package starling.cluster.formation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -23,10 +24,13 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import starling.cluster.ledger.Formation;
 import starling.cluster.ledger.LedgerState;
 import starling.cluster.ledger.RegisteredNode;
@@ -74,9 +78,10 @@ class MembershipKeeperTest {
         }
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
     @Timeout(60)
-    void shouldRemoveDeadLeaderWithoutElection() throws Exception {
+    void shouldRemoveDeadLeaderWithoutElection(boolean majorityAtDeath) throws Exception {
         CountDownLatch pinged = new CountDownLatch(1);
         SilentLink link = new SilentLink() {
             @Override
@@ -95,10 +100,10 @@ class MembershipKeeperTest {
             @Override
             public void down(Collection<Long> incarnations, Collection<Long> dead) {
                 removed.add(dead);
+                state = HalfState.NONE;
             }
         };
-        half.state = new HalfState(HalfState.Phase.MEMBER, 7, 102, Stream.of(1, 2, 3)
-                .map(number -> new ViewedMember(Pings.name(number), 100L + number, true, true)).toList());
+        half.state = secondOfThree(majorityAtDeath);
         NodeName leader = new NodeName(Pings.name(1));
         try (MembershipKeeper keeper = new MembershipKeeper(new NodeName(Pings.name(2)), false, Seeds.NONE, link,
                 ledger, half,
@@ -113,7 +118,40 @@ class MembershipKeeperTest {
             link.dead.accept(leader, 11L);
             ledger.dead.take();
 
-            assertEquals(List.of(List.of(101L)), List.copyOf(removed));
+            assertEquals(majorityAtDeath ? List.of(List.of(101L)) : List.of(), List.copyOf(removed));
+
+            half.state = secondOfThree(true);
+            assertEquals(List.of(101L), removed.poll(20, TimeUnit.SECONDS));
+            assertTrue(keeper.hasExited(leader, 101).toCompletableFuture().get(), "although its port is open again");
+        }
+    }
+
+    private static HalfState secondOfThree(boolean thirdReachable) {
+        return new HalfState(HalfState.Phase.MEMBER, 7, 102, Stream.of(1, 2, 3)
+                .map(number -> new ViewedMember(Pings.name(number), 100L + number, true, number < 3 || thirdReachable))
+                .toList());
+    }
+
+    @Test
+    @Timeout(60)
+    void shouldLearnFromTheLeaderWhichProcessHasExited() throws Exception {
+        SilentLink link = new SilentLink();
+        FakeLedger ledger = new FakeLedger();
+        ledger.leader = Optional.of(Pings.name(1));
+        AtomicLong nanos = new AtomicLong();
+        try (MembershipKeeper keeper = new MembershipKeeper(new NodeName(Pings.name(2)), false, Seeds.NONE, link,
+                ledger, new NoHalf(), TIMES, new Clocks(nanos::get, InstantSource.system()), new Random(1))) {
+            keeper.start();
+            CompletionStage<Boolean> crashed = keeper.hasExited(new NodeName(Pings.name(3)), 103);
+            CompletionStage<Boolean> restarted = keeper.hasExited(new NodeName(Pings.name(3)), 203);
+
+            link.answer.toCompletableFuture().complete(MembershipCodec.encode(new PingAnswer(PingAnswer.Verdict.OK, "",
+                    1, 0, null, new PingAnswer.Picture(7, false, List.of(), List.of(), List.of(), List.of(103L)), -1,
+                    PingAnswer.Life.UNKNOWN)));
+
+            assertTrue(crashed.toCompletableFuture().get());
+            nanos.set(TIMES.pings().freshNanos());
+            assertFalse(restarted.toCompletableFuture().get());
         }
     }
 
@@ -226,7 +264,7 @@ class MembershipKeeperTest {
     }
 
     static class NoHalf implements ClusteredHalf {
-        private HalfState state = HalfState.NONE;
+        volatile HalfState state = HalfState.NONE;
 
         @Override
         public HalfState state() {

@@ -51,6 +51,7 @@ class NodeDutyTest {
 
         assertEquals(List.of(101L), duty.removable(half, all -> List.of(101L), SECOND));
         assertEquals(List.of(), duty.removable(half, all -> List.of(101L), TIMES.contact().leaseNanos()));
+        assertTrue(duty.removalObstacle().startsWith("this node has no lease"));
     }
 
     @Test
@@ -62,6 +63,7 @@ class NodeDutyTest {
 
         for (ViewedMember third : List.of(unreachable, joining, temporary)) {
             assertEquals(List.of(), duty.removable(memberWith(third), all -> List.of(101L), SECOND), third::toString);
+            assertTrue(duty.removalObstacle().startsWith("1 registered nodes are reachable (expected: at least 2"));
         }
     }
 

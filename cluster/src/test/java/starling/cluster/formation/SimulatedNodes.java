@@ -162,6 +162,7 @@ final class SimulatedNodes {
                 ledger.state = agreed;
                 duty.found(next);
             });
+            down.addAll(duty.removable(half(), leader::dead, now));
             take(duty.next(half(), true, now));
         }
 

@@ -52,8 +52,8 @@ public interface ClusterPort {
         return Optional.empty();
     }
 
-    /** Whether the machine of a node answers that no process is there. Completes normally, within about a second. */
-    default CompletionStage<Boolean> hasExited(String node) {
+    /** Whether the process of a removed member has ended for certain. Completes normally, within a few seconds. */
+    default CompletionStage<Boolean> hasExited(NodeLife gone) {
         return CompletableFuture.completedStage(false);
     }
 

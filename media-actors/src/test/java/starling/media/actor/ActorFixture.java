@@ -91,8 +91,8 @@ public final class ActorFixture {
         }
 
         @Override
-        public CompletionStage<Boolean> hasExited(String node) {
-            return CompletableFuture.completedStage(exited.contains(node));
+        public CompletionStage<Boolean> hasExited(NodeLife gone) {
+            return CompletableFuture.completedStage(exited.contains(gone.node()));
         }
 
         @Override

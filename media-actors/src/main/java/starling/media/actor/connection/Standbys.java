@@ -118,7 +118,7 @@ public final class Standbys implements StandbyPort {
         return () -> {
             messages.forEach(ActorRef::tell);
             if (!messages.isEmpty()) {
-                node.cluster().hasExited(gone.node()).thenAccept(exited -> messages.keySet().stream()
+                node.cluster().hasExited(gone).thenAccept(exited -> messages.keySet().stream()
                         .filter(any -> exited).forEach(actor -> actor.tell(new StandbyActor.OwnerExited())));
             }
         };
