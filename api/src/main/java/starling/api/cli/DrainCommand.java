@@ -75,7 +75,7 @@ final class DrainCommand {
         }
         boolean hadCalls = status.path("connections").intValue() > 0;
         // The last one has left a moment before it is counted.
-        while (status.path("connections").intValue() > 0 || status.path("moving").booleanValue()) {
+        while (status.path("connections").intValue() > 0 || status.path("moving").booleanValue() || status.has("standbys")) {
             show(status);
             if (deadlineSeconds >= 0 && nanoClock.getAsLong() - end >= 0) {
                 return atDeadline(status);
@@ -179,7 +179,7 @@ final class DrainCommand {
 
     private void show(JsonNode status) {
         String line = move ? left(status) + "; " + moves(status) : left(status);
-        if (!line.equals(printed) && status.path("connections").intValue() > 0) {
+        if (!line.equals(printed) && (status.path("connections").intValue() > 0 || status.has("standbys"))) {
             printed = line;
             out.println(line);
         }
@@ -210,7 +210,8 @@ final class DrainCommand {
     }
 
     private static String left(JsonNode status) {
-        return counted(status, "connections") + " in " + counted(status, "channels") + " left";
+        return counted(status, "connections") + " in " + counted(status, "channels")
+                + (status.has("standbys") ? " and " + counted(status, "standbys") : "") + " left";
     }
 
     private static String counted(JsonNode status, String things) {

@@ -66,6 +66,9 @@ record DrainCalls(NodeControl node, WebhookCounters webhooks, UploadQueue upload
         ArrayNode largest = answer.putArray("largest_channels");
         status.largest().forEach(branch -> largest.addObject().put(Ids.CHANNEL_ID, branch.channel().value())
                 .put("connections", branch.connections()));
+        if (status.standbys() > 0) {
+            answer.put("standbys", status.standbys());
+        }
         NodeDrain.Moves moves = status.moves();
         answer.put("moving", moves.moving()).put("moved", moves.tally().moved()).put("told_to_come_back",
                 moves.tally().countUnmoved());

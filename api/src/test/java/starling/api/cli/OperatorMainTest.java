@@ -435,6 +435,17 @@ class OperatorMainTest {
     }
 
     @Test
+    void shouldWaitForStandbysToBeReplaced() throws CommandException {
+        answers.addAll(List.of(left(0, 0).replace("'waiting'", "'standbys':2,'waiting'"), left(0, 0)));
+
+        assertEquals(0, drain());
+
+        assertEquals("""
+                0 connections in 0 channels and 2 standbys left
+                Drained: no connections left; the node takes no new ones""", printed());
+    }
+
+    @Test
     void shouldShowHowCallsMoveAndWhyOthersDidNot() throws CommandException {
         answers.addAll(List.of(moving(3, "true,'obstacle':'b is older'"), moving(3, "true,'obstacle':'b is older'"),
                 moving(1, "true,'moved':1,'told_to_come_back':1"), moving(0, "true,'moved':1,'told_to_come_back':1"),

@@ -82,4 +82,9 @@ public final class ChannelsHere implements MembershipEvents {
     public void gone(NodeRef node) {
         branches.nodeGone(new NodeLife(node.name(), node.incarnation()));
     }
+
+    @Override
+    public void drainChanged() {
+        branches.drainChanged();
+    }
 }

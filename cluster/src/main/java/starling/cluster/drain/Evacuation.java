@@ -46,6 +46,7 @@ final class Evacuation implements MoveRound.Results {
     private @Nullable MoveRound round;
     private long nextRoundNanos;
     private boolean unplacedInRound;
+    private boolean loggedPostponement;
     private OptionalLong closeByNanos = OptionalLong.empty();
     private MoveTally tally = MoveTally.NONE;
     private String obstacle = "";
@@ -200,5 +201,14 @@ final class Evacuation implements MoveRound.Results {
     public void unplaced(ConnectionId connection, String why) {
         unplacedInRound = true;
         hinder(why);
+    }
+
+    /** Not an obstacle, because an obstacle starts closing calls before the deadline. */
+    @Override
+    public void postponed(ConnectionId connection, String why) {
+        if (!loggedPostponement) {
+            loggedPostponement = true;
+            LOG.info("DRAIN | connection_id={} and possibly others move later: {}", connection, why);
+        }
     }
 }

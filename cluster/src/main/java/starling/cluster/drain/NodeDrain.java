@@ -21,9 +21,11 @@ import starling.cluster.move.Later;
 import starling.cluster.move.MoveRound;
 import starling.cluster.move.MoveTally;
 import starling.cluster.node.NodeMode;
+import starling.cluster.placement.NodeLoad;
 import starling.core.id.ConnectionId;
 import starling.core.member.CloseReason;
 import starling.media.actor.LocalRegistry;
+import starling.media.move.StandbyPort;
 import starling.media.port.Branch;
 
 /**
@@ -38,6 +40,8 @@ public final class NodeDrain {
     private static final Duration TICK = Duration.ofMillis(100);
     /** Until the other nodes have heard that this one takes no more: else they would send back whom it has closed. */
     private static final Duration HEARD = Duration.ofMillis(400);
+    /** An owner keeps its standby here if it is of an older version, or may use no other node. */
+    static final Duration STANDBY_TIMEOUT = Duration.ofSeconds(10);
 
     /**
      * Where it stands.
@@ -45,9 +49,10 @@ public final class NodeDrain {
      * @param draining whether the node is being drained
      * @param closing whether connections are being closed
      * @param connections that are left, in {@code channels}; {@code largest}: some of these
+     * @param standbys of other nodes' connections that the drain still waits for
      */
     public record Status(boolean draining, boolean closing, NodeMode mode, int connections, int channels,
-            List<Branch> largest, Moves moves) {
+            List<Branch> largest, Moves moves, int standbys) {
         public Status {
             largest = List.copyOf(largest);
         }
@@ -68,6 +73,7 @@ public final class NodeDrain {
     private final Later later;
     private final Supplier<Optional<Destinations>> cluster;
     private Optional<NodeMode> before = Optional.empty();
+    private long startedNanos;
     private Closing closing;
     private @Nullable Evacuation evacuation;
     /** Of an evacuation that is over. */
@@ -100,6 +106,7 @@ public final class NodeDrain {
         if (!draining()) {
             finish();
             evacuated = MoveTally.NONE;
+            startedNanos = nanoClock.getAsLong();
             before = Optional.of(local.chosenMode());
             local.changeMode(NodeMode.BLOCK_NEW_CONNECTION);
             LOG.atInfo().addKeyValue("event", "drain.started").addKeyValue("connections", local.connections().count())
@@ -158,7 +165,7 @@ public final class NodeDrain {
         if (draining()) {
             running.step(nanoClock.getAsLong());
         }
-        if (draining() && (running.waits() || local.connections().count() > 0)) {
+        if (draining() && (running.waits() || local.connections().count() > 0 || awaitedStandbys() > 0)) {
             later.run(MoveRound.TICK, () -> step(running));
         } else {
             finish();
@@ -186,7 +193,18 @@ public final class NodeDrain {
                 : new Moves(true, evacuated.with(evacuation.tally()), evacuation.obstacle());
         return new Status(draining(), closing != null || (evacuation != null && evacuation.closes()), local.mode(),
                 local.connections().count(),
-                branches.size(), branches.subList(0, Math.min(LISTED_CHANNELS, branches.size())), moves);
+                branches.size(), branches.subList(0, Math.min(LISTED_CHANNELS, branches.size())), moves, awaitedStandbys());
+    }
+
+    /** Owners replace their standbys when they see this node's mode. That takes a third node with room. */
+    private int awaitedStandbys() {
+        if (!draining() || nanoClock.getAsLong() - startedNanos >= STANDBY_TIMEOUT.toNanos()) {
+            return 0;
+        }
+        List<NodeLoad> others = cluster.get().map(Destinations::others).orElse(List.of());
+        return others.size() > 1 && others.stream().anyMatch(NodeLoad::takesNewChannel)
+                ? registry.service(StandbyPort.class).map(standbys -> standbys.counts().held()).orElse(0)
+                : 0;
     }
 
     private void step(Closing running) {

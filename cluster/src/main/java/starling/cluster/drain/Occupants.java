@@ -7,6 +7,7 @@ import starling.core.member.CloseReason;
 import starling.media.actor.LocalRegistry;
 import starling.media.members.ListedConnection;
 import starling.media.move.MovePort;
+import starling.media.move.StandbyPort;
 
 /** Who is on the node that is emptied. */
 interface Occupants {
@@ -17,6 +18,11 @@ interface Occupants {
     List<ListedConnection> established();
 
     MovePort moves();
+
+    /** Whether takeovers wait for this node's CPU. */
+    default boolean isTakingOver() {
+        return false;
+    }
 
     /** Tells a client to connect again; false: it is gone. */
     boolean dismiss(ConnectionId connection);
@@ -36,6 +42,11 @@ interface Occupants {
             @Override
             public MovePort moves() {
                 return registry.moves();
+            }
+
+            @Override
+            public boolean isTakingOver() {
+                return registry.service(StandbyPort.class).filter(StandbyPort::hasBacklog).isPresent();
             }
 
             @Override

@@ -66,6 +66,11 @@ final class OverloadMoves implements MoveRound.Results {
 
     /** Returns when to call it again. */
     Duration step(long nowNanos) {
+        if (occupants.isTakingOver()) { // the load is temporary, and migrations would add to it
+            rates = null;
+            notBeforeNanos = nowNanos + SETTLE.toNanos();
+            return LOOK;
+        }
         if (round != null) {
             if (!round.step(nowNanos)) {
                 endRound(nowNanos);

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import akka.actor.Address;
 import java.util.Optional;
+import starling.cluster.node.NodeMode;
 import starling.cluster.node.NodeName;
 
 /**
@@ -30,6 +31,11 @@ public record MemberNode(NodeName name, NodeRef ref, Address address, boolean se
     /** False for release 091de297 and older, and until the node's first report. */
     public boolean knowsPendingTakeovers() {
         return facts.filter(known -> known.sharing().takeovers()).isPresent();
+    }
+
+    /** Whether it has reported that it takes no new connections, as during a drain. */
+    public boolean blocksConnections() {
+        return facts.filter(known -> known.mode() == NodeMode.BLOCK_NEW_CONNECTION).isPresent();
     }
 
     MemberNode withFacts(NodeFacts newFacts) {

@@ -126,11 +126,19 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
     }
 
     private Behavior<Command> onReport(Report message) {
+        boolean blocked = blocksConnections(message.facts().nodeName());
         members.reported(message.facts());
         view.reported(message.facts().nodeName());
         view.local().watch().heard(message.facts());
         view.publish(members.table());
+        if (blocked != blocksConnections(message.facts().nodeName())) {
+            events.drainChanged();
+        }
         return this;
+    }
+
+    private boolean blocksConnections(String node) {
+        return members.table().byName(node).filter(MemberNode::blocksConnections).isPresent();
     }
 
     private Behavior<Command> onJoinMembers(JoinMembers message) {

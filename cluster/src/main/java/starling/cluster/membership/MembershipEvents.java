@@ -8,4 +8,7 @@ public interface MembershipEvents {
 
     /** A membership has ended; not called for those that seem to end because this node's own does. */
     void gone(NodeRef node);
+
+    /** Another node has started or stopped blocking new connections. */
+    void drainChanged();
 }

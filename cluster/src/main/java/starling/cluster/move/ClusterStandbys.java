@@ -18,10 +18,12 @@ import starling.cluster.membership.ClusterView;
 import starling.cluster.membership.MemberNode;
 import starling.cluster.membership.NodeFacts;
 import starling.cluster.membership.NodeRef;
+import starling.cluster.node.CpuLoad;
 import starling.cluster.node.NodeMode;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.id.RegionName;
+import starling.core.load.LoadLevel;
 import starling.media.channel.NodeLife;
 import starling.media.members.MemberPort;
 import starling.media.members.MemberSelection;
@@ -76,10 +78,20 @@ public record ClusterStandbys(ClusterView view, MemberCalls calls, MemberPort he
                 .filter(node -> view.regionOf(node.name().value()).equals(view.local().region())).toList();
         boolean hasRoom = near.stream().flatMap(node -> node.facts().stream())
                 .anyMatch(facts -> !facts.places().full());
-        return (hasRoom ? near : able).stream().map(node -> life(node.ref()))
-                .sorted(Comparator.comparingLong(
-                        node -> new SplittableRandom(Objects.hash(channel.value(), node.node())).nextLong()))
+        return (hasRoom ? near : able).stream()
+                .sorted(Comparator.comparing(ClusterStandbys::loadLevel).thenComparingLong(
+                        node -> new SplittableRandom(Objects.hash(channel.value(), node.name().value())).nextLong()))
+                .map(node -> life(node.ref()))
                 .toList();
+    }
+
+    private static LoadLevel loadLevel(MemberNode node) {
+        return node.facts().map(facts -> facts.places().cpu()).map(CpuLoad::level).orElse(LoadLevel.NORMAL);
+    }
+
+    @Override
+    public boolean isDraining(NodeLife node) {
+        return member(node).filter(MemberNode::blocksConnections).isPresent();
     }
 
     @Override

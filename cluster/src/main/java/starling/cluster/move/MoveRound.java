@@ -56,6 +56,11 @@ public final class MoveRound {
         /** It cannot move, to whichever node. */
         void stays(ConnectionId connection, String why);
 
+        /** It can move once its standby is released; a later round should try again. */
+        default void postponed(ConnectionId connection, String why) {
+            stays(connection, why);
+        }
+
         /** No node takes it at the moment. */
         void unplaced(ConnectionId connection, String why);
     }
@@ -247,8 +252,10 @@ public final class MoveRound {
                     refused(attempt, outcome.why(), nowNanos);
                 }
             }
-            case BUSY -> {
-                if (nowNanos - group.busySinceNanos.computeIfAbsent(connection, first -> nowNanos) >= PATIENCE_NANOS) {
+            case BUSY, AWAITS_RELEASE -> {
+                if (outcome.kind() == MoveOutcome.Kind.AWAITS_RELEASE && wanted.isEmpty()) {
+                    results.postponed(connection, outcome.why());
+                } else if (nowNanos - group.busySinceNanos.computeIfAbsent(connection, first -> nowNanos) >= PATIENCE_NANOS) {
                     results.stays(connection, outcome.why());
                 } else {
                     if (group.waiting.isEmpty()) { // a crowd does not wait for one

@@ -64,6 +64,18 @@ class EvacuationTest implements Occupants {
     }
 
     @Test
+    void shouldWaitForTheReleaseOfAStandby() {
+        enter(2);
+        evacuation.closeBy(OptionalLong.of(130 * SECOND));
+        moves.outcome = (connection, node) -> ends(MoveOutcome.Kind.AWAITS_RELEASE, "silent standby");
+        until(120 * SECOND);
+        moves.outcome = (connection, node) -> Optional.of(MoveOutcome.MOVED);
+        until(122 * SECOND);
+
+        assertEquals(new MoveTally(2, Map.of()), evacuation.tally());
+    }
+
+    @Test
     void shouldSpreadACrowdThatHasToComeBack() {
         enter(400);
         moves.outcome = (connection, node) -> ends(MoveOutcome.Kind.IMMOVABLE, "WebSocket");

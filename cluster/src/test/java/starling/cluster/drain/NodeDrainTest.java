@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -11,15 +12,18 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import starling.cluster.membership.LocalNode;
 import starling.cluster.membership.SharedSettings;
+import starling.cluster.move.FakeMoves;
 import starling.cluster.move.MoveTally;
 import starling.cluster.node.NodeMode;
 import starling.cluster.node.NodeName;
 import starling.cluster.node.NodeUrls;
 import starling.cluster.placement.PlacementRule;
 import starling.media.actor.LocalRegistry;
+import starling.media.move.StandbyPort;
 import starling.media.port.ConnectionLimit;
 
 /** The mode before, during and after; closing itself is tried with whole nodes. */
@@ -89,5 +93,27 @@ class NodeDrainTest {
         assertTrue(drain.status().draining());
         assertFalse(drain.status().moves().moving());
         assertEquals(0, tasks.size());
+    }
+
+    @Test
+    void shouldWaitForStandbysOnlyWithAThirdNodeAndUntilTheTimeout() {
+        LocalRegistry registry = new LocalRegistry();
+        registry.provide(StandbyPort.class, (StandbyPort) Proxy.newProxyInstance(getClass().getClassLoader(),
+                new Class<?>[]{StandbyPort.class}, (proxy, method, arguments) -> new StandbyPort.Counts(2, 0)));
+        FakeMoves others = new FakeMoves().node("owner", 2, 10);
+        AtomicLong nanos = new AtomicLong();
+        NodeDrain standby = new NodeDrain(local, registry, () -> Optional.of(others), nanos::get, (delay, task) -> tasks.add(task));
+        standby.move(Optional.empty());
+        assertEquals(0, standby.status().standbys());
+
+        others.node("third", 0, 10);
+        tasks.remove().run();
+        assertEquals(2, standby.status().standbys());
+        assertTrue(standby.status().moves().moving());
+
+        nanos.set(NodeDrain.STANDBY_TIMEOUT.toNanos());
+        tasks.remove().run();
+        assertEquals(0, standby.status().standbys());
+        assertFalse(standby.status().moves().moving());
     }
 }

@@ -32,6 +32,7 @@ class OverloadMovesTest implements Occupants {
                     listed.stream().collect(Collectors.toMap(ListedConnection::connection, one -> 100L))),
             () -> Optional.of(moves), 0);
     private long nanos;
+    private boolean takingOver;
 
     OverloadMovesTest() {
         moves.outcome = (connection, node) -> {
@@ -87,6 +88,24 @@ class OverloadMovesTest implements Occupants {
 
         run(Duration.ofMinutes(1));
         assertEquals(60, moves.begun.size());
+    }
+
+    @Test
+    void shouldPauseUntilTheLoadOfAFailoverHasSettled() {
+        moves.node("b", new CpuLoad(LoadLevel.NORMAL, 0));
+        takingOver = true;
+        run(Duration.ofMinutes(1));
+        takingOver = false;
+        run(OverloadMoves.SETTLE);
+        assertEquals(0, moves.begun.size());
+
+        run(OverloadMoves.SETTLE);
+        assertEquals(24, moves.begun.size());
+    }
+
+    @Override
+    public boolean isTakingOver() {
+        return takingOver;
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import starling.cluster.node.CpuLoad;
 import starling.cluster.node.NodeMembership;
 import starling.cluster.node.NodeMode;
 import starling.cluster.node.NodeName;
@@ -76,6 +77,11 @@ public final class PlannedView {
                 new MemberNode(new NodeName(node.name()), node, address, true, reachable, Optional.of(facts)));
         view.publish(NodeTable.of(nodes));
         return this;
+    }
+
+    public void load(NodeRef node, CpuLoad cpu) {
+        nodes.compute(node.name(), (name, known) -> known.withFacts(known.facts().orElseThrow().with(new NodePlaces(0, 0, 10, cpu))));
+        view.publish(NodeTable.of(nodes));
     }
 
     public void remove(NodeRef node) {

@@ -11,9 +11,11 @@ import starling.cluster.members.MemberCalls;
 import starling.cluster.membership.ClusterView;
 import starling.cluster.membership.NodeRef;
 import starling.cluster.membership.PlannedView;
+import starling.cluster.node.CpuLoad;
 import starling.cluster.node.NodeMode;
 import starling.cluster.placement.PlacementRule;
 import starling.core.id.ChannelId;
+import starling.core.load.LoadLevel;
 import starling.media.actor.LocalRegistry;
 import starling.media.channel.NodeLife;
 import starling.media.move.StandbyNodes;
@@ -46,6 +48,12 @@ class ClusterStandbysTest {
 
             ChannelId room = new ChannelId("room");
             assertEquals(List.of(new NodeLife("ready@127.0.0.1", 1)), nodes.candidates(room, List.of()));
+            cluster.node(node("busy"), NodeMode.NORMAL, true, ON).load(node("busy"), new CpuLoad(LoadLevel.BUSY, 80));
+            for (int i = 0; i < 20; i++) {
+                assertEquals(List.of("ready@127.0.0.1", "busy@127.0.0.1"),
+                        nodes.candidates(new ChannelId("room" + i), List.of()).stream().map(NodeLife::node).toList());
+            }
+            cluster.remove(node("busy"));
             cluster.remove(node("ready"));
             assertEquals(List.of(new NodeLife("us_1@127.0.0.1", 1)), nodes.candidates(room, List.of()));
             assertEquals(List.of(), nodes.candidates(room, List.of("eu")));

@@ -259,6 +259,11 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
     }
 
     @Override
+    public void drainChanged() {
+        membershipChanged(standbys -> {});
+    }
+
+    @Override
     public void attachAll() {
         branches.values().forEach(local -> local.actor().tell(new BranchCommand.Attach()));
         membershipChanged(Standbys::rejoined);

@@ -17,6 +17,8 @@ public record MoveOutcome(Kind kind, String why) {
         IMMOVABLE,
         /** It is still being set up, or is being moved already: later it may work. */
         BUSY,
+        /** Its standby has not confirmed its release. That ends when the standby answers, is removed or expires. */
+        AWAITS_RELEASE,
         /** The other node does not take it: with another one it may work. */
         REFUSED,
         /** The connection may not use the region of the other node. */

@@ -20,8 +20,11 @@ public interface StandbyNodes {
 
     Optional<NodeLife> memberNamed(String node);
 
-    /** The other nodes that can be standbys, of this region if it has room. The order depends only on the channel, so that its connections fail over together. */
+    /** The other nodes that can be standbys, of this region if it has room. Busy nodes come last; otherwise the order depends only on the channel, so that its connections fail over together. */
     List<NodeLife> candidates(ChannelId channel, List<String> allowedRegions);
+
+    /** Whether the node takes no new connections, so that it should not remain a standby. */
+    boolean isDraining(NodeLife node);
 
     /** Fails if the node does not answer within a few seconds. */
     CompletionStage<MoveAnswer> ask(NodeLife node, StandbyRequest request);

@@ -43,4 +43,7 @@ public interface BranchPort {
     default boolean awaitsRestore(ChannelId channel, Set<Long> memberships) {
         return false;
     }
+
+    /** Another node has started or stopped blocking new connections. */
+    default void drainChanged() {}
 }

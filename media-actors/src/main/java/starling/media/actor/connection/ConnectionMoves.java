@@ -67,7 +67,7 @@ final class ConnectionMoves {
         if (effects.hasEnded()) {
             wish.reply().complete(new MoveOutcome(MoveOutcome.Kind.GONE, "it is not on this node any more"));
         } else if (mobility == Mobility.READY && standby.filter(StandbyKeeper::hasStandby).isPresent()) {
-            wish.reply().complete(new MoveOutcome(MoveOutcome.Kind.BUSY, "its standby node does not answer"));
+            wish.reply().complete(new MoveOutcome(MoveOutcome.Kind.AWAITS_RELEASE, "its standby node does not answer"));
         } else if (mobility != Mobility.READY) {
             wish.reply().complete(new MoveOutcome(
                     mobility == Mobility.NOT_YET ? MoveOutcome.Kind.BUSY : MoveOutcome.Kind.IMMOVABLE, mobility.why()));

@@ -169,10 +169,16 @@ final class StandbyKeeper {
     }
 
     void onMembershipChanged() {
-        if (appointment == null || parts.node().cluster().standbys().filter(appointment::holds).isEmpty()) {
+        if (appointment == null || parts.node().cluster().standbys().filter(appointment::holds).filter(nodes -> !shouldReplace(nodes)).isEmpty()) {
             failures = 0;
             release();
         }
+    }
+
+    /** A standby on a draining node is better than none. */
+    private boolean shouldReplace(StandbyNodes nodes) {
+        return appointment != null && nodes.isDraining(appointment.standby())
+                && !nodes.candidates(parts.effects().channel(), parts.effects().regions()).isEmpty();
     }
 
     /** Whether a standby may be able to take over. */

@@ -28,6 +28,7 @@ final class ScriptedStandbys {
     final Set<MovingNode> silent = new HashSet<>();
     private final Map<NodeLife, MovingNode> members = new LinkedHashMap<>();
     private final List<Runnable> delayed = new ArrayList<>();
+    private final Set<NodeLife> draining = new HashSet<>();
     private long lives;
 
     ScriptedStandbys(List<MovingNode> nodes) {
@@ -64,6 +65,11 @@ final class ScriptedStandbys {
         remove(node);
     }
 
+    void drain(MovingNode node) {
+        draining.add(life(node));
+        members.values().forEach(other -> other.registry.drainChanged());
+    }
+
     void heal() {
         silent.clear();
         delayed.forEach(Runnable::run);
@@ -98,7 +104,12 @@ final class ScriptedStandbys {
 
         @Override
         public List<NodeLife> candidates(ChannelId channel, List<String> allowedRegions) {
-            return members.keySet().stream().filter(node -> !node.equals(self)).toList();
+            return members.keySet().stream().filter(node -> !node.equals(self) && !isDraining(node)).toList();
+        }
+
+        @Override
+        public boolean isDraining(NodeLife node) {
+            return draining.contains(node);
         }
 
         @Override

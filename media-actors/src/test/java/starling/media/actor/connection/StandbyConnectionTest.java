@@ -270,6 +270,20 @@ class StandbyConnectionTest extends TwoNodesAndACall {
     }
 
     @Test
+    void shouldReplaceADrainingStandbyUnlessItIsTheLast() throws InterruptedException {
+        callWithStandby();
+
+        cluster.drain(b);
+        run(2_000);
+        assertStandby(c);
+
+        cluster.drain(c);
+        run(2_000);
+        assertStandby(c);
+        assertCallOn(a);
+    }
+
+    @Test
     void shouldReplaceADeadStandby() throws InterruptedException {
         callWithStandby();
         cluster.kill(b);
@@ -327,7 +341,7 @@ class StandbyConnectionTest extends TwoNodesAndACall {
         CompletableFuture<MoveOutcome> outcome = lead(a, c);
         run(5_000);
 
-        assertOutcome(MoveOutcome.Kind.BUSY, outcome);
+        assertOutcome(MoveOutcome.Kind.AWAITS_RELEASE, outcome);
         assertCallOn(a);
     }
 
