@@ -1,5 +1,7 @@
 package starling.api;
 
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -11,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import starling.cluster.ChannelOperations;
 import starling.cluster.members.AllMembers;
+import starling.cluster.members.TakeoverPendingException;
 import starling.cluster.move.MoveTally;
 import starling.cluster.move.MovedChannel;
 import starling.core.health.Finding;
@@ -47,7 +50,6 @@ import starling.media.members.ListedConnection;
 import starling.media.members.LocalRequest;
 import starling.media.members.MemberSelection;
 import starling.media.members.PackedText;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 /** A channel with one sender here, another on another node, and no more. */
 public final class FakeChannels implements ChannelOperations {
@@ -87,6 +89,7 @@ public final class FakeChannels implements ChannelOperations {
 
     /** What was done, in order. */
     public final List<String> calls = new ArrayList<>();
+    public volatile boolean takeoverPending;
     /** Where recordings are. */
     public volatile Path archives = Path.of("/archive");
     /** What the sender is listed with. */
@@ -164,6 +167,9 @@ public final class FakeChannels implements ChannelOperations {
 
     @Override
     public CompletionStage<Optional<String>> apiUrlOf(ConnectionId connection) {
+        if (takeoverPending) {
+            return CompletableFuture.failedStage(new TakeoverPendingException(connection));
+        }
         return done(connection.equals(FAR) ? Optional.of(OTHER_API) : Optional.empty());
     }
 

@@ -24,6 +24,8 @@ public final class MessageTags extends SerializerWithStringManifest {
     private static final Map<String, Class<? extends TaggedMessage>> TYPES = Map.ofEntries(
             Map.entry("channel.request", ChannelActor.Request.class),
             Map.entry("channel.answer", ChannelActor.Answer.class),
+            Map.entry("connection.arrived", ConnectionEntity.Arrived.class),
+            Map.entry("connection.ended", ConnectionEntity.Ended.class),
             Map.entry("connection.locate", ConnectionEntity.Locate.class),
             Map.entry("connection.located", ConnectionEntity.Located.class),
             Map.entry("connection.begin-move", ConnectionEntity.BeginMove.class),

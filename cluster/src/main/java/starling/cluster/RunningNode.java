@@ -27,6 +27,7 @@ import starling.cluster.journal.SessionsJournal;
 import starling.cluster.journal.StoredArrivals;
 import starling.cluster.journal.Survivors;
 import starling.cluster.members.AllMembers;
+import starling.cluster.members.ConnectionReports;
 import starling.cluster.members.Dismissals;
 import starling.cluster.members.MemberCalls;
 import starling.cluster.members.MembersActor;
@@ -186,8 +187,10 @@ final class RunningNode implements StarlingNode {
         registry.provide(CapturePort.class, captures);
         registry.provide(AudioStreamingPort.class, listeners.streams());
         Reconnections reconnections = reconnections(listeners, supervisor, registry);
+        ConnectionReports entities = new ConnectionReports(() -> supervisor.current()
+                .filter(life -> settings.cluster().enabled() && life.view().member()).map(life -> life.memberCalls().directory()));
         NodeEvents events = NodeEvents.all(registry, counters, journal.events(), forwardings, captures, new MoveLog(),
-                reconnections, listeners.events());
+                entities, reconnections, listeners.events());
         Recorder recorder = Recorder.start(Path.of(settings.recording().directory()), settings.webhooks().label(),
                 name.value(), media, events, Clocks.SYSTEM, journal.vanished().survivors());
         NodeContext context = new NodeContext(forActors(settings, name), Clocks.SYSTEM, random, media, supervisor,

@@ -5,9 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import akka.actor.ActorSelection;
+import akka.actor.typed.javadsl.Adapter;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -32,6 +35,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import starling.cluster.members.AllMembers;
+import starling.cluster.members.ConnectionEntity;
 import starling.cluster.members.MembersActor;
 import starling.cluster.node.ClusterError;
 import starling.cluster.node.ClusterException;
@@ -324,6 +328,22 @@ class ChannelOperationsTest {
         assertFalse(NODES.get(0).control().requestKeyFrame(new ChannelId("other"), id));
         assertFalse(NODES.get(1).control().requestKeyFrame(new ChannelId("key"), id));
         assertEquals(Optional.of("http://127.0.0.1:3000/"), get(NODES.get(1).channels().apiUrlOf(id)));
+    }
+
+    @Test
+    @Order(7)
+    void shouldReportAJoinAndAnEndToTheEntity() throws Exception {
+        ConnectionId id = new ConnectionId(connect(0, "entity", "sendonly").id("connection_id"));
+        ClusterSystem life = ((NodeSupervisor) NODES.get(0).cluster()).current().orElseThrow();
+        ActorSelection entity = Adapter.toClassic(life.system())
+                .actorSelection("/system/sharding/connection/" + id.nodeKey() + "/" + id.value());
+        ask(() -> entity.resolveOne(Duration.ofSeconds(5)).handle((found, failure) -> failure == null), started -> started);
+
+        get(NODES.get(0).channels().members()
+                .end(to -> new MembersActor.Disconnect(MemberSelection.of(new ChannelId("entity"), id), "", to)));
+
+        ask(() -> life.memberCalls().directory().beginMove(id, 1, new ConnectionEntity.Location(life.view().self().name(), 0)),
+                ConnectionEntity.Verdict.STALE::equals);
     }
 
     @Test

@@ -32,8 +32,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import starling.cluster.members.AllMembers;
 import starling.cluster.members.ConnectionDirectory;
+import starling.cluster.members.ConnectionEntity.Located;
 import starling.cluster.members.ConnectionEntity.Location;
 import starling.cluster.members.MembersActor;
 import starling.cluster.move.ClusterMoves;
@@ -266,6 +269,25 @@ class MovesAcrossNodesTest {
         assertTrue(directory(1).locate(invented).toCompletableFuture().isCompletedExceptionally());
     }
 
+    /** Node 9 has left the cluster, so no entity answers for its connections. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 9})
+    @Order(1)
+    void shouldAskForAnotherCallWhileATakeoverIsPendingButStillDisconnect(int origin) throws Exception {
+        ConnectionId pending = id(origin);
+        table(2).orphans.add(pending);
+        MemberSelection selection = MemberSelection.of(ROOM, pending);
+
+        assertEquals(ClusterError.NODE_UNREACHABLE, cluster.error(members(1).owner(pending).thenAccept(node -> {})));
+        for (int node = 1; node <= 3; node++) {
+            assertEquals(ClusterError.NODE_UNREACHABLE,
+                    cluster.error(members(node).reach(to -> new MembersActor.Push(selection, "{}", to)).thenAccept(reached -> {})));
+        }
+
+        assertEquals(1, get(members(3).end(to -> new MembersActor.Disconnect(selection, "", to))).members());
+        assertEquals(0, push(3, pending));
+    }
+
     @Test
     @Order(2)
     void shouldRefuseNodesThatTakeNobody() throws Exception {
@@ -315,6 +337,8 @@ class MovesAcrossNodesTest {
         Await.await("its silence is noticed",
                 () -> cluster.connected(2).size() == 2 && cluster.connected(3).size() == 2);
 
+        Destinations others = moves(2).destinations();
+        assertEquals(BUSY, get(others.move(table(2), moved, others.target(name(3)), false)).kind());
         assertEquals(MOVED, get(move(moved, 2, 3)));
         assertEquals(List.of(2, 3), way(2, moved));
 
@@ -326,7 +350,7 @@ class MovesAcrossNodesTest {
 
     private static CompletionStage<MoveOutcome.Kind> move(ConnectionId connection, int from, int to) {
         Destinations others = moves(from).destinations();
-        return others.move(table(from), connection, others.target(name(to))).thenApply(MoveOutcome::kind);
+        return others.move(table(from), connection, others.target(name(to)), true).thenApply(MoveOutcome::kind);
     }
 
     /** The move has its grant, and waits for the gate of its node. */
@@ -342,7 +366,7 @@ class MovesAcrossNodesTest {
     /** Waits until the entity finds the connection. */
     private static Location locate(int asked, ConnectionId connection) throws Exception {
         return Await.await("the entity's answer",
-                () -> get(directory(asked).locate(connection).exceptionally(unavailable -> Optional.empty())),
+                () -> get(directory(asked).locate(connection).thenApply(Located::location).exceptionally(unavailable -> Optional.empty())),
                 Optional::isPresent).orElseThrow();
     }
 

@@ -12,19 +12,23 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import starling.cluster.move.FakeMoves;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.member.Role;
 import starling.media.members.CapturePort;
 import starling.media.members.CapturedPart;
+import starling.media.members.EndOrder;
 import starling.media.members.MemberPort;
 import starling.media.members.MemberSelection;
+import starling.media.members.OrderPort;
 import starling.media.move.MoveAnswer;
 import starling.media.move.MoveOutcome;
 import starling.media.move.MovePort;
 import starling.media.move.MoveRequest;
 import starling.media.move.MoveTarget;
+import starling.media.move.StandbyPort;
 
 /** The members of a node as a table, from which they move to that of another node by one step. */
 final class MovingMembers implements MovePort {
@@ -39,6 +43,8 @@ final class MovingMembers implements MovePort {
     /** Moves from here wait until this is complete. */
     volatile CompletableFuture<Void> gate = CompletableFuture.completedFuture(null);
     final Set<ConnectionId> immovable = ConcurrentHashMap.newKeySet();
+    /** Those that this node may still take over. */
+    final Set<ConnectionId> orphans = ConcurrentHashMap.newKeySet();
     final List<String> pushed = new CopyOnWriteArrayList<>();
     /** How often somebody has wanted to know whether a connection is here. */
     final AtomicInteger looks = new AtomicInteger();
@@ -54,7 +60,15 @@ final class MovingMembers implements MovePort {
     MemberPort port() {
         return fake(MemberPort.class, (method, arguments) -> switch (method) {
             case "moves" -> this;
-            case "service" -> Optional.empty();
+            case "service" -> Stream.of(
+                    fake(StandbyPort.class, (name, of) -> name.equals("isOrphaned") && orphans.contains((ConnectionId) of[0])),
+                    fake(OrderPort.class, (name, of) -> switch (name) {
+                        case "record" -> endOrphan((EndOrder) of[0]);
+                        case "otherNodes" -> Optional.empty();
+                        default -> false;
+                    }))
+                    .filter(((Class<?>) arguments[0])::isInstance).findAny();
+            case "disconnect" -> 0;
             case "afterMove" -> handedOver;
             case "hasBranch" -> !here.isEmpty();
             case "channelOf" -> {
@@ -78,6 +92,10 @@ final class MovingMembers implements MovePort {
     private static <T> T fake(Class<T> type, BiFunction<String, Object[], Object> answers) {
         return type.cast(java.lang.reflect.Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[]{type},
                 (proxy, method, arguments) -> answers.apply(method.getName(), arguments)));
+    }
+
+    private int endOrphan(EndOrder order) {
+        return orphans.remove(order.selection().connection().orElseThrow()) ? 1 : 0;
     }
 
     private int count(MemberSelection selection) {

@@ -9,10 +9,12 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import starling.cluster.members.AllMembers;
 import starling.cluster.members.MembersActor;
+import starling.cluster.members.TakeoverPendingException;
 import starling.core.id.ChannelId;
 import starling.core.json.JsonText;
 import starling.media.members.ListedConnection;
@@ -65,7 +67,7 @@ record ConnectionCalls(Owner owner, AllMembers members) {
             MemberSelection selection = selector.selection(body);
             String reason = body.has(REASON) ? JsonText.of(body.get(REASON)).toString() : "";
             refuseIfTooLong(reason, OperationError.REASON_TOO_LARGE, REASON + ": ");
-            return owner.check(selection)
+            return TakeoverPendingException.recover(owner.check(selection), () -> CompletableFuture.<Void>completedStage(null))
                     .thenCompose(here -> members.end(to -> new MembersActor.Disconnect(selection, reason, to)))
                     .thenApply(reached -> {
                         selector.refuseIfNobody(reached, body);

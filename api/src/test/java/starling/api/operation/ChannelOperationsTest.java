@@ -30,6 +30,15 @@ class ChannelOperationsTest {
 
     private final Catalogue catalogue = new Catalogue();
 
+    @Test
+    void shouldOnlyDisconnectWhileATakeoverIsPending() {
+        catalogue.channels.takeoverPending = true;
+        String body = "{'channel_id':'room','connection_id':'" + KNOWN + "'}";
+
+        assertTrue(call("Sora_20241218.RequestKeyFrame", body).contains("'ClusterNodeUnreachable'"));
+        assertEquals("200 " + body, call("Sora_20151104.DisconnectConnection", body));
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', value = {
             "Sora_20151104.DisconnectChannel       | {'channel_id':'room'}",

@@ -117,7 +117,7 @@ public final class AllMembers {
         if (selection.connection().isEmpty()) {
             return deliver(order).ended(selection);
         }
-        return reach(order).thenCompose(owner -> owner.members() > 0 && here.service(StandbyPort.class).isEmpty()
+        return TakeoverPendingException.recover(reach(order), () -> done(new MembersActor.Reached(false, 0))).thenCompose(owner -> owner.members() > 0 && here.service(StandbyPort.class).isEmpty()
                 ? done(owner)
                 : deliver(order).ended(selection).thenApply(all -> owner.members() == 0 && all.members() > 0 ? all : owner));
     }

@@ -2,31 +2,34 @@ package starling.cluster.members;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.javadsl.AbstractBehavior;
+import akka.actor.typed.ExtensibleBehavior;
+import akka.actor.typed.Signal;
+import akka.actor.typed.TypedActorContext;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import akka.actor.typed.javadsl.Receive;
-import akka.actor.typed.javadsl.TimerScheduler;
 import akka.cluster.sharding.typed.javadsl.ClusterSharding;
 import akka.cluster.sharding.typed.javadsl.EntityTypeKey;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Duration;
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import starling.cluster.node.TaggedMessage;
 
 /**
- * The sharded actor that owns one connection's {@link Location} and grants its migrations, one at a time (ADR 60). It starts on demand and stores
- * nothing: the connection carries its epoch, so a new entity recovers the location from the nodes.
+ * The sharded actor that owns one connection's {@link Location} and grants its migrations, one at a time (ADR 60). Nodes report its join,
+ * arrivals and end. It stores nothing: the connection carries its epoch, so an entity that has missed a report recovers from the nodes.
  */
-public final class ConnectionEntity extends AbstractBehavior<Object> {
+public final class ConnectionEntity extends ExtensibleBehavior<Object> {
     static final EntityTypeKey<Object> KEY = EntityTypeKey.create(Object.class, "connection");
     /** A grant that is not renewed ends. Shorter than a drain waits for a busy connection, so a lost {@link EndMove} closes no call. */
     static final Duration GRANT = Duration.ofSeconds(5);
-    /** Idle time after which the entity of a migrated connection stops. Any other stops after {@link #GRANT}. */
+    /** Idle time after which the entity checks that its connection still exists. Without a connection it stops after {@link #GRANT}. */
     static final Duration IDLE = Duration.ofMinutes(5);
 
     /**
@@ -39,8 +42,27 @@ public final class ConnectionEntity extends AbstractBehavior<Object> {
     /** Asks for the connection's location. */
     public record Locate(ActorRef<Located> replyTo) implements TaggedMessage {}
 
-    /** @param location just confirmed by that node; empty if the connection was not found or a node did not answer */
-    public record Located(Optional<Location> location) implements TaggedMessage {}
+    /**
+     * @param location just confirmed by that node; empty if the connection was not found or a node did not answer
+     * @param pending whether it has no node, but a standby may still take it over
+     */
+    public record Located(Optional<Location> location, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean pending)
+            implements TaggedMessage {
+        static final Located NOWHERE = new Located(Optional.empty(), false);
+
+        /** Combines the answers of two nodes. */
+        Located merge(Located other) {
+            Optional<Location> latest = Stream.concat(location.stream(), other.location.stream())
+                    .max(Comparator.comparingInt(Location::epoch));
+            return new Located(latest, latest.isEmpty() && (pending || other.pending));
+        }
+    }
+
+    /** The connection has joined, migrated or been taken over. */
+    public record Arrived(Location location) implements TaggedMessage {}
+
+    /** The connection has ended on that node. */
+    public record Ended(String node) implements TaggedMessage {}
 
     /**
      * Asks to migrate the connection if {@code from} is its current location. Sent again, it renews the grant.
@@ -56,7 +78,7 @@ public final class ConnectionEntity extends AbstractBehavior<Object> {
         GRANTED,
         /** Another migration has the grant. */
         BUSY,
-        /** The connection has left that location. */
+        /** The connection has left that location, or has ended. */
         STALE,
         /** The location cannot be recovered, because a node does not answer. */
         UNKNOWN
@@ -71,29 +93,32 @@ public final class ConnectionEntity extends AbstractBehavior<Object> {
          * @param expected asked first; all nodes are asked only if it does not have the connection
          * @return the location with the highest epoch, if any; fails if a node does not answer
          */
-        CompletionStage<Optional<Location>> find(Optional<Location> expected);
+        CompletionStage<Located> find(Optional<Location> expected);
     }
 
     private record Searched(Optional<Location> found, Runnable then) {}
 
+    private record GrantExpired(int renewal) {}
+
     private enum Timeout {
-        GRANT, IDLE
+        IDLE
     }
 
-    private final TimerScheduler<Object> timers;
+    private final ActorContext<Object> context;
     private final Search search;
     private final Consumer<MembersActor.Command> members;
     private final ActorRef<ClusterSharding.ShardCommand> shard;
     /** Empty until recovered. */
     private Optional<Location> location = Optional.empty();
+    private boolean ended;
+    private int renewals;
     private OptionalLong granted = OptionalLong.empty();
     /** Attempts that wait for the recovery. One that ends meanwhile must get no grant, which would block its retry. */
-    private final Set<Long> undecided = new HashSet<>();
+    private final Collection<Long> undecided = new ArrayList<>();
 
-    private ConnectionEntity(ActorContext<Object> context, TimerScheduler<Object> timers, Search search,
+    private ConnectionEntity(ActorContext<Object> context, Search search,
             Consumer<MembersActor.Command> members, ActorRef<ClusterSharding.ShardCommand> shard) {
-        super(context);
-        this.timers = timers;
+        this.context = context;
         this.search = search;
         this.members = members;
         this.shard = shard;
@@ -103,29 +128,77 @@ public final class ConnectionEntity extends AbstractBehavior<Object> {
     /** @param members the {@link MembersActor} of the entity's node */
     static Behavior<Object> create(Search search, Consumer<MembersActor.Command> members,
             ActorRef<ClusterSharding.ShardCommand> shard) {
-        return Behaviors.setup(context -> Behaviors
-                .withTimers(timers -> new ConnectionEntity(context, timers, search, members, shard)));
+        return Behaviors.setup(context -> new ConnectionEntity(context, search, members, shard));
+    }
+
+    /** A receive builder would allocate a list of handlers for each connection. */
+    @Override
+    public Behavior<Object> receive(TypedActorContext<Object> unused, Object message) {
+        if (message instanceof Arrived arrived) {
+            return onArrived(arrived.location());
+        } else if (message instanceof Ended end) {
+            return onEnded(end);
+        } else if (message instanceof Locate locate) {
+            return confirm(locate.replyTo()::tell);
+        } else if (message instanceof BeginMove begin) {
+            return onBeginMove(begin);
+        } else if (message instanceof EndMove end) {
+            return onEndMove(end);
+        } else if (message instanceof Searched searched) {
+            return onSearched(searched);
+        } else if (message instanceof GrantExpired expired) {
+            return expired.renewal() == renewals ? release() : this;
+        } else if (message instanceof MembersActor.Command question) {
+            return onLegacyQuestion(question);
+        }
+        return message == Timeout.IDLE ? onIdle() : Behaviors.unhandled();
     }
 
     @Override
-    public Receive<Object> createReceive() {
-        return newReceiveBuilder()
-                .onMessage(Locate.class, this::onLocate)
-                .onMessage(BeginMove.class, this::onBeginMove)
-                .onMessage(EndMove.class, this::onEndMove)
-                .onMessage(Searched.class, this::onSearched)
-                .onMessage(MembersActor.Command.class, this::onLegacyQuestion)
-                .onMessageEquals(Timeout.GRANT, this::release)
-                .onMessageEquals(Timeout.IDLE, this::passivate)
-                .build();
+    public Behavior<Object> receiveSignal(TypedActorContext<Object> unused, Signal signal) {
+        return Behaviors.unhandled();
     }
 
-    /** Confirms even a known location: nobody reports a connection's end, nor a migration that could not reach the entity. */
-    private Behavior<Object> onLocate(Locate locate) {
-        getContext().pipeToSelf(search.find(location), (found, silence) -> {
-            Optional<Location> confirmed = silence == null ? found : Optional.empty();
-            return new Searched(confirmed,
-                    () -> locate.replyTo().tell(new Located(confirmed.equals(location) ? location : Optional.empty())));
+    private Behavior<Object> onArrived(Location there) {
+        advance(there);
+        if (ended && location.equals(Optional.of(there))) { // the end was that of an older copy on the same node
+            markEnded(false);
+        }
+        return this;
+    }
+
+    /** A former owner may end its copy of a connection that continues elsewhere. */
+    private Behavior<Object> onEnded(Ended end) {
+        if (location.filter(known -> known.node().equals(end.node())).isPresent()) {
+            markEnded(true);
+        }
+        return this;
+    }
+
+    private void markEnded(boolean hasEnded) {
+        ended = hasEnded;
+        context.setReceiveTimeout(ended ? GRANT : IDLE, Timeout.IDLE);
+    }
+
+    /** The report of an end can be lost, and a node that dies sends none. */
+    private Behavior<Object> onIdle() {
+        return location.isEmpty() || ended ? passivate() : confirm(answer -> {
+            if (answer.equals(Located.NOWHERE)) {
+                passivate();
+            }
+        });
+    }
+
+    /** Confirms even a known location, because reports are delayed. */
+    private Behavior<Object> confirm(Consumer<Located> answer) {
+        if (ended) {
+            answer.accept(Located.NOWHERE);
+            return this;
+        }
+        context.pipeToSelf(search.find(location), (found, silence) -> {
+            Located confirmed = silence == null ? found : Located.NOWHERE;
+            return new Searched(confirmed.location(), () -> answer
+                    .accept(confirmed.pending() || confirmed.location().equals(location) ? confirmed : Located.NOWHERE));
         });
         return this;
     }
@@ -134,9 +207,11 @@ public final class ConnectionEntity extends AbstractBehavior<Object> {
         if (location.isPresent()) {
             decide(begin);
         } else {
-            undecided.add(begin.move());
-            getContext().pipeToSelf(search.find(Optional.empty()),
-                    (found, silence) -> new Searched(silence == null ? found : Optional.empty(), () -> {
+            if (!undecided.contains(begin.move())) {
+                undecided.add(begin.move());
+            }
+            context.pipeToSelf(search.find(Optional.empty()),
+                    (found, silence) -> new Searched(silence == null ? found.location() : Optional.empty(), () -> {
                         if (undecided.remove(begin.move()) && silence == null) {
                             decide(begin);
                         } else {
@@ -150,14 +225,14 @@ public final class ConnectionEntity extends AbstractBehavior<Object> {
     private void decide(BeginMove begin) {
         advance(begin.from());
         Verdict verdict;
-        if (!location.equals(Optional.of(begin.from()))) {
+        if (ended || !location.equals(Optional.of(begin.from()))) {
             verdict = Verdict.STALE;
         } else if (granted.orElse(begin.move()) != begin.move()) {
             verdict = Verdict.BUSY;
         } else {
             verdict = Verdict.GRANTED;
             granted = OptionalLong.of(begin.move());
-            timers.startSingleTimer(Timeout.GRANT, GRANT);
+            context.scheduleOnce(GRANT, context.getSelf(), new GrantExpired(++renewals));
         }
         begin.replyTo().tell(new Decision(verdict));
     }
@@ -180,13 +255,12 @@ public final class ConnectionEntity extends AbstractBehavior<Object> {
         if (location.filter(known -> known.epoch() >= next.epoch()).isEmpty()) {
             location = Optional.of(next);
             release();
-            getContext().setReceiveTimeout(next.epoch() > 0 ? IDLE : GRANT, Timeout.IDLE);
+            markEnded(false);
         }
     }
 
     private Behavior<Object> release() {
         granted = OptionalLong.empty();
-        timers.cancel(Timeout.GRANT);
         return this;
     }
 
@@ -197,7 +271,7 @@ public final class ConnectionEntity extends AbstractBehavior<Object> {
     }
 
     private Behavior<Object> passivate() {
-        shard.tell(new ClusterSharding.Passivate<>(getContext().getSelf()));
+        shard.tell(new ClusterSharding.Passivate<>(context.getSelf()));
         return this;
     }
 }

@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import starling.cluster.members.ConnectionEntity.Located;
 import starling.cluster.membership.MemberNode;
 import starling.cluster.membership.NodeFacts;
 import starling.cluster.node.ClusterError;
@@ -19,10 +20,12 @@ import starling.cluster.node.ClusterException;
 import starling.cluster.node.NodeMode;
 import starling.core.id.ConnectionId;
 import starling.media.members.MemberPort;
+import starling.media.move.StandbyPort;
 
 /**
  * Routes an API call to the node of its connection. Most connections are on their origin, the node that their id names. A migrated one is found by
- * its {@link ConnectionEntity}, or by asking all nodes if the entity does not find it. Thread safe.
+ * its {@link ConnectionEntity}, or by asking all nodes if the entity does not find it. A call for a connection whose takeover is pending
+ * fails with {@link TakeoverPendingException}. Thread safe.
  */
 final class ConnectionRouter {
     /** A node may wait 3 s for the connection's actor. */
@@ -140,16 +143,29 @@ final class ConnectionRouter {
     /** Asks the entity, which finds nothing while any node is silent, then all nodes twice: a connection that migrates meanwhile can be missed by one node before it arrives and by the other after it has left. */
     private CompletionStage<Optional<MemberNode>> search(ConnectionId connection) {
         if (hosts().isEmpty()) {
-            return CompletableFuture.completedStage(Optional.empty());
+            return orAskStandbys(Optional.empty(), connection);
         }
         return calls.directory().locate(connection)
-                .thenApply(location -> location.flatMap(found -> hosts().stream()
-                        .filter(node -> node.reachable() && node.name().value().equals(found.node())).findFirst()))
-                .exceptionally(unavailable -> Optional.empty())
-                .thenCompose(found -> orAskAllNodes(found, connection))
+                .exceptionally(unavailable -> Located.NOWHERE)
+                .thenCompose(located -> orAskAllNodes(hostOf(located, connection), connection))
                 .thenCompose(found -> hosts().size() < 2
                         ? CompletableFuture.completedStage(found)
-                        : orAskAllNodes(found, connection));
+                        : orAskAllNodes(found, connection))
+                .thenCompose(found -> orAskStandbys(found, connection));
+    }
+
+    private Optional<MemberNode> hostOf(Located located, ConnectionId connection) {
+        if (located.pending()) {
+            throw new TakeoverPendingException(connection);
+        }
+        return located.location().flatMap(found -> hosts().stream()
+                .filter(node -> node.reachable() && node.name().value().equals(found.node())).findFirst());
+    }
+
+    private CompletionStage<Optional<MemberNode>> orAskStandbys(Optional<MemberNode> found, ConnectionId connection) {
+        return found.isPresent() || isHere(connection) || here.service(StandbyPort.class).isEmpty()
+                ? CompletableFuture.completedStage(found)
+                : calls.directory().locateTakeover(connection).thenApply(located -> hostOf(located, connection));
     }
 
     private CompletionStage<Optional<MemberNode>> orAskAllNodes(Optional<MemberNode> found, ConnectionId connection) {

@@ -19,6 +19,7 @@ import starling.cluster.membership.MemberNode;
 import starling.cluster.node.ClusterMessage;
 import starling.core.id.ConnectionId;
 import starling.media.members.MemberPort;
+import starling.media.move.StandbyPort;
 
 /** Sends questions to one other node or to all. Thread safe. */
 public final class MemberCalls {
@@ -32,7 +33,8 @@ public final class MemberCalls {
         this.view = view;
         this.limit = system.settings().config().getDuration("starling.member-call-limit");
         this.directory = new ConnectionDirectory(system, view, (node, connection) -> epoch(here, node, connection),
-                system.systemActorOf(MembersActor.create(here), MembersActor.NAME, Props.empty()), limit.dividedBy(2));
+                system.systemActorOf(MembersActor.create(here), MembersActor.NAME, Props.empty()), limit.dividedBy(2),
+                () -> here.service(StandbyPort.class).filter(StandbyPort::hasBacklog).isPresent());
     }
 
     /**
@@ -107,11 +109,10 @@ public final class MemberCalls {
         }
     }
 
-    private CompletionStage<Optional<Integer>> epoch(MemberPort here, MemberNode node, ConnectionId connection) {
+    private CompletionStage<MembersActor.Epoch> epoch(MemberPort here, MemberNode node, ConnectionId connection) {
         return node.ref().equals(view.self())
-                ? CompletableFuture.completedStage(here.moves().epoch(connection))
-                : ask(node, MembersActor.Epoch.class, to -> new MembersActor.AskEpoch(connection, to))
-                        .thenApply(MembersActor.Epoch::epoch);
+                ? CompletableFuture.completedStage(MembersActor.Epoch.of(here, connection))
+                : ask(node, MembersActor.Epoch.class, to -> new MembersActor.AskEpoch(connection, to));
     }
 
     /** The node where a connection began; empty: that is this one, or none of the cluster. */

@@ -40,6 +40,7 @@ import starling.media.members.ModerationOrder;
 import starling.media.members.OrderPort;
 import starling.media.members.RtcStatsPage;
 import starling.media.members.SpotlightWish;
+import starling.media.move.StandbyPort;
 import starling.media.port.ResourceAnswer;
 import starling.media.port.ResourceRequest;
 import starling.media.streaming.AudioStreamingPort.Subscription;
@@ -120,12 +121,22 @@ public final class MembersActor {
     public record AskEpoch(ConnectionId connection, ActorRef<Epoch> replyTo) implements Question<Epoch>, TaggedMessage {
         @Override
         public CompletionStage<Epoch> answer(MemberPort here) {
-            return done(new Epoch(here.moves().epoch(connection)));
+            return done(Epoch.of(here, connection));
         }
     }
 
-    /** @param epoch empty if the connection is not on that node */
-    public record Epoch(Optional<Integer> epoch) implements TaggedMessage {}
+    /**
+     * @param epoch empty if the connection is not on that node
+     * @param pending whether that node may still take it over
+     */
+    public record Epoch(Optional<Integer> epoch, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean pending) implements TaggedMessage {
+        static Epoch of(MemberPort here, ConnectionId connection) {
+            // In this order, so that no takeover falls between both.
+            boolean orphaned = here.service(StandbyPort.class).filter(standbys -> standbys.isOrphaned(connection)).isPresent();
+            Optional<Integer> epoch = here.moves().epoch(connection);
+            return new Epoch(epoch, orphaned && epoch.isEmpty());
+        }
+    }
 
     /** Reports connections that the sending node has ended on purpose. It has no answer. */
     public record Dismissed(List<Dismissals.Dismissal> dismissals) implements Command, TaggedMessage {

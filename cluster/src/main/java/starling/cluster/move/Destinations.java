@@ -28,6 +28,10 @@ public interface Destinations {
     /** The way to one of them. */
     MoveTarget target(String node);
 
-    /** Migrates a connection of this node to one of them by {@link MovePort#move}, unless the connection's entity refuses. */
-    CompletionStage<MoveOutcome> move(MovePort port, ConnectionId connection, MoveTarget target);
+    /**
+     * Migrates a connection of this node to one of them by {@link MovePort#move}, unless the connection's entity refuses.
+     *
+     * @param draining whether to go ahead also if the entity does not decide
+     */
+    CompletionStage<MoveOutcome> move(MovePort port, ConnectionId connection, MoveTarget target, boolean draining);
 }

@@ -20,7 +20,7 @@ import starling.media.move.MoveTarget;
  */
 record GrantedMoves(String self, ConnectionDirectory directory, Later later) {
 
-    CompletionStage<MoveOutcome> move(MovePort port, ConnectionId connection, MoveTarget target) {
+    CompletionStage<MoveOutcome> move(MovePort port, ConnectionId connection, MoveTarget target, boolean draining) {
         Optional<Location> here = port.epoch(connection).map(epoch -> new Location(self, epoch));
         if (here.isEmpty()) {
             return refused(MoveOutcome.Kind.GONE, "it is not on this node");
@@ -29,8 +29,11 @@ record GrantedMoves(String self, ConnectionDirectory directory, Later later) {
         long move = ThreadLocalRandom.current().nextLong();
         CompletionStage<MoveOutcome> outcome = directory.beginMove(connection, move, from)
                 .thenCompose(verdict -> switch (verdict) {
+                    case GRANTED -> port.move(connection, target);
                     // A drain must not wait for another node. Without the entity, the handover still keeps the call on one node.
-                    case GRANTED, UNKNOWN -> port.move(connection, target);
+                    case UNKNOWN -> draining || !directory.hasAuthority()
+                            ? port.move(connection, target)
+                            : refused(MoveOutcome.Kind.BUSY, "the cluster has not granted its migration (expected: all nodes answer; try again, or drain its node)");
                     case BUSY -> refused(MoveOutcome.Kind.BUSY, Mobility.NOT_YET.why());
                     case STALE -> refused(MoveOutcome.Kind.GONE, "it has moved to another node");
                 });

@@ -113,7 +113,7 @@ public final class MoveRound {
     private final Set<Group> groups = new LinkedHashSet<>();
     private final List<Attempt> underWay = new ArrayList<>();
 
-    /** @param wanted the only node to move to; empty: the best for each channel */
+    /** @param wanted the only node to move to; empty in a drain: the best for each channel */
     public MoveRound(MovePort port, Destinations destinations, Optional<String> wanted, List<Party> parties,
             Results results, long nowNanos) {
         this.port = port;
@@ -193,7 +193,7 @@ public final class MoveRound {
         for (int i = 0; i < count; i++) {
             ConnectionId connection = group.waiting.remove();
             underWay.add(new Attempt(connection, group, node, nowNanos, group.silences,
-                    destinations.move(port, connection, target)
+                    destinations.move(port, connection, target, wanted.isEmpty())
                             .exceptionally(fault -> new MoveOutcome(MoveOutcome.Kind.REFUSED, fault.toString()))
                             .toCompletableFuture()));
         }

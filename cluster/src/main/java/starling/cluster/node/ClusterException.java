@@ -1,7 +1,7 @@
 package starling.cluster.node;
 
 /** A refused cluster operation; the message names the node and says what was expected. Carries no stack trace. */
-public final class ClusterException extends RuntimeException {
+public class ClusterException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final ClusterError error;

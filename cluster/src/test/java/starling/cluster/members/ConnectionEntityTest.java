@@ -1,6 +1,7 @@
 package starling.cluster.members;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static starling.cluster.members.ConnectionEntity.Verdict.BUSY;
 import static starling.cluster.members.ConnectionEntity.Verdict.GRANTED;
 import static starling.cluster.members.ConnectionEntity.Verdict.STALE;
@@ -37,9 +38,10 @@ class ConnectionEntityTest {
     private final List<MembersActor.Command> forwarded = new ArrayList<>();
     private final List<ClusterSharding.ShardCommand> passivations = new ArrayList<>();
     private CompletableFuture<Optional<Location>> found = CompletableFuture.completedFuture(Optional.of(A0));
+    private boolean pending;
     private final ActorRef<Object> entity = kit.spawn(ConnectionEntity.create(expected -> {
         searches.add(expected);
-        return found;
+        return found.thenApply(location -> new ConnectionEntity.Located(location, pending));
     }, forwarded::add, collect(passivations)));
 
     @BeforeAll
@@ -163,17 +165,52 @@ class ConnectionEntityTest {
     }
 
     @Test
-    void shouldStopSoonUnlessTheConnectionHasMigrated() {
-        locate();
-        pass(ConnectionEntity.GRANT.plusMillis(10));
-        assertEquals(1, passivations.size());
+    void shouldFollowReportsWithoutAskingAnyNode() {
+        entity.tell(new ConnectionEntity.Arrived(A0));
+        assertEquals(GRANTED, begin(1, A0));
 
-        begin(1, A0);
-        end(1, B1);
-        pass(ConnectionEntity.IDLE.minusSeconds(1));
+        entity.tell(new ConnectionEntity.Arrived(B1));
+        entity.tell(new ConnectionEntity.Arrived(A0));
+        entity.tell(new ConnectionEntity.Ended("a"));
+        assertEquals(List.of(STALE, GRANTED), List.of(begin(2, A0), begin(3, B1)));
+
+        entity.tell(new ConnectionEntity.Ended("b"));
+        assertEquals(STALE, begin(3, B1));
+        assertEquals(Optional.empty(), locate());
+        pass(ConnectionEntity.GRANT.multipliedBy(2).plusMillis(100));
+        assertFalse(passivations.isEmpty());
+        assertEquals(List.of(), searches);
+    }
+
+    @Test
+    void shouldContinueWhenATakeoverIsReportedAfterTheFormerOwnersEnd() {
+        entity.tell(new ConnectionEntity.Arrived(A0));
+        entity.tell(new ConnectionEntity.Ended("a"));
+        entity.tell(new ConnectionEntity.Arrived(B1));
+
+        assertEquals(GRANTED, begin(1, B1));
+    }
+
+    @Test
+    void shouldStopSoonWithoutAConnection() {
+        entity.tell(new ConnectionEntity.Ended("a"));
+        pass(ConnectionEntity.GRANT.plusMillis(10));
+
         assertEquals(1, passivations.size());
-        pass(Duration.ofSeconds(2));
-        assertEquals(2, passivations.size());
+    }
+
+    @Test
+    void shouldStayWhileTheConnectionIsLiveOrPendingAndStopAfterAnUnreportedEnd() {
+        entity.tell(new ConnectionEntity.Arrived(A0));
+        pass(ConnectionEntity.IDLE.plusSeconds(1));
+        found = CompletableFuture.completedFuture(Optional.empty());
+        pending = true;
+        pass(ConnectionEntity.IDLE);
+        assertEquals(List.of(), passivations);
+
+        pending = false;
+        pass(ConnectionEntity.IDLE);
+        assertEquals(1, passivations.size());
     }
 
     @Test

@@ -93,7 +93,7 @@ public final class FakeMoves implements MovePort, Destinations {
     }
 
     @Override
-    public CompletionStage<MoveOutcome> move(MovePort port, ConnectionId connection, MoveTarget target) {
+    public CompletionStage<MoveOutcome> move(MovePort port, ConnectionId connection, MoveTarget target, boolean draining) {
         return port.move(connection, target);
     }
 
