@@ -56,6 +56,11 @@ public final class MoveRound {
         /** It cannot move, to whichever node. */
         void stays(ConnectionId connection, String why);
 
+        /** It can move once its standby is released; a later round should try again. */
+        default void postponed(ConnectionId connection, String why) {
+            stays(connection, why);
+        }
+
         /** No node takes it at the moment. */
         void unplaced(ConnectionId connection, String why);
     }
@@ -108,7 +113,7 @@ public final class MoveRound {
     private final Set<Group> groups = new LinkedHashSet<>();
     private final List<Attempt> underWay = new ArrayList<>();
 
-    /** @param wanted the only node to move to; empty: the best for each channel */
+    /** @param wanted the only node to move to; empty in a drain: the best for each channel */
     public MoveRound(MovePort port, Destinations destinations, Optional<String> wanted, List<Party> parties,
             Results results, long nowNanos) {
         this.port = port;
@@ -188,7 +193,7 @@ public final class MoveRound {
         for (int i = 0; i < count; i++) {
             ConnectionId connection = group.waiting.remove();
             underWay.add(new Attempt(connection, group, node, nowNanos, group.silences,
-                    destinations.move(port, connection, target)
+                    destinations.move(port, connection, target, wanted.isEmpty())
                             .exceptionally(fault -> new MoveOutcome(MoveOutcome.Kind.REFUSED, fault.toString()))
                             .toCompletableFuture()));
         }
@@ -247,8 +252,10 @@ public final class MoveRound {
                     refused(attempt, outcome.why(), nowNanos);
                 }
             }
-            case BUSY -> {
-                if (nowNanos - group.busySinceNanos.computeIfAbsent(connection, first -> nowNanos) >= PATIENCE_NANOS) {
+            case BUSY, AWAITS_RELEASE -> {
+                if (outcome.kind() == MoveOutcome.Kind.AWAITS_RELEASE && wanted.isEmpty()) {
+                    results.postponed(connection, outcome.why());
+                } else if (nowNanos - group.busySinceNanos.computeIfAbsent(connection, first -> nowNanos) >= PATIENCE_NANOS) {
                     results.stays(connection, outcome.why());
                 } else {
                     if (group.waiting.isEmpty()) { // a crowd does not wait for one
