@@ -305,6 +305,11 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
         return service(Standbys.class).flatMap(standbys -> standbys.takeover(channel));
     }
 
+    @Override
+    public boolean hasTakeoverBacklog() {
+        return service(Standbys.class).filter(Standbys::hasBacklog).isPresent();
+    }
+
     Optional<SessionTally> tally(ChannelId channel) {
         return Optional.ofNullable(branches.get(channel)).map(Local::tally);
     }

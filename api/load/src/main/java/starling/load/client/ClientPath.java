@@ -74,6 +74,10 @@ final class ClientPath implements IcePath {
         return ice.isNominated();
     }
 
+    boolean isConnected() {
+        return ice.state() == IceState.CONNECTED || ice.state() == IceState.CHECKING;
+    }
+
     /** Why nothing goes this way any more; null while something may. */
     @Nullable
     String failure() {

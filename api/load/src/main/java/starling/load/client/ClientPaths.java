@@ -110,10 +110,10 @@ final class ClientPaths {
         }
     }
 
-    /** Why the server cannot be reached any more; null while it may be. */
+    /** Why the server cannot be reached any more; null while it may be. As in browsers, ICE has not failed while the standby answers. */
     @Nullable
     String failure() {
-        return current.failure();
+        return standby != null && standby.isConnected() ? null : current.failure();
     }
 
     /** Gives back what it has of the TURN server. */

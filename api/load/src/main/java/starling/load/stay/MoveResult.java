@@ -43,7 +43,7 @@ final class MoveResult {
                         + text(pauses.sound()) + "; pictures for " + text(pauses.picture()));
         if (takeovers.count() > 0) {
             text.append('\n').append(takeovers.count()).append(" connections continued on a standby; media paused for ")
-                    .append(text(takeovers));
+                    .append(text(takeovers)).append(", p99 ").append(Math.round(takeovers.millis(0.99))).append(" ms");
         }
         events.forEach((event, count) -> text.append("\n  told    ").append(count).append(" x ").append(event));
         return text.toString();

@@ -95,7 +95,12 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
                 new BranchParts(members, book, features, events, places, session, voice, hearing, pending), onward);
         session.begin();
         // The first summary ends the coordinator's wait for this node, so it must already have the restored state.
-        register.takeover(id).ifPresentOrElse(moves.copies()::restore, voice::summary);
+        register.takeover(id).ifPresent(moves.copies()::restore);
+        if (session.isProvisional() && register.hasTakeoverBacklog()) {
+            voice.defer();
+        } else {
+            voice.summary();
+        }
         voice.armCheck(true);
         hearing.begin();
         armUpdates();

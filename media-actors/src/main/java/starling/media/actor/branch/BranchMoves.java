@@ -54,7 +54,9 @@ final class BranchMoves {
         if (step instanceof MemberMove.Expect expect) {
             expect.takeover().ifPresent(takeover -> {
                 parts.pending().expect(expect.id());
-                copies.restore(takeover);
+                if (copies.restore(takeover)) {
+                    parts.voice().summary();
+                }
             });
             coming.expect(expect);
         } else if (step instanceof MemberMove.Forget forget) {

@@ -26,4 +26,7 @@ public interface BranchRegister {
 
     /** The channel as their owner had it; empty if there are none. */
     Optional<MemberMove.Takeover> takeover(ChannelId channel);
+
+    /** Whether a large failover is under way on this node. */
+    boolean hasTakeoverBacklog();
 }

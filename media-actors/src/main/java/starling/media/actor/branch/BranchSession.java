@@ -105,6 +105,13 @@ final class BranchSession implements SessionGate.Door {
     void restore(ChannelCopy copy) {
         provisional = copy.alone() && !gate.isOpen();
         gate.restore(copy.terms());
+        if (provisional) {
+            reports.teller(true);
+        }
+    }
+
+    boolean isProvisional() {
+        return provisional && !used;
     }
 
     /** Another node has a part of the channel, and may leave the session's reports to this one. */
@@ -230,7 +237,7 @@ final class BranchSession implements SessionGate.Door {
 
     /** Whether the session is over with this branch, which tells of it; parameters as with {@link #over}. */
     boolean endsWith(SessionEnd end, boolean alone) {
-        if (provisional && !used) {
+        if (isProvisional()) {
             return false;
         }
         return ending.isDecided() ? ending.isLast() : reports.isTeller() && (end == SessionEnd.TERMINATED_API || alone);

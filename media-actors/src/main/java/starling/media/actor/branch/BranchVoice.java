@@ -17,6 +17,8 @@ final class BranchVoice {
     /** How soon others hear again of a large channel's audience. */
     static final Duration AUDIENCE_DISTANCE = Duration.ofMillis(500);
 
+    private static final Duration DEFERRAL = Duration.ofSeconds(15);
+
     record CheckDue() implements BranchCommand {}
 
     record AudienceDue() implements BranchCommand {}
@@ -28,6 +30,7 @@ final class BranchVoice {
     private final LocalFeatures features;
     private final BranchSession session;
     private final PendingParticipants pending;
+    private boolean deferred;
     private long nextAttachNanos;
     private long nextAudienceNanos;
 
@@ -53,7 +56,22 @@ final class BranchVoice {
         }
     }
 
+    /**
+     * Replaces the first summary of a channel that a large failover has restored and that no other node has. Starting hundreds of coordinators would delay the
+     * media. One that is needed sooner asks by its roll call.
+     */
+    void defer() {
+        deferred = true;
+        nextAttachNanos = branch.now();
+        var unused = pending.report();
+        branch.later(new BranchContext.AttachDue(), DEFERRAL.plusNanos(node.random().nextLong(2 * DEFERRAL.toNanos())));
+    }
+
     void summary() {
+        if (deferred) {
+            deferred = false;
+            branch.timers().cancel(BranchContext.AttachDue.class);
+        }
         nextAttachNanos = branch.now() + BranchContext.ATTACH_DISTANCE.toNanos();
         features.publish();
         Optional<PendingTakeovers> takeovers = pending.report();
@@ -64,6 +82,9 @@ final class BranchVoice {
     }
 
     void changes() {
+        if (deferred) {
+            return;
+        }
         do {
             book.takeChanges(members.size(), members.countsHere(), members.announcedSize(), branch.now())
                     .forEach(node.cluster()::tell);
@@ -94,10 +115,13 @@ final class BranchVoice {
 
     /** @param alone whether no other node has members */
     void check(boolean alone) {
+        armCheck(alone);
+        if (deferred) {
+            return;
+        }
         changes();
         features.publish();
         node.cluster().tell(book.check(members.size(), members.countsHere(), false, branch.now()));
-        armCheck(alone);
     }
 
     void armCheck(boolean alone) {

@@ -90,14 +90,14 @@ final class ChannelCopies {
         }
     }
 
-    /** A local channel that was in the session before knows more than the copy. One in a later session keeps its id and terms. */
-    void restore(MemberMove.Takeover takeover) {
+    /** A local channel that was in the session before knows more than the copy. One in a later session keeps its id and terms. Returns whether the coordinator needs a summary. */
+    boolean restore(MemberMove.Takeover takeover) {
         ChannelCopy copy = takeover.channel();
         BranchSession session = parts.session();
         boolean same = copy.session().equals(session.session());
         if (takeover.lost().equals(restoredFrom)
                 || (same && parts.hearing().hasSeenEndOf(takeover.lost()) && session.gate().isOpen())) {
-            return;
+            return false;
         }
         restoredFrom = takeover.lost();
         parts.hearing().awaitTakeover(takeover.lost(), copy.participants());
@@ -108,6 +108,6 @@ final class ChannelCopies {
         } else {
             parts.features().combine(copy.states());
         }
-        parts.voice().summary();
+        return true;
     }
 }

@@ -99,9 +99,13 @@ final class SessionGate {
         return terms;
     }
 
-    /** The session began on a node that has died. */
+    /** The session began on a node that has died. The next summary reports it. */
     void restore(SessionTerms known) {
-        if (phase == SessionPhase.IDLE || phase == SessionPhase.WAITING) {
+        if (phase == SessionPhase.IDLE) {
+            phase = SessionPhase.OPEN;
+            terms = known;
+            door.opened(known, false);
+        } else if (phase == SessionPhase.WAITING) {
             open(known, false);
         }
     }

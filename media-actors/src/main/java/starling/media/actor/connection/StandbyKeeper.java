@@ -35,6 +35,9 @@ final class StandbyKeeper {
     /** Before an appointment, so that the joins and moves of a burst go first. Doubles with each failure, up to 17 minutes. */
     private static final Duration DELAY = Duration.ofSeconds(1);
     private static final int MAX_DOUBLINGS = 10;
+    /** For each connection of the node, up to {@link #MAX_SPREAD} of them. */
+    private static final Duration SPREAD = Duration.ofMillis(20);
+    private static final int MAX_SPREAD = 1000;
     /** An unreachable standby has expired by then, and a takeover has succeeded or failed. */
     private static final Duration HARMLESS = Appointment.EXPIRY.plusSeconds(30);
     /** How a takeover looks to an owner that is cut off. Such an end is reported only when it is known to be one, or after {@link #DOUBT_LIMIT}. */
@@ -112,7 +115,9 @@ final class StandbyKeeper {
         List<NodeLife> candidates = nodes
                 .map(all -> all.candidates(parts.effects().channel(), parts.effects().regions())).orElse(List.of());
         if (candidates.isEmpty()) {
-            steps.after(DELAY.multipliedBy(3), () -> phase = Phase.IDLE);
+            // Spread out, because all connections of the node may be waiting for the same candidate.
+            int turn = parts.node().random().nextInt(1 + Math.min(parts.node().limit().count(), MAX_SPREAD));
+            steps.after(DELAY.plus(SPREAD.multipliedBy(turn)), () -> phase = Phase.IDLE);
             return;
         }
         Appointment next = new Appointment(nodes.orElseThrow(), candidates.get(failures % candidates.size()),

@@ -38,6 +38,7 @@ import starling.media.port.NodeContext;
 public final class Standbys implements StandbyPort {
     /** Beyond this the oldest arrivals are forgotten, and a former owner that returns reports their end a second time. */
     private static final int MAX_ARRIVALS = 100_000;
+    private static final int WARM_UPS = 300;
 
     /** After the last takeover of a large failover, its clients need this long to answer. */
     private static final Duration SETTLING = Duration.ofSeconds(5);
@@ -51,7 +52,7 @@ public final class Standbys implements StandbyPort {
     private final TakeoverQueue takeovers = new TakeoverQueue();
     private long takenOver;
     private long backlogUntilNanos = Long.MIN_VALUE;
-    private boolean warm;
+    private int warmUps;
 
     public Standbys(NodeContext node, ActorRef<NodeCommand> nodeActor, EndOrders orders) {
         this.orders = orders;
@@ -78,10 +79,10 @@ public final class Standbys implements StandbyPort {
         return asked.reply();
     }
 
-    /** Reading the first checkpoint loads many classes, which should not lengthen the pause of a call. */
+    /** Loading and compiling the parser should not lengthen the pause of a call. */
     private void warmUp(byte[] checkpoint) {
-        if (!warm) {
-            warm = true;
+        if (warmUps < WARM_UPS) {
+            warmUps++;
             var unused = CompletableFuture.runAsync(() -> MoveForm.CHECKPOINT.decompress(checkpoint));
         }
     }

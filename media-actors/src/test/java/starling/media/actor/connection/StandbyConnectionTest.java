@@ -579,4 +579,31 @@ class StandbyConnectionTest extends TwoNodesAndACall {
         assertEquals(0, reports(a, ChannelReport.ConnectionDestroyed.class));
         assertEquals(1, reports(b, ChannelReport.ConnectionDestroyed.class));
     }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldReportALargeFailoverToTheCoordinatorLaterOrWhenAsked(boolean asked) throws InterruptedException {
+        int count = TakeoverQueue.MAX_RUNNING + 1;
+        MovingNode owner = node("nodeD", new ConnectionLimit(count), true, MemberNames.USUAL);
+        MovingNode standby = node("nodeE", new ConnectionLimit(count), true, MemberNames.USUAL);
+        ScriptedStandbys pair = new ScriptedStandbys(List.of(owner, standby));
+        for (int i = 0; i < count; i++) {
+            id = enter(owner, new TestSocket(), ",\"data_channel_signaling\":true,\"ignore_disconnect_websocket\":true");
+            owner.media.events(id).dataChannelsOpened();
+        }
+        pass(1_100);
+        owner.registry.joined().forEach(each -> standby.media.events(each).reached());
+
+        pair.kill(owner);
+        run(4_000);
+        assertEquals(count, standby.registry.joined().size());
+        assertEquals(List.of(), List.copyOf(standby.fixture.cluster.news));
+
+        if (asked) {
+            standby.registry.attach(MovingNode.ROOM);
+        } else {
+            run(42_000);
+        }
+        assertTrue(standby.fixture.cluster.news.stream().anyMatch(BranchNews.Summary.class::isInstance));
+    }
 }
