@@ -58,8 +58,8 @@ public record ClusterStandbys(ClusterView view, MemberCalls calls, MemberPort he
     }
 
     @Override
-    public void disconnect(MemberSelection connection, String reason) {
-        calls.askAll(MembersActor.Reached.class, to -> new MembersActor.Disconnect(connection, reason, to));
+    public void disconnect(ChannelId channel, ConnectionId connection, String reason) {
+        calls.askAll(MembersActor.Reached.class, to -> new MembersActor.Disconnect(MemberSelection.of(channel, connection), reason, to));
     }
 
     @Override

@@ -8,7 +8,6 @@ import org.jspecify.annotations.NullMarked;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.media.channel.NodeLife;
-import starling.media.members.MemberSelection;
 
 /** The cluster as connections and their standbys need it, during one membership of this node. Any thread; never blocks. */
 @NullMarked
@@ -33,5 +32,5 @@ public interface StandbyNodes {
     CompletionStage<Map<ConnectionId, Successor>> successors(List<ConnectionId> connections);
 
     /** Has every other node end the connection. Delivery is not guaranteed. {@code reason} is JSON text, or empty. */
-    void disconnect(MemberSelection connection, String reason);
+    void disconnect(ChannelId channel, ConnectionId connection, String reason);
 }

@@ -18,7 +18,6 @@ import starling.core.signaling.Effect;
 import starling.core.signaling.StandbyOffers;
 import starling.media.channel.NodeLife;
 import starling.media.engine.MediaCheckpoint;
-import starling.media.members.MemberSelection;
 import starling.media.move.MoveForm;
 import starling.media.move.StandbyNodes;
 import starling.media.move.StandbyRequest;
@@ -44,6 +43,8 @@ final class StandbyKeeper {
     private static final Set<CloseReason> DOUBTFUL = Set.of(CloseReason.ICE_CONNECTION_STATE_FAILED,
             CloseReason.SIGNALING_TIMEOUT, CloseReason.DATA_CHANNEL_FAILED, CloseReason.DATA_CHANNEL_UNREAD);
 
+    /** These ends prove nothing about the client either, so they are held back while this node may have been replaced. */
+    private static final Set<CloseReason> DECIDED_HERE = Set.of(CloseReason.DISCONNECTED_API, CloseReason.LIFETIME_EXPIRED, CloseReason.CHANNEL_LOCKED);
     private static final Duration DOUBT_LIMIT = Duration.ofHours(1);
     /** Once this node is back in the cluster, the others have so long to name a successor. */
     private static final Duration REJOINED = Duration.ofSeconds(30);
@@ -96,7 +97,7 @@ final class StandbyKeeper {
 
     private boolean isDoubtful(Effect.Close how, boolean mayBeReplaced) {
         return DOUBTFUL.contains(how.cause())
-                || (mayBeReplaced && (how.cause() == CloseReason.DISCONNECTED_API || how.cause() == CloseReason.LIFETIME_EXPIRED))
+                || (mayBeReplaced && DECIDED_HERE.contains(how.cause()))
                 || (how.cause() == CloseReason.CLUSTER_NO_MAJORITY && !parts.media().answers());
     }
 
@@ -257,7 +258,7 @@ final class StandbyKeeper {
     private void leaveTo(String successor, MovedConnection copied) {
         ConnectionEffects effects = parts.effects();
         if (doubted != null && doubted.cause() == CloseReason.DISCONNECTED_API) {
-            parts.node().cluster().standbys().ifPresent(nodes -> nodes.disconnect(MemberSelection.of(effects.channel(), effects.id()),
+            parts.node().cluster().standbys().ifPresent(nodes -> nodes.disconnect(effects.channel(), effects.id(),
                     effects.apiReason().toString()));
         }
         effects.depart(new MovedConnection(copied.member(), copied.belonging(), successor, copied.transport()));

@@ -94,8 +94,8 @@ final class ScriptedStandbys {
         }
 
         @Override
-        public void disconnect(MemberSelection connection, String reason) {
-            members.values().forEach(node -> node.registry.disconnect(connection, reason));
+        public void disconnect(ChannelId channel, ConnectionId connection, String reason) {
+            members.values().forEach(node -> node.registry.disconnect(MemberSelection.of(channel, connection), reason));
         }
 
         private boolean isMember(NodeLife node) {
