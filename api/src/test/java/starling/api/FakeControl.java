@@ -195,7 +195,7 @@ public final class FakeControl implements NodeControl {
                         Map.of(PictureReason.LINE, 9L), Map.of(LoopHistogram.PICTURE_WAIT_SECONDS,
                                 new LoopHistogram.Observed(List.of(5L, 0L, 2L, 0L, 0L, 0L, 0L, 1L), 13.5)),
                         List.of(new RelayPeerStats("node-02@127.0.0.2", new RelayPeerStats.Sent(1, 2, 5, 9, 3),
-                                new RelayPeerStats.Received(3, 4, 6, 7, 8, 10))),
+                                new RelayPeerStats.Received(3, 4, 6, 7, 8, 10), RelayPeerStats.Reach.DIRECT)),
                         new MediaLoad(LoadLevel.BUSY, 75, 0,
                                 List.of(new MediaLoad.Loop(new LoopMeter.Second(75, 0, true, 2_500_000_000L),
                                         120_000_000, new VideoShedding.Shed(3, 4))))),

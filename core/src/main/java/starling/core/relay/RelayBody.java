@@ -28,6 +28,8 @@ import starling.core.media.TrackKey;
  * MESSAGES     an SCTP packet (RFC 9260) of what clients say to each other
  * JOIN         as SUBSCRIBE with GOES_ON (all ones: none), then a {@link TreeRequest}: origin (16 bits), rank (48 bits), parent (16 bits)
  * ROUTE        handle, rank (48 bits), parent (16 bits)
+ * PROBE        key of the node that it passes through (16 bits), if INDIRECT
+ * DETOUR       key (16 bits) and loop (8 bits) of a node, a whole datagram for it
  * </pre>
  */
 public final class RelayBody {
@@ -47,6 +49,10 @@ public final class RelayBody {
     public static final int JOIN = 10;
     /** The origin's answer to a JOIN. */
     public static final int ROUTE = 11;
+    /** Tests a path after subscriptions went unanswered. Older nodes drop it. */
+    public static final int PROBE = 12;
+    /** Asks the receiver to pass a datagram on. Older nodes drop it. */
+    public static final int DETOUR = 13;
 
     /** MEDIA: the packet begins a key frame. */
     public static final int BEGINS_KEY_FRAME = 1;
@@ -60,12 +66,20 @@ public final class RelayBody {
     public static final int REPORT = 1;
     /** STATE: its sender may make no key frame when asked, so nobody is to wait for one; older nodes do not look at it. */
     public static final int PICTURES_KEPT = 1 << 6;
+    /** PROBE: answers one. */
+    public static final int ANSWER = 1;
+    /** PROBE: passes through a third node. */
+    public static final int INDIRECT = 2;
+    /** PROBE: its sender uses this path, and asks the receiver to do so, too. */
+    public static final int NOMINATED = 4;
 
     private static final int COUNT_SHIFT = 1;
     private static final int SENT_SHIFT = 3;
 
     public static final int HANDLE_SIZE = 4;
     public static final int MEDIA_SIZE = 10;
+    public static final int DETOUR_SIZE = 3;
+    private static final int PROBE_SIZE = 2;
     private static final int ID_SIZE = 26;
     private static final int SUBSCRIBE_SIZE = HANDLE_SIZE + 1 + ID_SIZE;
     private static final int GOES_ON_SIZE = SUBSCRIBE_SIZE + 6;
@@ -93,6 +107,8 @@ public final class RelayBody {
             case MESSAGES -> length > 0;
             case JOIN -> length == JOIN_SIZE;
             case ROUTE -> length == ROUTE_SIZE;
+            case PROBE -> length == PROBE_SIZE;
+            case DETOUR -> length >= DETOUR_SIZE + RelayHeader.SIZE + RelayHeader.TAG_SIZE;
             default -> false;
         };
     }
@@ -167,6 +183,28 @@ public final class RelayBody {
     /** Of a ROUTE. */
     public static int parent(byte[] b, int off) {
         return BigEndian.u16(b, off + ROUTE_SIZE - 2);
+    }
+
+    public static int writeProbe(byte[] b, int off, int via) {
+        BigEndian.put16(b, off, via);
+        return PROBE_SIZE;
+    }
+
+    /** Writes what stands before the datagram. */
+    public static int writeDetour(byte[] b, int off, int node, int loop) {
+        BigEndian.put16(b, off, node);
+        BigEndian.put8(b, off + 2, loop);
+        return DETOUR_SIZE;
+    }
+
+    /** Of a PROBE or DETOUR. */
+    public static int node(byte[] b, int off) {
+        return BigEndian.u16(b, off);
+    }
+
+    /** Of a DETOUR. */
+    public static int loop(byte[] b, int off) {
+        return BigEndian.u8(b, off + 2);
     }
 
     /** SUBSCRIBE: what is wanted, or null if that is no source. */

@@ -1,7 +1,16 @@
 package starling.media.engine;
 
 /** What this node has exchanged with another since its start, retransmissions included. */
-public record RelayPeerStats(String nodeName, Sent sent, Received received) {
+public record RelayPeerStats(String nodeName, Sent sent, Received received, Reach reach) {
+    /** How the node answers subscriptions at present, from best to worst. A link without any counts as direct. */
+    public enum Reach {
+        DIRECT, DETOUR, SILENT;
+
+        public Reach worse(Reach other) {
+            return compareTo(other) >= 0 ? this : other;
+        }
+    }
+
     /**
      * @param packets media packets; {@code bytes} with everything but the IP and UDP headers
      * @param retransmitted of them, those sent once more on request
@@ -30,6 +39,6 @@ public record RelayPeerStats(String nodeName, Sent sent, Received received) {
     }
 
     public RelayPeerStats plus(RelayPeerStats o) {
-        return new RelayPeerStats(nodeName, sent.plus(o.sent), received.plus(o.received));
+        return new RelayPeerStats(nodeName, sent.plus(o.sent), received.plus(o.received), reach.worse(o.reach));
     }
 }

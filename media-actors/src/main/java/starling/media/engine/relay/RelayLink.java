@@ -17,7 +17,7 @@ final class RelayLink {
     private static final int OVERHEAD = RelayHeader.SIZE + RelayBody.MEDIA_SIZE + RelayHeader.TAG_SIZE;
 
     private final LoopTools tools;
-    private final DatagramPort port;
+    private DatagramPort port;
     private final Target target;
     private final RelaySender sender;
     final RelayReceiver receiver;
@@ -53,6 +53,22 @@ final class RelayLink {
         byte[] out = tools.scratch();
         port.send(target, out, PacketBuffer.HEADROOM,
                 sender.seal(out, PacketBuffer.HEADROOM, kind, flags, generation, bodyLength));
+    }
+
+    /** As {@link #send}, whichever port is in use. */
+    void sendBy(DatagramPort other, int kind, int flags, int bodyLength) {
+        byte[] out = tools.scratch();
+        sendSealed(other, out, PacketBuffer.HEADROOM,
+                sender.seal(out, PacketBuffer.HEADROOM, kind, flags, 0, bodyLength));
+    }
+
+    void sendSealed(DatagramPort other, byte[] datagram, int offset, int length) {
+        other.send(target, datagram, offset, length);
+    }
+
+    /** Sends by this port from now on: the loop's own, or a detour. */
+    void use(DatagramPort next) {
+        port = next;
     }
 
     /** That was all for the moment. */

@@ -12,6 +12,7 @@ import starling.core.relay.TreeRequest;
 import starling.core.rtcp.RtcpReader;
 import starling.core.rtp.RtpHeader;
 import starling.media.engine.LoopCounter;
+import starling.media.engine.RelayPeerStats;
 import starling.media.engine.loop.LoopTools;
 import starling.media.engine.messaging.LoopMessages;
 import starling.media.engine.route.SenderClock;
@@ -59,6 +60,10 @@ public final class RelayLoop implements SourceTable.Origin {
     public void publish() {
         for (RelayTraffic known : peers.traffic()) {
             known.streamsReceived = 0;
+            known.reach = RelayPeerStats.Reach.DIRECT;
+        }
+        for (RelayPeer peer : peers.all()) {
+            peer.traffic.reach = peer.reach();
         }
         upstreams.count();
         for (RelayTraffic known : peers.traffic()) {
@@ -144,10 +149,27 @@ public final class RelayLoop implements SourceTable.Origin {
             case RelayBody.JOIN -> tools.counters().add(LoopCounter.RELAY_REFUSED,
                     onJoin(peer, peer.sinks(loop), b, body, flags, nowNanos) ? 0 : 1);
             case RelayBody.ROUTE -> onRoute(peer, b, body, nowNanos);
+            case RelayBody.PROBE -> peer.path(loop).onProbe(flags, RelayBody.node(b, body));
+            case RelayBody.DETOUR -> onDetour(peer, b, body, length);
             case RelayBody.UNSUBSCRIBE -> peer.sinks(loop).unsubscribe(RelayBody.handle(b, body));
             default -> onFeedback(peer.sinks(loop), kind, b, body, length, nowNanos);
         }
+        if (kind == RelayBody.STATE || kind == RelayBody.ROUTE) {
+            peer.path(loop).onAnswered();
+        }
         return false;
+    }
+
+    /** Passes a peer's own datagram on, always directly, so that none can circle. */
+    private void onDetour(RelayPeer peer, byte[] b, int body, int length) {
+        int datagram = body + RelayBody.DETOUR_SIZE;
+        RelayPeer target = peers.get(RelayBody.node(b, body));
+        RelayLink link = target == null ? null : target.link(RelayBody.loop(b, body));
+        if (link == null || RelayHeader.nodeKey(b, datagram) != peer.key()) {
+            tools.counters().increment(LoopCounter.RELAY_REFUSED);
+        } else {
+            link.sendSealed(port, b, datagram, length - RelayBody.DETOUR_SIZE);
+        }
     }
 
     private boolean onMedia(RelayPeer peer, PacketBuffer packet, int body, int length, long nowNanos) {

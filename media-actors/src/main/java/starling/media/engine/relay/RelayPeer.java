@@ -10,16 +10,19 @@ import starling.core.relay.RelayReceiver;
 import starling.core.relay.RelaySender;
 import starling.media.engine.LoopCounter;
 import starling.media.engine.RelayEndpoint;
+import starling.media.engine.RelayPeerStats.Reach;
 import starling.media.engine.wire.Target;
 
 /** Another node in one of its lives, as one loop of this node sees it. Used by the loop's thread alone. */
 final class RelayPeer {
     private final RelayNode node;
     private final RelayHost host;
+    private final RelayPeers peers;
     private final RelayEndpoint endpoint;
     private final byte[] secret;
     /** By the peer's loops; null where nothing has come or gone yet. */
     private final RelayLink[] links;
+    private final RelayPath[] paths;
     /** What these fetch from this one; null: nothing so far. */
     private final RelaySinks[] sinks;
     final RelayTraffic traffic;
@@ -27,9 +30,10 @@ final class RelayPeer {
     private MessageLink messages;
 
     /** @throws IllegalArgumentException if nothing can be sent there */
-    RelayPeer(RelayNode node, RelayHost host, RelayEndpoint endpoint, RelayTraffic traffic) {
+    RelayPeer(RelayNode node, RelayHost host, RelayPeers peers, RelayEndpoint endpoint, RelayTraffic traffic) {
         this.node = node;
         this.host = host;
+        this.peers = peers;
         this.endpoint = endpoint;
         this.traffic = traffic;
         this.secret = Base64.getDecoder().decode(endpoint.secret());
@@ -43,6 +47,7 @@ final class RelayPeer {
                     + " (expected: of the family of " + own.getHostAddress() + ")");
         }
         this.links = new RelayLink[endpoint.ports().size()];
+        this.paths = new RelayPath[links.length];
         this.sinks = new RelaySinks[links.length];
     }
 
@@ -66,6 +71,7 @@ final class RelayPeer {
         }
         if (links[loop] == null) {
             links[loop] = open(loop);
+            paths[loop] = new RelayPath(host, peers, links[loop], key(), loop);
         }
         return links[loop];
     }
@@ -73,6 +79,24 @@ final class RelayPeer {
     /** The one along which a connection's media comes. */
     RelayLink link(ConnectionId connection) {
         return link(connection.spread(links.length));
+    }
+
+    /** Of a loop that has a link. */
+    RelayPath path(int loop) {
+        return paths[loop];
+    }
+
+    RelayPath path(ConnectionId connection) {
+        return path(connection.spread(links.length));
+    }
+
+    /** The worst of all its links. */
+    Reach reach() {
+        Reach worst = Reach.DIRECT;
+        for (RelayPath path : paths) {
+            worst = path == null ? worst : worst.worse(path.reach());
+        }
+        return worst;
     }
 
     /**
@@ -127,6 +151,11 @@ final class RelayPeer {
 
     /** The peer is gone. */
     void close() {
+        for (RelayPath path : paths) {
+            if (path != null) {
+                path.reset();
+            }
+        }
         for (RelaySinks fetched : sinks) {
             if (fetched != null) {
                 fetched.closeAll();

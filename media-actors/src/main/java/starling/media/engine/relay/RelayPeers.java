@@ -42,6 +42,11 @@ final class RelayPeers implements TimerWheel.Expiry {
         return traffic;
     }
 
+    /** The array must not be modified. */
+    RelayPeer[] all() {
+        return peers;
+    }
+
     /** Another node by its key, or null. */
     RelayPeer get(int key) {
         for (int i = 0; i < keys.length; i++) {
@@ -88,7 +93,7 @@ final class RelayPeers implements TimerWheel.Expiry {
     private void open(RelayEndpoint endpoint, List<RelayPeer> to) {
         RelayPeer back = former.get(endpoint);
         try {
-            RelayPeer peer = back == null ? new RelayPeer(node, host, endpoint, traffic(endpoint)) : back;
+            RelayPeer peer = back == null ? new RelayPeer(node, host, this, endpoint, traffic(endpoint)) : back;
             peer.open();
             to.add(peer);
         } catch (IllegalArgumentException e) {

@@ -17,6 +17,7 @@ final class RelayTraffic {
     long streamsSent;
     long streamsForwarded;
     long streamsReceived;
+    RelayPeerStats.Reach reach = RelayPeerStats.Reach.DIRECT;
 
     RelayTraffic(String nodeName) {
         this.nodeName = nodeName;
@@ -27,7 +28,8 @@ final class RelayTraffic {
         published = new RelayPeerStats(nodeName,
                 new RelayPeerStats.Sent(sentPackets, sentBytes, retransmitted, streamsSent, streamsForwarded),
                 new RelayPeerStats.Received(receivedPackets, receivedBytes, recovered, lost, rejected,
-                        streamsReceived));
+                        streamsReceived),
+                reach);
     }
 
     /** Any thread. */

@@ -183,6 +183,7 @@ final class RelayUpstream implements Upstream, TreePosition.Output, TimerWheel.E
             repeatNanos = Math.min(2 * repeatNanos, REPEAT_NANOS);
             if (link != null) {
                 subscribe(link, out);
+                expectAnswer();
             }
             tellLimit(link);
             count();
@@ -270,10 +271,18 @@ final class RelayUpstream implements Upstream, TreePosition.Output, TimerWheel.E
         boolean resumes = !begun || node != from || tools.nowNanos() - latestNanos < SILENCE_NANOS;
         link.send(RelayBody.JOIN, request.flags(), 0, RelayBody.writeJoin(tools.scratch(), RelayLink.BODY_AT, handle,
                 source.key(), resumes ? source.resumeAfter() : -1, request));
+        if (node == origin && !request.has(TreeRequest.LEAVING)) {
+            expectAnswer();
+        }
         if (node == from) {
             tellLimit(link);
             count();
         }
+    }
+
+    /** Only the link to the origin needs a detour: the tree replaces any other parent. */
+    private void expectAnswer() {
+        peers.get(origin).path(source.key().connection()).onSubscribed();
     }
 
     @Override

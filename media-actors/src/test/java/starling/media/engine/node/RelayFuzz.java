@@ -33,7 +33,9 @@ public final class RelayFuzz {
         String join = one(RelayBody.JOIN, 1,
                 handle + "01" + "30".repeat(26) + "ff".repeat(6) + "00c8" + "00".repeat(8));
         String route = one(RelayBody.ROUTE, 0, handle + "000000000002" + "0064");
-        return List.of(media + state, join + route, subscribe + nack + one(RelayBody.UNSUBSCRIBE, 0, handle),
+        String probe = one(RelayBody.PROBE, RelayBody.INDIRECT | RelayBody.NOMINATED, "012c");
+        String detour = one(RelayBody.DETOUR, 0, "012c00" + "10000064" + "00".repeat(28));
+        return List.of(probe + detour, media + state, join + route, subscribe + nack + one(RelayBody.UNSUBSCRIBE, 0, handle),
                 subscribe + one(RelayBody.KEY_FRAME, 0, handle)).stream().map(HexFormat.of()::parseHex)
                 .toList();
     }
@@ -71,6 +73,7 @@ public final class RelayFuzz {
         network.region = "tokyo";
         SimulatedNode broken = network.node(100, false);
         node = network.node(200, false);
+        network.node(300, false); // for detours
         network.introduce();
         SimulatedClient remote = broken.join(false).sends(Codec.VP8);
         node.join(false).sends(Codec.VP8);

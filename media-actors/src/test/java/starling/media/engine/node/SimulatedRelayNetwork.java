@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.function.IntBinaryOperator;
 import java.util.function.Predicate;
 import starling.core.media.Codec;
-import starling.core.relay.RelayHeader;
 import starling.core.relay.RelayKeys;
 import starling.core.relay.RelaySender;
 import starling.media.engine.RelayEndpoint;
@@ -48,7 +47,7 @@ final class SimulatedRelayNetwork implements AutoCloseable {
     SimulatedNode node(int nodeKey, boolean onItsOwn, boolean encrypted, DtlsPool dtlsPool) throws IOException {
         InetSocketAddress address = new InetSocketAddress(InetAddress.getByName("127.0.0." + (10 + nodes.size())),
                 PORT);
-        SimulatedPort port = new SimulatedPort(address, this::carry);
+        SimulatedPort port = new SimulatedPort(address, (to, datagram) -> carry(nodeKey, to, datagram));
         ports.put(address, port);
         keys.put(address, nodeKey);
         String host = address.getHostString();
@@ -95,11 +94,11 @@ final class SimulatedRelayNetwork implements AutoCloseable {
         ports.get(to).deliver(to, datagram); // nobody asks where it came from
     }
 
-    private void carry(InetSocketAddress to, byte[] datagram) {
+    private void carry(int from, InetSocketAddress to, byte[] datagram) {
         if (recorded != null) {
             recorded.add(datagram);
         } else if (!loss.test(datagram) && ports.containsKey(to)) {
-            int millis = delay.applyAsInt(RelayHeader.nodeKey(datagram, 0), keys.get(to));
+            int millis = delay.applyAsInt(from, keys.get(to));
             if (millis == 0) {
                 deliver(to, datagram);
             } else if (millis > 0) {

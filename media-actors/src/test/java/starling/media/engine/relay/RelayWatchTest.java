@@ -18,7 +18,8 @@ class RelayWatchTest {
         for (int i = 1; i <= seconds; i++) {
             peers.clear();
             peers.add(new RelayPeerStats(node, new RelayPeerStats.Sent(0, 0, 0, 0, 0),
-                    new RelayPeerStats.Received(100L * i, 100_000L * i, (long) recovered * i, (long) lost * i, 0, 1)));
+                    new RelayPeerStats.Received(100L * i, 100_000L * i, (long) recovered * i, (long) lost * i, 0, 1),
+                    RelayPeerStats.Reach.DIRECT));
             watch.look();
         }
     }
