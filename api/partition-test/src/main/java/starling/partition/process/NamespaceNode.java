@@ -12,11 +12,16 @@ final class NamespaceNode {
 
     private final NodeFiles files;
     private final String namespace;
+    private String javaOptions = JAVA_OPTIONS;
     private Process process;
 
     NamespaceNode(NodeFiles files, String namespace) {
         this.files = files;
         this.namespace = namespace;
+    }
+
+    void addJavaOption(String option) {
+        javaOptions += " " + option;
     }
 
     void start() throws IOException {
@@ -25,7 +30,7 @@ final class NamespaceNode {
                 files.configuration().toString())).redirectErrorStream(true).redirectOutput(
                         ProcessBuilder.Redirect.appendTo(files.directory().resolve("console.log").toFile()));
         Map<String, String> environment = builder.environment();
-        environment.merge("STARLING_JAVA_OPTS", JAVA_OPTIONS, (given, own) -> own + ' ' + given);
+        environment.merge("STARLING_JAVA_OPTS", javaOptions, (given, own) -> own + ' ' + given);
         process = builder.start();
     }
 
