@@ -52,7 +52,7 @@ abstract class RegionSites extends Scenarios {
         backend.createContext("/", RegionSites::authenticate);
         backend.start();
         for (int node : all()) {
-            cluster.process(node).addJavaOption("-Xms384m -Xmn128m"); // fewer pauses
+            cluster.process(node).addJavaOption("-XX:+UseParallelGC -Xms384m -Xmn128m");
             cluster.process(node).start();
         }
         for (int node : all()) {
