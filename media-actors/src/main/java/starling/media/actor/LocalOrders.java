@@ -7,6 +7,7 @@ import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import starling.core.id.ChannelId;
 import starling.media.actor.branch.SessionTally;
+import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.ConnectionCommand;
 import starling.media.actor.connection.Standbys;
 import starling.media.members.EndOrder;
@@ -22,6 +23,7 @@ record LocalOrders(NodeContext node, LocalRegistry registry, EndOrders log, Opti
     @Override
     public int record(EndOrder order) {
         log.add(order, node.clocks().nanos());
+        registry.tell(order.selection().channel(), new BranchCommand.Ordered(new EndOrder.Aged(order, 0)));
         return standbys.map(table -> table.end(order)).orElse(0);
     }
 
@@ -46,6 +48,7 @@ record LocalOrders(NodeContext node, LocalRegistry registry, EndOrders log, Opti
             registry.endSession(channel, order.session().get());
             return;
         }
+        registry.tell(channel, new BranchCommand.Ordered(missed));
         registry.branch(channel).ifPresent(branch -> registry.olderThan(channel, Duration.ofMillis(missed.ageMillis()))
                 .filter(member -> order.selects(member, branch.session()))
                 .forEach(member -> registry.tell(member.connectionId(), ConnectionCommand.of(order))));

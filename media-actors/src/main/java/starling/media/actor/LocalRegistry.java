@@ -319,7 +319,7 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
         return members.rows(Optional.of(channel)).filter(row -> row.joined().isBefore(then)).map(MemberTable.Row::member);
     }
 
-    private boolean tell(ChannelId channel, BranchCommand message) {
+    boolean tell(ChannelId channel, BranchCommand message) {
         Local local = branches.get(channel);
         if (local != null) {
             local.actor().tell(message);

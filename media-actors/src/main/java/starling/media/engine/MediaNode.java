@@ -227,6 +227,11 @@ public interface MediaNode extends AutoCloseable {
         return CompletableFuture.completedStage(Map.of());
     }
 
+    /** Whether packets or sender reports of this connection have come from another node within 1.5 s. Any thread; cheap. */
+    default boolean isArriving(ConnectionId sender) {
+        return false;
+    }
+
     /** What came from other nodes lately, by their names. */
     default FlowHistory<String> relayed() {
         return new FlowHistory<>(List.of(), Map.of());

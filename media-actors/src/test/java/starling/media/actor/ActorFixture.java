@@ -48,6 +48,8 @@ import starling.media.channel.BranchNews;
 import starling.media.channel.HubNews;
 import starling.media.channel.NodeLife;
 import starling.media.features.Features;
+import starling.media.members.EndOrders;
+import starling.media.members.OrderPort;
 import starling.media.move.StandbyNodes;
 import starling.media.port.Approval;
 import starling.media.port.AuthPort;
@@ -157,6 +159,10 @@ public final class ActorFixture {
 
     public NodeContext node(int maxConnections) {
         return node(new ConnectionLimit(maxConnections));
+    }
+
+    public OrderPort orders() {
+        return new LocalOrders(node(10), registry, new EndOrders(), Optional.empty());
     }
 
     public NodeContext node(ConnectionLimit limit) {

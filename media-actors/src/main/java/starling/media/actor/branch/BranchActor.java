@@ -88,7 +88,7 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
         this.voice = new BranchVoice(branch, members, book, features, session, pending);
         this.places = new SenderPlaces(node);
         Onward onward = new Onward();
-        this.hearing = new BranchHearing(branch, session, voice, features, pending,
+        this.hearing = new BranchHearing(branch, session, voice, features, pending, new UnlistedSenders(branch, members),
                 new RemoteArrivals(id, signaling.names(), members, events, reports, features, places, onward),
                 this::changed, this::announce);
         this.moves = new BranchMoves(branch,
@@ -138,6 +138,8 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
                 .onMessage(BranchCommand.StandbyReleased.class,
                         run(message -> moves.copies().released(message)))
                 .onMessage(BranchHearing.OrphansDue.class, run(message -> hearing.checkOrphans()))
+                .onMessage(UnlistedSenders.CheckDue.class, run(message -> hearing.checkUnlisted()))
+                .onMessage(BranchCommand.Ordered.class, run(hearing::ordered))
                 .onMessage(Flush.class, run(message -> flush()))
                 .onMessage(UpdateDue.class, run(message -> update()))
                 .onMessage(LocalFeatures.Task.class, run(message -> message.task().run()))

@@ -47,6 +47,7 @@ final class BranchHearing {
     private final BranchVoice voice;
     private final LocalFeatures features;
     private final PendingParticipants pending;
+    private final UnlistedSenders unlisted;
     private final RemoteArrivals arrivals;
     private final Consumer<RemoteArrivals.Change> changed;
     private final Consumer<BranchCommand.Connected> announce;
@@ -64,13 +65,14 @@ final class BranchHearing {
      * @param announce announces a member of this node
      */
     BranchHearing(BranchContext branch, BranchSession session, BranchVoice voice, LocalFeatures features,
-            PendingParticipants pending, RemoteArrivals arrivals, Consumer<RemoteArrivals.Change> changed,
+            PendingParticipants pending, UnlistedSenders unlisted, RemoteArrivals arrivals, Consumer<RemoteArrivals.Change> changed,
             Consumer<BranchCommand.Connected> announce) {
         this.branch = branch;
         this.session = session;
         this.voice = voice;
         this.features = features;
         this.pending = pending;
+        this.unlisted = unlisted;
         this.arrivals = arrivals;
         this.changed = changed;
         this.announce = announce;
@@ -119,6 +121,7 @@ final class BranchHearing {
 
     private void found(ConnectionId id) {
         missing.found(id);
+        unlisted.listed(id);
         if (orphans.found(id)) {
             orphansUntilNanos = branch.now() + TAKEOVER.toNanos();
         }
@@ -132,6 +135,7 @@ final class BranchHearing {
     void awaitTakeover(NodeLife lost, List<MemberFacts> copied) {
         orphans.add(remote.nodeGone(lost), Optional.of(lost));
         List<MemberFacts> unknown = copied.stream().filter(each -> !arrivals.knows(each.connectionId())).toList();
+        unlisted.exclude(unknown.stream().map(MemberFacts::connectionId).toList()); // earlier orders did not find them
         orphans.add(unknown.stream().map(MemberFacts::connectionId).toList(), Optional.of(lost));
         changed.accept(arrivals.apply(lost, new RemoteMembers.Difference(unknown, List.of(), Map.of()),
                 session.session(), branch.now()));
@@ -160,7 +164,19 @@ final class BranchHearing {
         Set<ConnectionId> awaited = pending.all();
         awaited.addAll(elsewhere);
         orphansUntilNanos = branch.now() + TAKEOVER.toNanos();
-        changed.accept(arrivals.remove(orphans.takeExcept(awaited, this::lost), session.session(), branch.now()));
+        remove(unlisted.keep(orphans.takeExcept(awaited, this::lost)));
+    }
+
+    void checkUnlisted() {
+        remove(unlisted.check());
+    }
+
+    void ordered(BranchCommand.Ordered message) {
+        remove(unlisted.apply(message.order(), session.session(), remote::isGone));
+    }
+
+    private void remove(List<ConnectionId> left) {
+        changed.accept(arrivals.remove(left, session.session(), branch.now()));
     }
 
     /** A listed member that has gone from here with so many moves is nowhere. */
@@ -240,7 +256,7 @@ final class BranchHearing {
     private void endSearch() {
         if (!missing.isEmpty()) {
             branch.timers().cancel(Searched.class);
-            changed.accept(arrivals.remove(missing.take(this::lost), session.session(), branch.now()));
+            remove(unlisted.keep(missing.take(this::lost)));
         }
     }
 
@@ -253,7 +269,7 @@ final class BranchHearing {
         voice.counted(attached.audience().isPresent());
         session.adopt(attached.session());
         boolean audience = arrivals.count(remote.audience());
-        told(arrivals.remove(difference.left(), session.session(), branch.now()), audience);
+        told(arrivals.remove(unlisted.keep(difference.left()), session.session(), branch.now()), audience);
         boolean others = !attached.others().isEmpty() || !attached.pending().isEmpty();
         session.heardOfOthers(others, attached.told());
         if (remote.isInDoubt()) {

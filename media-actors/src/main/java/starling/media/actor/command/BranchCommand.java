@@ -9,6 +9,7 @@ import starling.core.media.TransportKind;
 import starling.core.member.Member;
 import starling.media.channel.HubNews;
 import starling.media.channel.NodeLife;
+import starling.media.members.EndOrder;
 import starling.media.members.LocalRequest;
 import starling.media.move.Belonging;
 import starling.media.move.ChannelCopy;
@@ -38,6 +39,9 @@ public interface BranchCommand {
 
     /** A node is no longer in the cluster. */
     record NodeGone(NodeLife node) implements BranchCommand {}
+
+    /** An API call has ended connections, on any node. */
+    record Ordered(EndOrder.Aged order) implements BranchCommand {}
 
     /** A request to the part of a feature. */
     record Ask<P, R>(LocalRequest<P, R> request, CompletableFuture<R> reply) implements BranchCommand {}

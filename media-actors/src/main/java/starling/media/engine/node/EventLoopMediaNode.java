@@ -424,6 +424,11 @@ public final class EventLoopMediaNode implements MediaNode {
     }
 
     @Override
+    public boolean isArriving(ConnectionId sender) {
+        return relay != null && loops[relay.homeOf(sender)].relay().isArriving(sender, System.nanoTime());
+    }
+
+    @Override
     public FlowHistory<String> relayed() {
         return relayed.history();
     }

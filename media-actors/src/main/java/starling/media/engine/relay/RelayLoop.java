@@ -27,6 +27,8 @@ import starling.media.engine.wire.DatagramPort;
  */
 public final class RelayLoop implements SourceTable.Origin {
     private static final long PUBLISH_NANOS = 1_000_000_000L;
+    /** Twice the interval at which an upstream publishes its time. The leave of a crashed node's senders waits this long. */
+    private static final long ARRIVING_NANOS = 1_500_000_000L;
     private static final long MAX_AGE_NANOS = 60_000_000_000L;
 
     private final LoopTools tools;
@@ -55,6 +57,11 @@ public final class RelayLoop implements SourceTable.Origin {
 
     public DatagramPort port() {
         return port;
+    }
+
+    /** Any thread: see {@link starling.media.engine.MediaNode#isArriving}. */
+    public boolean isArriving(ConnectionId sender, long nowNanos) {
+        return upstreams.hasHeard(sender, nowNanos - ARRIVING_NANOS);
     }
 
     public void publish() {

@@ -47,6 +47,7 @@ final class RelayUpstream implements Upstream, TreePosition.Output, TimerWheel.E
     private boolean limited;
     private long recoveredBefore;
     private long lostBefore;
+    private volatile long heardNanos = Long.MIN_VALUE;
 
     /** @param from key of the sender's node */
     RelayUpstream(RelayUpstreams all, RelayPeers peers, LoopTools tools, Source source, int handle, int from) {
@@ -67,6 +68,11 @@ final class RelayUpstream implements Upstream, TreePosition.Output, TimerWheel.E
 
     Source source() {
         return source;
+    }
+
+    /** Any thread: {@link Source#heardNanos} at the latest timer. */
+    long heardNanos() {
+        return heardNanos;
     }
 
     /** Key of the node it is fetched from. */
@@ -176,6 +182,7 @@ final class RelayUpstream implements Upstream, TreePosition.Output, TimerWheel.E
 
     @Override
     public void onTimer(long nowNanos) {
+        heardNanos = source.heardNanos();
         RelayLink link = link();
         byte[] out = tools.scratch();
         if (nowNanos >= subscribeNanos && !pollTree(nowNanos)) {

@@ -1,10 +1,13 @@
 package starling.media.engine.relay;
 
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
+import starling.core.id.ConnectionId;
+import starling.core.media.MediaKind;
 import starling.core.media.SourceKey;
+import starling.core.media.TrackKey;
 import starling.media.engine.LoopCounter;
 import starling.media.engine.loop.LoopTools;
 import starling.media.engine.route.Source;
@@ -14,7 +17,7 @@ final class RelayUpstreams {
     private final LoopTools tools;
     private final RelayPeers peers;
     private RelayUpstream[] upstreams = new RelayUpstream[16];
-    private final Map<SourceKey, RelayUpstream> byKey = new HashMap<>();
+    private final Map<SourceKey, RelayUpstream> byKey = new ConcurrentHashMap<>();
     private int uses;
 
     RelayUpstreams(LoopTools tools, RelayPeers peers) {
@@ -70,6 +73,19 @@ final class RelayUpstreams {
         int slot = RelayHandle.slot(handle);
         RelayUpstream upstream = slot < upstreams.length ? upstreams[slot] : null;
         return upstream != null && upstream.handle() == handle ? upstream : null;
+    }
+
+    /** Any thread. */
+    boolean hasHeard(ConnectionId sender, long sinceNanos) {
+        for (MediaKind kind : MediaKind.values()) {
+            for (int encoding = 0; encoding < SourceKey.ENCODINGS; encoding++) {
+                RelayUpstream upstream = byKey.get(new SourceKey(new TrackKey(sender, kind), encoding));
+                if (upstream != null && upstream.heardNanos() >= sinceNanos) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /** Counts the present ones at the peers they come from. */

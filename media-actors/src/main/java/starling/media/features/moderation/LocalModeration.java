@@ -165,7 +165,8 @@ public final class LocalModeration implements LocalPart {
             Member member = sender.member();
             if (member.given().isPresent() || state.value().rulings().containsKey(member.clientId())) {
                 Sending sending = sending(member);
-                member.tracks().stream().map(RemoteTrack::source).filter(track -> !sending.passes(track.kind()))
+                boolean banned = removal(member).isPresent(); // its node may not know
+                member.tracks().stream().map(RemoteTrack::source).filter(track -> banned || !sending.passes(track.kind()))
                         .forEach(withheld::add);
             }
         }

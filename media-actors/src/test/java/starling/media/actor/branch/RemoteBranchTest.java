@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -20,24 +21,36 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import starling.core.id.BundleId;
+import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
+import starling.core.media.MediaKind;
 import starling.core.media.TransportKind;
 import starling.core.member.ChannelCounts;
 import starling.core.member.Member;
 import starling.core.member.MemberFacts;
 import starling.core.member.Role;
+import starling.core.rights.Moderation;
+import starling.core.rights.Ruling;
 import starling.core.terms.SignalingSettings;
 import starling.media.actor.ActorFixture;
 import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.ConnectionCommand;
+import starling.media.actor.command.StreamChange;
 import starling.media.channel.Audience;
 import starling.media.channel.BranchNews;
 import starling.media.channel.HubNews;
 import starling.media.channel.MembersHash;
+import starling.media.channel.Moderated;
 import starling.media.channel.NewsPage;
 import starling.media.channel.NodeLife;
+import starling.media.features.moderation.LocalModeration;
+import starling.media.members.EndOrder;
+import starling.media.members.MemberSelection;
+import starling.media.members.ModerationOrder;
+import starling.media.members.OrderPort;
 
 /** A branch and what it tells and hears of the others through the channel's bookkeeping. */
 class RemoteBranchTest {
@@ -183,6 +196,109 @@ class RemoteBranchTest {
                 List.of("lost " + OTHER.node() + " " + TestBranch.ROOM + " " + session + " [" + lost.connectionId()
                         + "]"),
                 List.copyOf(fixture.cluster.heard));
+    }
+
+    /** Either this node sees the removal, or both were removed and this one rejoins first. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldKeepASenderWhoseNodeRejoins(boolean seesRemoval) throws Exception {
+        MemberFacts sender = arrivingSender();
+        if (seesRemoval) {
+            branch.actor.tell(new BranchCommand.NodeGone(OTHER));
+        } else {
+            attachedAloneTwice();
+        }
+        assertNothingSent();
+        NodeLife again = new NodeLife(OTHER.node(), 23);
+        branch.hears(new HubNews.Attached(STREAM + 2, branch.life, session, List.of(again), Set.of(), true));
+        branch.hears(new HubNews.Listing(STREAM + 2, 1, again, NewsPage.ONLY, List.of(sender)));
+        assertNothingSent();
+
+        fixture.media.arriving.clear();
+        assertNothingSent();
+    }
+
+    @Test
+    void shouldKeepAnUnlistedSenderOnlyWhileItsPacketsArrive() throws Exception {
+        arrivingSender();
+        branch.actor.tell(new BranchCommand.NodeGone(OTHER));
+        assertNothingSent();
+
+        fixture.media.arriving.clear();
+        fixture.pass(UnlistedSenders.CHECK_INTERVAL);
+
+        assertSenderLeft();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"before the removal", "after it", "missed by this node"})
+    void shouldKeepNoKickedSender(String when) throws Exception {
+        EndOrder kick = new EndOrder(MemberSelection.of(new ChannelId(TestBranch.ROOM), arrivingSender().clientId()),
+                Optional.empty(), "", false);
+        OrderPort orders = fixture.orders();
+        if (when.startsWith("before")) {
+            orders.record(kick);
+        }
+        attachedAloneTwice();
+        if (when.startsWith("after")) {
+            orders.record(kick);
+        } else if (when.startsWith("missed")) {
+            orders.replay(new EndOrder.Aged(kick, 60_000)); // older than the sender
+            assertNothingSent();
+            orders.replay(new EndOrder.Aged(kick, 100));
+        }
+
+        assertSenderLeft();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldKeepBlockedWhatABanOrMuteForbids(boolean ban) throws Exception {
+        MemberFacts sender = arrivingSender();
+        branch.actor.tell(new BranchCommand.NodeGone(OTHER));
+
+        branch.hears(new HubNews.Moderation(branch.life, new Moderated(1, new Moderation(false,
+                Map.of(sender.clientId(), ban ? Ruling.bar("") : Ruling.mute(MediaKind.AUDIO, false))).text())));
+
+        assertEquals(ban ? 2 : 1, branch.inbox.expectMessageClass(StreamChange.Blocked.class).sources().size());
+    }
+
+    private MemberFacts arrivingSender() throws Exception {
+        attached();
+        enter();
+        notified("connection.created");
+        MemberFacts sender = facts(Role.SENDONLY);
+        branch.hears(new HubNews.Listing(STREAM, 1, OTHER, NewsPage.ONLY, List.of(sender)));
+        branch.inbox.expectMessageClass(ConnectionCommand.PeersChanged.class);
+        notified("connection.created");
+        fixture.media.arriving.add(sender.connectionId());
+        return sender;
+    }
+
+    private void attachedAloneTwice() {
+        for (int i = 0; i < 2; i++) {
+            branch.hears(new HubNews.Attached(STREAM + 1, branch.life, session, List.of(), Set.of(), true));
+        }
+    }
+
+    private void assertNothingSent() {
+        awaitMailbox();
+        fixture.pass(UnlistedSenders.CHECK_INTERVAL);
+        awaitMailbox();
+        branch.inbox.expectNoMessage(Duration.ofMillis(20));
+    }
+
+    /** An order for another session changes nothing, and is answered in turn. */
+    private void awaitMailbox() {
+        ChannelId room = new ChannelId(TestBranch.ROOM);
+        fixture.registry.ask(room, new LocalModeration.Enforce(
+                new ModerationOrder(room, SessionId.random(fixture.random), Moderated.NONE, Optional.empty())))
+                .toCompletableFuture().join();
+    }
+
+    private void assertSenderLeft() throws Exception {
+        assertEquals(List.of(), branch.inbox.expectMessageClass(ConnectionCommand.PeersChanged.class).wanted());
+        notified("connection.destroyed");
     }
 
     @Test

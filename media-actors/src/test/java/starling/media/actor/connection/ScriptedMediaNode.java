@@ -39,6 +39,7 @@ import starling.media.engine.SpeechOrder;
 
 /** Not the engine: a media node without sockets, which writes down what it is told and fires what a test tells it to. */
 public final class ScriptedMediaNode implements MediaNode {
+    public final Set<ConnectionId> arriving = ConcurrentHashMap.newKeySet();
     private final List<String> calls = new ArrayList<>();
     private final Map<ConnectionId, MediaEvents> sessions = new ConcurrentHashMap<>();
     /** What each connection was last told to send and receive. */
@@ -70,6 +71,11 @@ public final class ScriptedMediaNode implements MediaNode {
 
     int open() {
         return sessions.size();
+    }
+
+    @Override
+    public boolean isArriving(ConnectionId sender) {
+        return arriving.contains(sender);
     }
 
     @Override

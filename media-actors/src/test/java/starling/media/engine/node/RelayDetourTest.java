@@ -1,6 +1,7 @@
 package starling.media.engine.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -50,6 +51,10 @@ class RelayDetourTest extends SimulatedRegions {
         run(20 * NumberedCamera.PICTURE_MILLIS);
         int frames = NumberedCamera.seen(viewer).size();
         assertTrue(frames >= 20, frames + " of 20 frames");
+    }
+
+    private boolean isArriving() {
+        return viewer.node().relayLoop().relay().isArriving(camera.client.id, viewer.node().nowNanos());
     }
 
     private List<Integer> diagnosedLoss() {
@@ -104,9 +109,11 @@ class RelayDetourTest extends SimulatedRegions {
     @Test
     void shouldDiagnoseASilentLinkButNotAPausedSender() throws IOException {
         call("  ");
-        run(500);
+        run(2_000);
+        assertTrue(isArriving());
         camera.moves = false;
         run(6_000);
+        assertFalse(isArriving(), "answers to subscriptions are no media");
         assertEquals(List.of(), diagnosedLoss());
 
         fail("01");
