@@ -198,7 +198,7 @@ public final class RegionScenarios extends RegionSites {
     }
 
     private void checkDelivery(String call, JsonNode result) {
-        check(number(result, "/joined") == 2 && number(result, "/packets/delivered") > 0.99,
+        check(number(result, "/joined") == 2 && number(result, "/packets/delivered") > 0.998,
                 "%s: %s, longest gap %.0f ms", call, loss(result.path("packets")), number(result, "/longest_gap_ms"));
     }
 
