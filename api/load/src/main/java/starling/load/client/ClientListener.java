@@ -1,7 +1,15 @@
 package starling.load.client;
 
+import com.fasterxml.jackson.databind.JsonNode;
+
 /** Hears what happens to one client, on its loop's thread. */
 public interface ClientListener {
+    /** ICE and DTLS are complete, and no media has come yet. */
+    default void secured() {}
+
+    /** A signaling message came in. */
+    default void received(JsonNode message) {}
+
     /** A media packet came in. */
     default void heard(long nowNanos) {}
 

@@ -1,6 +1,7 @@
 package starling.load.client;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -82,6 +83,10 @@ final class ClientPaths {
     void standBy(ClientPath.Plan plan, long nowNanos) throws IOException {
         endStandby();
         standby = new ClientPath(plan, means, STANDBY_TIMERS, pathEvents, nowNanos);
+    }
+
+    InetSocketAddress server() {
+        return current.candidate();
     }
 
     void send(byte[] b, int off, int len) {

@@ -1,6 +1,7 @@
 package starling.load.client;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,6 +67,10 @@ final class ClientTransport implements ClientLoop.ClientSocket {
     /** Null until it is secured. */
     ClientMedia media() {
         return media;
+    }
+
+    InetSocketAddress server() {
+        return paths.server();
     }
 
     /** Opens the socket and begins. */

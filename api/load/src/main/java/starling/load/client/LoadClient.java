@@ -2,6 +2,7 @@ package starling.load.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.security.SecureRandom;
@@ -13,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import starling.core.cert.DtlsCertificate;
 import starling.core.ice.IceCredentials;
@@ -136,6 +138,28 @@ public final class LoadClient {
         return joined;
     }
 
+    /**
+     * Joins as an audio sender by WHIP.
+     *
+     * @param exchange posts the offer and returns the answer
+     */
+    public CompletableFuture<LoadClient> joinByWhip(Function<String, CompletableFuture<String>> exchange) {
+        // The answer to a server that receives Opus is also an offer to send it.
+        OfferSdp.Section opus = new OfferSdp.Section("audio", 9, "UDP/TLS/RTP/SAVPF", "0", "recvonly",
+                new OfferSdp.Format(111, List.of("rtpmap:111 opus/48000/2")), OfferSdp.Format.NONE, Map.of(), List.of());
+        String offer = answers.answer(
+                new OfferSdp(ice, around.certificate().fingerprint(), List.of(), Optional.empty(), 0, List.of(opus)));
+        return exchange.apply(offer).thenCompose(answer -> {
+            begin(connect.objectNode().put("sdp", answer));
+            return joined;
+        });
+    }
+
+    /** The candidate that it sends to, once it has joined; belongs to the loop. */
+    public InetSocketAddress server() {
+        return transport.server();
+    }
+
     /** Completes, with the reason, when it fails or has ended, but not because it leaves. */
     public CompletableFuture<String> ended() {
         return ended;
@@ -257,10 +281,12 @@ public final class LoadClient {
 
     private void onTold(JsonNode message, int bytes) {
         messages.add(message, bytes, loop.countWindow() != 0);
-        if (message.path("type").asText().equals("notify")) {
-            String event = message.path("event_type").asText();
-            loop.post(() -> listener.notified(event));
-        }
+        loop.post(() -> {
+            listener.received(message);
+            if (message.path("type").asText().equals("notify")) {
+                listener.notified(message.path("event_type").asText());
+            }
+        });
     }
 
     private void reached(long nowNanos) {
@@ -309,6 +335,7 @@ public final class LoadClient {
     private final class TransportEvents implements ClientTransport.Events {
         @Override
         public void secured(long nowNanos) {
+            listener.secured();
             transport.media().want(firstWanted(), nowNanos);
             if (!plan.waitsForMedia()) {
                 reached(nowNanos);

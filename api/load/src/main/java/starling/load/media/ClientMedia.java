@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntConsumer;
+import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 import starling.core.media.MediaKind;
 import starling.core.rtcp.NtpTime;
@@ -50,6 +51,7 @@ public final class ClientMedia {
     private final Map<Long, RelayedTrack> relayed = new HashMap<>();
     private final RtcpReader reader = new RtcpReader();
     private final byte[] buffer = new byte[2_048];
+    private ObjIntConsumer<byte[]> stamps = (b, off) -> {};
     private ReceivedTrack last;
     private int transportSequence;
     private int wanted;
@@ -86,6 +88,11 @@ public final class ClientMedia {
     /** What came through its thin line, if it has one. */
     public Optional<DownlinkStats> lineStats() {
         return Optional.ofNullable(downlink).map(Downlink::stats);
+    }
+
+    /** Passes on each received packet with the offset of its {@link PayloadStamp}. */
+    public void watchStamps(ObjIntConsumer<byte[]> watcher) {
+        stamps = watcher;
     }
 
     public int receivedTracks() {
@@ -205,6 +212,7 @@ public final class ClientMedia {
 
     private void onStamped(ReceivedTrack track, byte[] b, int off, int stamp, boolean counting, int window,
             long nowNanos) {
+        stamps.accept(b, stamp);
         track.sequence.unwrap(RtpHeader.sequenceNumber(b, off));
         boolean video = PayloadStamp.isVideo(b, stamp);
         int speech = RtpHeader.payloadOffset(b, off) + 1;

@@ -14,7 +14,7 @@ import starling.core.media.MediaKind;
  * </pre>
  */
 public final class PayloadStamp {
-    static final int LENGTH = 24;
+    public static final int LENGTH = 24;
 
     private static final int MAGIC = 0x57A41106;
     private static final Codec[] CODECS = Codec.values();
@@ -47,8 +47,13 @@ public final class PayloadStamp {
         BigEndian.put64(b, off + 16, sendNanos);
     }
 
+    /** Stamps the end of an Opus packet that was built elsewhere. */
+    public static void writeAudio(byte[] b, int sender, int number, long nowNanos) {
+        write(b, b.length - LENGTH, 0, what(Codec.OPUS, 0, false), sender, number, nowNanos, nowNanos);
+    }
+
     /** Whether the bytes up to {@code end} close with a stamp; its offset is then {@code end - LENGTH}. */
-    static boolean isAt(byte[] b, int off, int end) {
+    public static boolean isAt(byte[] b, int off, int end) {
         return end - off >= LENGTH && (int) BigEndian.u32(b, end - LENGTH) == MAGIC
                 && (b[end - LENGTH + 5] & CODEC) < CODECS.length;
     }
@@ -73,7 +78,7 @@ public final class PayloadStamp {
         return b[off + 5] >> ENCODING_SHIFT & 3;
     }
 
-    static int sender(byte[] b, int off) {
+    public static int sender(byte[] b, int off) {
         return BigEndian.u16(b, off + 6);
     }
 
@@ -86,7 +91,7 @@ public final class PayloadStamp {
         return (int) BigEndian.u32(b, off + 12);
     }
 
-    static long sendNanos(byte[] b, int off) {
+    public static long sendNanos(byte[] b, int off) {
         return BigEndian.u64(b, off + 16);
     }
 }
