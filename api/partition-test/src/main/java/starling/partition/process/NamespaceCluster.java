@@ -83,7 +83,7 @@ final class NamespaceCluster implements ClusterUnderTest, AutoCloseable {
             throw new IOException("InitCluster: " + formed.body());
         }
         for (NodeFiles node : files) {
-            if (node.isTemporary()) {
+            if (node.isTemporary() && !node.settings().containsKey("cluster_seed_nodes")) {
                 operate(new Action.Register(node.number(), 1)).toCompletableFuture().join();
             }
             awaitStatus(node.number(), "ready");

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -48,6 +49,12 @@ public final class PartitionTestMain implements Callable<Integer> {
     @Option(names = "--regions", description = "The nodes are in three regions, with 80 to 200 ms RTT and 1 %% loss between them. Includes --relay.")
     private boolean regions;
 
+    @Option(names = "--system", description = "Test the whole system: channel features and all kinds of clients, with faults aimed by role and moment. Nodes 4 and 5 are temporary. Includes --standby.")
+    private boolean system;
+
+    @Option(names = "--slack", defaultValue = "1", description = "Multiplies the time limits of --system, for a slow or busy machine (default: ${DEFAULT-VALUE}).")
+    private int slack;
+
     @Option(names = "--tree", paramLabel = "DIR", description = "Run the nodes from this built source tree, such as that of an older version.")
     private @Nullable Path tree;
 
@@ -83,6 +90,11 @@ public final class PartitionTestMain implements Callable<Integer> {
             OUT.println("--tree " + tree + " (expected: a source tree after mvn -pl api -am package -DskipTests)");
             return 2;
         }
+        if (system && (slack < 1 || slack > 100 || sizes.contains(2))) {
+            OUT.println("--slack " + slack + ", --nodes " + sizes + " (expected with --system: 1 to 100, and sizes of 3 to 5)");
+            return 2;
+        }
+        standby |= system;
         moves |= standby;
         relay |= moves || regions;
         int broken = 0;
@@ -121,6 +133,10 @@ public final class PartitionTestMain implements Callable<Integer> {
     private int runAll(int size, long firstSeed, int count) throws IOException, InterruptedException {
         int broken = 0;
         OUT.println("Starting " + size + " nodes in " + directory);
+        if (system) {
+            return new SystemSchedules(nodes(size), namespaces, directory, slack,
+                    Optional.ofNullable(append).map(RunLog::new)).run(firstSeed, count);
+        }
         try (NamespaceCluster cluster = NamespaceCluster.start(nodes(size), namespaces)) {
             for (int i = 0; i < count; i++) {
                 OUT.println("seed " + (firstSeed + i) + ", " + size + " nodes");

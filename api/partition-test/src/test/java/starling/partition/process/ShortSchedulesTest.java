@@ -13,28 +13,36 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A few schedules against real processes; scripts/partition-test runs as many as one likes. */
-@Tag("trial")
 @Tag("cluster")
 class ShortSchedulesTest {
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
 
     @Test
+    @Tag("trial")
     void shouldKeepEveryPromise() throws IOException, InterruptedException {
-        assertKept("--runs", "2", "--seed", "1");
+        assertKept("--nodes", "3", "--runs", "2", "--seed", "1");
     }
 
     @Test
+    @Tag("trial")
     void shouldKeepEveryPromiseWhileCallsMove() throws IOException, InterruptedException {
-        String output = assertKept("--moves", "--runs", "1", "--seed", "1");
+        String output = assertKept("--nodes", "3", "--moves", "--runs", "1", "--seed", "1");
 
         assertFalse(output.contains(" 0 moves followed"), output);
+    }
+
+    /** A temporary node crashes, and then a follower hangs. With this slack, time limits only catch hangs. */
+    @Test
+    @Tag("trial")
+    void shouldKeepTheInvariantsOfTheWholeSystem() throws IOException, InterruptedException {
+        assertKept("--nodes", "4", "--system", "--runs", "2", "--seed", "31", "--slack", "4");
     }
 
     /** Returns what the program has said. */
     private static String assertKept(String... options) throws IOException, InterruptedException {
         assumeTrue("root".equals(System.getProperty("user.name")), "network namespaces need root");
         assumeTrue(exists("ip") && exists("iptables"), "needs the commands ip and iptables");
-        ProcessBuilder builder = new ProcessBuilder(ROOT.resolve("scripts/partition-test").toString(), "--nodes", "3")
+        ProcessBuilder builder = new ProcessBuilder(ROOT.resolve("scripts/partition-test").toString())
                 .redirectErrorStream(true);
         builder.command().addAll(List.of(options));
         builder.environment().put("PARTITION_TEST_CLASSPATH", System.getProperty("java.class.path"));

@@ -1,0 +1,67 @@
+package starling.partition.system;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Checks that a connection keeps its identity through migrations and takeovers, and has one owner in its regions. */
+@NullMarked
+public record IdentityJudge(History history, int slack) {
+    /** Listings, a second apart, in which a migrating connection may be on both nodes. */
+    private static final int SHARED_LISTINGS = 3;
+
+    /** The connections that two nodes have in their latest listings. */
+    public List<Finding> twoOwners() {
+        Map<Integer, Set<String>> latest = new TreeMap<>();
+        history.listings.forEach(listing -> latest.put(listing.node(), listing.connectionIds()));
+        return history.clients.stream()
+                .filter(client -> latest.values().stream().filter(ids -> ids.contains(client.connectionId)).count() > 1)
+                .map(client -> broken(client, "stays on two nodes after the repair")).toList();
+    }
+
+    /** Judges the time up to {@code end}, when the clients began to leave. */
+    public List<Finding> judge(long end) {
+        return history.clients.stream().flatMap(client -> Stream.concat(misplaced(client, end), changed(client, end))
+                .limit(1).map(what -> broken(client, what))).toList();
+    }
+
+    private Stream<String> misplaced(Client client, long end) {
+        List<Long> shared = history.listings.stream()
+                .filter(listing -> listing.connectionIds().contains(client.connectionId)
+                        && !history.wasRemoved(listing.node(), end))
+                .collect(Collectors.groupingBy(History.Listing::asked)).values().stream()
+                .filter(owners -> owners.size() > 1).map(owners -> owners.get(0).asked()).sorted().toList();
+        return shared.size() > SHARED_LISTINGS * slack
+                ? Stream.of("is listed by two nodes at " + shared + " ms")
+                : client.places.stream().filter(place -> client.forbiddenNodes.contains(place.node()))
+                        .map(place -> "is on node " + place.node() + ", outside its regions");
+    }
+
+    /** Across a partition, which two faults can also cause, clients do see each other leave and join. */
+    private Stream<String> changed(Client client, long end) {
+        boolean partitioned = history.outages.size() > 1
+                || history.outages.stream().anyMatch(outage -> !outage.fault().stops() && !outage.peers().isEmpty());
+        if (partitioned || client.places.size() < 2 || client.name.equals(Command.LATE_JOINER)
+                || !history.isServed(client, end) || history.mayBeEnded(client)) {
+            return Stream.empty();
+        }
+        List<String> sessions = Stream.of("connection.created", "connection.destroyed")
+                .flatMap(type -> history.webhooks(type, "connection_id", client.connectionId).stream())
+                .map(webhook -> webhook.text("session_id")).distinct().toList();
+        if (sessions.size() > 1) {
+            return Stream.of("changed its session: " + sessions);
+        }
+        return history.clients(client.channel).flatMap(other -> other.notices.stream()
+                .filter(notice -> notice.connectionId().equals(client.connectionId) && notice.at() > history.firstFault()
+                        && notice.at() < end && !history.wasRemoved(other.nodeAt(notice.at()), end))
+                .map(notice -> "caused " + notice.type() + " at " + other + " at " + notice.at() + " ms"));
+    }
+
+    private static Finding broken(Client client, String what) {
+        return new Finding(Invariant.IDENTITY_KEPT, client.channel + ": " + client + " " + what);
+    }
+}

@@ -1,0 +1,58 @@
+package starling.partition.system;
+
+import static starling.partition.system.Command.Step.BAN;
+import static starling.partition.system.Command.Step.DISCONNECT;
+import static starling.partition.system.Command.Step.DISCONNECT_CHANNEL;
+import static starling.partition.system.Command.Step.FILTER;
+import static starling.partition.system.Command.Step.GUEST_RECONNECTS;
+import static starling.partition.system.Command.Step.JOIN;
+import static starling.partition.system.Command.Step.KICK;
+import static starling.partition.system.Command.Step.LOCK;
+import static starling.partition.system.Command.Step.MOVE;
+import static starling.partition.system.Command.Step.MUTE;
+import static starling.partition.system.Command.Step.OTHERS_LEAVE;
+import static starling.partition.system.Command.Step.REJOIN;
+import static starling.partition.system.Command.Step.SET_STATE;
+import static starling.partition.system.Command.Step.START_RECORDING;
+import static starling.partition.system.Command.Step.STOP_RECORDING;
+import static starling.partition.system.Command.Step.SUBJECT_LEAVES;
+import static starling.partition.system.Command.Step.TERMINATE;
+import static starling.partition.system.Command.Step.UNMUTE;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** What happens in one channel: before the fault, in the chosen {@link Window}, and after the repair. */
+@NullMarked
+public record Story(List<Command.Step> before, List<Command.Step> during, List<Command.Step> after) {
+    /** The session of this story has a connection limit, which its first clients reach. */
+    static final Story LIMITED = new Story(List.of(), List.of(JOIN, JOIN), List.of());
+    /** These end connections. */
+    static final List<Story> ENDING = Stream.of(DISCONNECT_CHANNEL, DISCONNECT_CHANNEL, TERMINATE, DISCONNECT, KICK)
+            .map(step -> new Story(List.of(), List.of(step), List.of())).toList();
+    static final List<Story> OTHERS = List.of(LIMITED,
+            new Story(List.of(), List.of(BAN, REJOIN), List.of(REJOIN)),
+            new Story(List.of(SET_STATE, MUTE, UNMUTE), List.of(JOIN, BAN), List.of(REJOIN)),
+            new Story(List.of(), List.of(MUTE), List.of(REJOIN)),
+            new Story(List.of(MUTE), List.of(UNMUTE), List.of()),
+            new Story(List.of(), List.of(LOCK, JOIN), List.of(JOIN)),
+            new Story(List.of(LOCK, MUTE), List.of(JOIN), List.of(JOIN)),
+            new Story(List.of(), List.of(FILTER), List.of(JOIN)),
+            new Story(List.of(FILTER), List.of(SET_STATE), List.of()),
+            new Story(List.of(START_RECORDING), List.of(MUTE), List.of()),
+            new Story(List.of(START_RECORDING), List.of(STOP_RECORDING), List.of()),
+            new Story(List.of(MUTE), List.of(MOVE), List.of()),
+            new Story(List.of(), List.of(SUBJECT_LEAVES), List.of(REJOIN)),
+            new Story(List.of(START_RECORDING, OTHERS_LEAVE), List.of(SET_STATE), List.of(JOIN)),
+            new Story(List.of(SET_STATE), List.of(GUEST_RECONNECTS), List.of()));
+
+    public boolean isLimited() {
+        return equals(LIMITED);
+    }
+
+    @Override
+    public String toString() {
+        return (isLimited() ? "full session, " : "") + "before " + before + ", during " + during + ", after " + after;
+    }
+}
