@@ -11,6 +11,8 @@ import starling.partition.system.History.Webhook;
 /** Checks the ledger of all webhooks, after all clients have left. It excuses the losses that docs/webhooks.md names. */
 @NullMarked
 public record WebhookJudge(History history) {
+    private static final long UNSTORED_MILLIS = 500;
+
     /** What is still owed. The run waits until this is empty, or its time is up. */
     public List<Finding> missing() {
         List<Finding> found = new ArrayList<>();
@@ -25,7 +27,7 @@ public record WebhookJudge(History history) {
         }
         history.webhooks("session.created").forEach(created -> {
             String id = created.text("session_id");
-            if (Stream.of("session.destroyed", "session.vanished")
+            if (!endedJustBeforeCrash(created.text("channel_id")) && Stream.of("session.destroyed", "session.vanished")
                     .allMatch(type -> history.webhooks(type, "session_id", id).isEmpty())) {
                 found.add(broken(created.text("channel_id"), "no end of session " + id));
             }
@@ -79,7 +81,14 @@ public record WebhookJudge(History history) {
 
     /** A crash loses the events that are not stored yet. */
     private boolean crashedAfter(Client client, long at) {
-        return history.wasKilled(client.nodeAt(at), at, at + 500);
+        return history.wasKilled(client.nodeAt(at), at, at + UNSTORED_MILLIS);
+    }
+
+    /** Session webhooks have no outbox, so a killed node loses those in its queue. */
+    private boolean endedJustBeforeCrash(String channel) {
+        return history.effective(channel).filter(command -> command.step() == Command.Step.TERMINATE)
+                .anyMatch(command -> history.outages.stream().anyMatch(outage -> outage.fault().kills()
+                        && outage.from() > command.sent() && outage.from() <= command.answered() + UNSTORED_MILLIS));
     }
 
     private long crashes() {
