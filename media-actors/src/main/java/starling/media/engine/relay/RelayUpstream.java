@@ -47,6 +47,7 @@ final class RelayUpstream implements Upstream, TreePosition.Output, TimerWheel.E
     private boolean limited;
     private long recoveredBefore;
     private long lostBefore;
+    private volatile long heardNanos = Long.MIN_VALUE;
 
     /** @param from key of the sender's node */
     RelayUpstream(RelayUpstreams all, RelayPeers peers, LoopTools tools, Source source, int handle, int from) {
@@ -67,6 +68,11 @@ final class RelayUpstream implements Upstream, TreePosition.Output, TimerWheel.E
 
     Source source() {
         return source;
+    }
+
+    /** Any thread: {@link Source#heardNanos} at the latest timer. */
+    long heardNanos() {
+        return heardNanos;
     }
 
     /** Key of the node it is fetched from. */
@@ -176,6 +182,7 @@ final class RelayUpstream implements Upstream, TreePosition.Output, TimerWheel.E
 
     @Override
     public void onTimer(long nowNanos) {
+        heardNanos = source.heardNanos();
         RelayLink link = link();
         byte[] out = tools.scratch();
         if (nowNanos >= subscribeNanos && !pollTree(nowNanos)) {
@@ -183,6 +190,7 @@ final class RelayUpstream implements Upstream, TreePosition.Output, TimerWheel.E
             repeatNanos = Math.min(2 * repeatNanos, REPEAT_NANOS);
             if (link != null) {
                 subscribe(link, out);
+                expectAnswer();
             }
             tellLimit(link);
             count();
@@ -270,10 +278,18 @@ final class RelayUpstream implements Upstream, TreePosition.Output, TimerWheel.E
         boolean resumes = !begun || node != from || tools.nowNanos() - latestNanos < SILENCE_NANOS;
         link.send(RelayBody.JOIN, request.flags(), 0, RelayBody.writeJoin(tools.scratch(), RelayLink.BODY_AT, handle,
                 source.key(), resumes ? source.resumeAfter() : -1, request));
+        if (node == origin && !request.has(TreeRequest.LEAVING)) {
+            expectAnswer();
+        }
         if (node == from) {
             tellLimit(link);
             count();
         }
+    }
+
+    /** Only the link to the origin needs a detour: the tree replaces any other parent. */
+    private void expectAnswer() {
+        peers.get(origin).path(source.key().connection()).onSubscribed();
     }
 
     @Override
