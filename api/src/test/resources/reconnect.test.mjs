@@ -290,6 +290,15 @@ test('names its last established connection and its ticket, which is no push for
   assert.deepEqual([world.connect.starling_resume, pushed], [{ previous_connection_id: 'id1', session_token: 'ticket' }, [1]]);
 });
 
+test('joins anew when shouldRetry overrides a deliberate end, which the node would repeat forever', async () => {
+  for (const [reason, refusal] of [['LIFETIME-EXPIRED', undefined], [undefined, 'DISCONNECTED-API']]) {
+    const world = await start({}, { shouldRetry: () => true });
+    world.disconnect(reason);
+    await world.run(1000, { refusal });
+    assert.deepEqual(world.connect.starling_resume, {});
+  }
+});
+
 test('awaits create, stream and shouldRetry', async () => {
   const world = await start({ token: async () => {} }, { stream: async () => 'camera', shouldRetry: async () => false });
   assert.deepEqual([world.client.isConnected, world.stream], [true, 'camera']);

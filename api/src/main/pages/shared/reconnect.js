@@ -200,7 +200,10 @@ export class Reconnector {
     const generation = this.#generation;
     const word = cause.reason?.split(' ')[0];
     const isTemporary = !word || FAILURES.includes(word) || (TRANSIENT.includes(word) && this.#refusals++ < MAX_TRANSIENT_REFUSALS);
-    if (isTemporary && this.#isOfflineTooLong()) {
+    if (!isTemporary) {
+      // The application now knows the reason, so a retry is its own decision and a new join.
+      this.#previousId = undefined;
+    } else if (this.#isOfflineTooLong()) {
       onEnded?.({ ...cause, offline: true });
       return;
     }
