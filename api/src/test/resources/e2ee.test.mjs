@@ -127,14 +127,14 @@ test('drops and reports frames that it cannot encrypt', async () => {
 test('refuses browsers whose frames have no mimeType', async () => {
   globalThis.RTCRtpScriptTransform = class {};
   for (const [userAgent, constructorParameters, supported] of [
-    ['Version/18.6', 0, false], ['Version/26.0', 1, true], ['Firefox/145.0', 1, false], ['Firefox/153.0', 1, true],
+    ['Version/18.6', 0, false], ['Version/26.0', 1, true], ['Firefox/150.0', 1, false], ['Firefox/151.0', 1, true],
   ]) {
     Object.defineProperty(globalThis, 'navigator', { value: { userAgent }, configurable: true });
     globalThis.RTCEncodedVideoFrame = { length: constructorParameters };
     const { Encryption, isSupported, randomSecret } = await import(`${urlOf('e2ee.js')}#${userAgent}`);
     assert.equal(isSupported, supported, userAgent);
     if (!supported) {
-      await assert.rejects(Encryption.create(randomSecret()), /Firefox 153 or later, or Safari 26/);
+      await assert.rejects(Encryption.create(randomSecret()), /Firefox 151 or later, or Safari 26/);
     }
   }
 });

@@ -9,9 +9,9 @@ const MAX_SECRETS = 4;
 
 /**
  * The worker needs each frame's `mimeType`, which cannot be tested without a frame. Chromium and Safari added it together with the frames'
- * constructors, and Firefox later. The SDP is no substitute: the server writes it, and the wrong codec would leave parts of a frame clear.
+ * constructors, and Firefox in 151. The SDP is no substitute: the server writes it, and the wrong codec would leave parts of a frame clear.
  */
-const framesHaveMimeType = globalThis.RTCEncodedVideoFrame?.length > 0 && !(navigator.userAgent.match(/Firefox\/(\d+)/)?.[1] < 153);
+const framesHaveMimeType = globalThis.RTCEncodedVideoFrame?.length > 0 && !(navigator.userAgent.match(/Firefox\/(\d+)/)?.[1] < 151);
 
 export const isSupported = 'RTCRtpScriptTransform' in globalThis && framesHaveMimeType && crypto.subtle !== undefined;
 
@@ -50,7 +50,7 @@ export class Encryption {
   /** @param options `onStatus({ connectionId, kind, sending, error })`, called when a track begins to work or to fail */
   static async create(secret, { onStatus } = {}) {
     if (!isSupported) {
-      throw new Error('this page cannot encrypt (expected: https, and a current Chrome or Edge, Firefox 153 or later, or Safari 26 or later)');
+      throw new Error('this page cannot encrypt (expected: https, and a current Chrome or Edge, Firefox 151 or later, or Safari 26 or later)');
     }
     check([secret]);
     const encryption = new Encryption();
