@@ -263,7 +263,7 @@ class StreamsTest {
     @Tag("trial")
     @Tag("recording")
     void shouldDisconnectAWrongKeyAndListenAgain(String url, String format) throws Exception {
-        Run ingest = starling("ingest " + url + " CHANNEL --listen");
+        Run ingest = starling("ingest " + url + " CHANNEL --listen --check-key");
         ingest.listens();
         String encoder = "-re -stream_loop -1 -i film.mp4 -c copy " + format + " ";
         ffmpeg(encoder + url.replace(SECRET, "other"));
@@ -272,6 +272,18 @@ class StreamsTest {
 
         ingest.listens();
         ffmpeg(encoder + url);
+        ingest.prints("Sending");
+        ingest.stop(Process::destroy, 143);
+    }
+
+    @Test
+    @Tag("trial")
+    @Tag("recording")
+    void shouldAcceptAWrongKeyWithAWarningByDefault() throws Exception {
+        Run ingest = starling("ingest " + RTMP + " CHANNEL --listen");
+        ingest.listens();
+        ffmpeg("-re -stream_loop -1 -i film.mp4 -c copy -f flv " + RTMP.replace(SECRET, "other"));
+        ingest.prints("wrong stream key.*--check-key");
         ingest.prints("Sending");
         ingest.stop(Process::destroy, 143);
     }

@@ -21,13 +21,15 @@ import starling.core.media.MediaKind;
 final class IngestCommand {
     static final String USAGE = """
             usage: starling ingest SOURCE CHANNEL [--listen] [--loop] [--retry] [--size WIDTHxHEIGHT] [--bit-rate KBPS]
-                                   [--copy] [--tls-verify] [--ca-file FILE] [--url URL] [--config FILE] [--api URL]
+                                   [--copy] [--check-key] [--tls-verify] [--ca-file FILE] [--url URL] [--config FILE]
+                                   [--api URL]
 
             Sends a file or an rtsp://, rtmp:// or srt:// stream into a channel as H.264 and Opus. It ends with the source,
             or by Ctrl-C. Needs FFmpeg 5.1 or newer.
 
               --listen             wait at SOURCE for an encoder such as OBS, and again after each stream. RTMP and RTSP
-                                   disconnect a wrong stream key; on a public address use SRT with ?passphrase=
+                                   are not encrypted; on a public address use SRT with ?passphrase=
+              --check-key          disconnect an RTMP or RTSP encoder with another stream key or path (default: warn)
               --loop               repeat a file indefinitely, or show a picture
               --retry              start again 2 s after each end or failure, as for a camera; but not after a failure
                                    that would only repeat, such as a wrong password or token
@@ -47,6 +49,7 @@ final class IngestCommand {
     private static final long AUDIO_SECONDS = 3;
     private static final long UNLIMITED = Long.MAX_VALUE;
     private static final long RETRY_SECONDS = 2;
+    private static final String WRONG_KEY = "an encoder with a wrong stream key (expected: the path of the URL given to ingest)";
     /** The node's close reasons for a token or a request that it will never accept. */
     private static final Pattern FINAL_REFUSAL = Pattern.compile(
             "4490 (INVALID-CONNECT|INVITATION-(MISSING|TOO-LONG|MALFORMED|SIGNATURE|INVALID|EXPIRED|OTHER-))");
@@ -63,7 +66,7 @@ final class IngestCommand {
         this.api = api;
         this.out = out;
         this.early = early;
-        options = StreamOptions.parse(arguments, "--listen", "--loop", "--retry", "--url URL");
+        options = StreamOptions.parse(arguments, "--listen", "--check-key", "--loop", "--retry", "--url URL");
         expect(options.names().size() == 2 && !StreamUrl.isMeant(options.names().get(1)),
                 "ingest: wrong arguments (expected: a file or URL, then CHANNEL)");
         source = new IngestSource(options.names().get(0), options);
@@ -150,6 +153,9 @@ final class IngestCommand {
             try (ChildProcess ffmpeg = source.call(port, omitted).start(log)) {
                 out.println((source.listens() ? "Listening at " : "Opening ") + source);
                 MediaKind missing = open(ffmpeg, () -> opened || publisher.hasEnded(0) || mustReopen());
+                if (log.hasWrongKey() && !refusesKey()) {
+                    warn("accepted " + WRONG_KEY + "; --check-key disconnects it");
+                }
                 if (opened) {
                     watch(publisher, () -> mustReopen() || !failure.isEmpty(), UNLIMITED);
                 }
@@ -209,14 +215,18 @@ final class IngestCommand {
         }
 
         private boolean mustReopen() {
-            return log.hasWrongKey() || (omitted != null && log.hasDecoded(omitted));
+            return refusesKey() || (omitted != null && log.hasDecoded(omitted));
+        }
+
+        private boolean refusesKey() {
+            return log.hasWrongKey() && options.has("--check-key");
         }
 
         private void reopen(@Nullable MediaKind missing) {
             if (missing != null) {
                 warn("announces " + missing.text() + " but sends none; opening it again without " + missing.text());
-            } else if (log.hasWrongKey()) {
-                warn("disconnected an encoder with a wrong stream key (expected: the path of the URL given to ingest)");
+            } else if (refusesKey()) {
+                warn("disconnected " + WRONG_KEY);
             } else {
                 warn("now sends both tracks; opening it again");
             }

@@ -32,6 +32,8 @@ final class IngestSource {
         expect(url != null || (new File(name).canRead() && !new File(name).isDirectory()),
                 name.replaceAll(".*@|\\?.*", "***")
                         + ": cannot be read (expected: a file, or an rtsp://, rtmp:// or srt:// URL)");
+        expect(!options.has("--check-key") || !keyPath().isEmpty(),
+                "--check-key: no key to check (expected: --listen at rtmp://HOST/APP/KEY or rtsp://HOST/KEY)");
         tls = new TlsPolicy(url, options);
         loopsPicture = options.has("--loop") && !options.has("--copy") && isRegularFile()
                 && new FfmpegCall().options("-i").argument("file:" + name)

@@ -52,7 +52,7 @@ final class StreamUrl {
 
     /** The path without its first slash, if it has a stream key, and otherwise empty. In RTMP the key follows the application. */
     String keyPath() {
-        return is("rtsp") || path.matches(".+/.+") ? path : "";
+        return is("rtsp") || (is("rtmp") && path.matches(".+/.+")) ? path : "";
     }
 
     /** With or without TLS. */

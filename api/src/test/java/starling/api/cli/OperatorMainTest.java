@@ -118,6 +118,9 @@ class OperatorMainTest {
             "restream room rtsp://127.0.0.1/key | not a stream URL",
             "restream room rtmp://127.0.0.1/live/key --tls-verify | --tls-verify, --ca-file: no TLS here",
             "restream room rtmps://127.0.0.1/live/key --ca-file missing.pem | --ca-file: cannot be read",
+            "ingest rtmp://127.0.0.1/live room --listen --check-key | --check-key: no key to check",
+            "ingest rtmp://127.0.0.1/live/key room --check-key | --check-key: no key to check",
+            "ingest srt://127.0.0.1:9000/live/key room --listen --check-key | --check-key: no key to check",
             "restream room --key=secret | --key=: unknown argument"})
     void shouldSayWhatIsWrongWithTheArgumentsOfAStream(String arguments, String expected) {
         CommandException refusal = assertThrows(CommandException.class, () -> run(arguments));
