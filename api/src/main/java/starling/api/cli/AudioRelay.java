@@ -17,31 +17,25 @@ import starling.core.buffer.PacketBuffer;
 final class AudioRelay implements AutoCloseable {
     private static final Pattern AUDIO = Pattern.compile("m=audio (\\d+) \\S+ (\\d+)");
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
-    private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final ByteBuffer packet = ByteBuffer.allocateDirect(PacketBuffer.MAX_DATAGRAM);
     private final DatagramChannel rtp;
     private final DatagramChannel rtcp;
     private final String sdp;
-    private final Forwarding forwarding;
-    private volatile boolean received;
-    private volatile boolean senderPresent;
-    private volatile long confirmedNanos = System.nanoTime();
 
     AudioRelay(Forwarding forwarding) throws CommandException {
-        this.forwarding = forwarding;
         try {
             rtp = DatagramChannel.open();
             rtcp = DatagramChannel.open();
             Matcher audio = AUDIO.matcher(forwarding.sdp());
-            sdp = audio.find() ? start(audio) : forwarding.sdp();
+            sdp = audio.find() ? start(forwarding, audio) : forwarding.sdp();
         } catch (IOException e) {
             throw new CommandException(CommandException.FAILED,
                     forwarding.ports() + ": " + e.getMessage() + " (expected: free ports; start the command again)");
         }
     }
 
-    private String start(Matcher audio) throws IOException, CommandException {
+    private String start(Forwarding forwarding, Matcher audio) throws IOException, CommandException {
         InetAddress here = forwarding.address();
         int port = Integer.parseInt(audio.group(1));
         rtp.bind(new InetSocketAddress(here, port)).configureBlocking(false);
@@ -60,14 +54,6 @@ final class AudioRelay implements AutoCloseable {
         return sdp;
     }
 
-    /** Call this regularly. A failed node is as quiet as a muted sender, but then the silence must stop, so that FFmpeg times out. */
-    void checkSender() {
-        if (received && System.nanoTime() - confirmedNanos > CHECK_NANOS) {
-            senderPresent = forwarding.isSenderConnected();
-            confirmedNanos = System.nanoTime();
-        }
-    }
-
     private void relay(SilenceFiller filler, InetSocketAddress rtpTarget, InetSocketAddress rtcpTarget) {
         long startNanos = System.nanoTime();
         // A separate socket keeps FFmpeg's receiver reports out of the input.
@@ -77,12 +63,9 @@ final class AudioRelay implements AutoCloseable {
                         * SilenceFiller.TICKS_PER_MILLI;
                 boolean isRtcp = rtcp.receive(packet.clear()) != null;
                 if (isRtcp || rtp.receive(packet) != null) {
-                    received = true;
-                    senderPresent = true;
-                    confirmedNanos = System.nanoTime();
                     filler.rewrite(packet.flip(), ticks);
                     out.send(packet, isRtcp ? rtcpTarget : rtpTarget);
-                } else if (senderPresent && filler.fill(packet, ticks)) {
+                } else if (filler.fill(packet, ticks)) {
                     out.send(packet, rtpTarget);
                 } else {
                     LockSupport.parkNanos(POLL_NANOS);

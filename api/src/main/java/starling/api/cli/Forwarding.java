@@ -79,16 +79,6 @@ final class Forwarding implements AutoCloseable {
         return here.getHostAddress() + ", UDP " + port + " to " + (port + PORTS - 1);
     }
 
-    /** False also if the node does not answer. */
-    boolean isSenderConnected() {
-        try {
-            return api.call("Sora_20201013.ListChannelConnections", ids.deepCopy().retain("channel_id"))
-                    .findValues("connection_id").contains(ids.get("connection_id"));
-        } catch (CommandException e) {
-            return false;
-        }
-    }
-
     /** Whether {@link #close} found it ended already, as when the sender has left. */
     boolean wasEndedByNode() {
         return endedByNode;

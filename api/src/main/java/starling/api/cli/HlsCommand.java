@@ -52,7 +52,7 @@ final class HlsCommand {
                 try (encoder; forwarding) { // the forwarding ends first, which lets FFmpeg finish its files
                     out.println((resumes ? "Continuing the unfinished stream of " : "Waiting for the first seconds of ")
                             + sender);
-                    watch(encoder, audio, playlist, server.url(here));
+                    watch(encoder, playlist, server.url(here));
                 } finally {
                     files.finish();
                     if (Files.exists(playlist)) {
@@ -80,10 +80,9 @@ final class HlsCommand {
         }
     }
 
-    private void watch(ChildProcess encoder, AudioRelay audio, Path playlist, URI url) {
+    private void watch(ChildProcess encoder, Path playlist, URI url) {
         boolean told = false;
         for (long waited = 0; !early.isAsked() && !encoder.hasEnded(POLL_MILLIS); waited += POLL_MILLIS) {
-            audio.checkSender();
             if (!told && Files.exists(playlist)) {
                 told = true;
                 out.println("Watch at " + url + " (Ctrl-C ends it)");

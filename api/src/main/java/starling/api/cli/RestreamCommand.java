@@ -69,7 +69,7 @@ final class RestreamCommand {
             ChildProcess ffmpeg = call(forwarding, audio).start(this::onOutput);
             try (ffmpeg; forwarding) { // the forwarding ends first, which lets FFmpeg finish the stream
                 out.println("Waiting for the first seconds of " + sender);
-                watch(ffmpeg, audio);
+                watch(ffmpeg);
             }
             if (!early.isAsked() && tls.fallBack()) {
                 return false;
@@ -85,10 +85,9 @@ final class RestreamCommand {
         }
     }
 
-    private void watch(ChildProcess ffmpeg, AudioRelay audio) {
+    private void watch(ChildProcess ffmpeg) {
         long waited = 0;
         while (!early.isAsked() && !ffmpeg.hasEnded(ChildProcess.POLL_MILLIS)) {
-            audio.checkSender();
             waited += ChildProcess.POLL_MILLIS;
             if (!sending && waited == HINT_MILLIS) {
                 out.println("Nothing sent yet: FFmpeg waits for each track of the sender, then for " + destination);

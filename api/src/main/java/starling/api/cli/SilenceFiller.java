@@ -15,6 +15,8 @@ final class SilenceFiller {
     private static final int DELAY_TICKS = 600 * TICKS_PER_MILLI;
     /** Without audio, the node may hold video back for two key frame intervals. Silence that began earlier would be ahead of it. */
     private static final int START_TICKS = 9_000 * TICKS_PER_MILLI;
+    /** A node sends RTCP for a paused track every 5 s. Without it the forwarding is lost, and the silence ends so that FFmpeg times out. */
+    private static final int TIMEOUT_TICKS = 12_000 * TICKS_PER_MILLI;
     private static final byte[] OPUS_SILENCE = {(byte) 0xF8, (byte) 0xFF, (byte) 0xFE};
     private static final int RTP_HEADER_BYTES = 12;
     private static final int SENDER_REPORT_BYTES = 28;
@@ -30,6 +32,7 @@ final class SilenceFiller {
     private int timestampOffset;
     private boolean hasTimestampOffset;
     private boolean paused = true;
+    private long deadlineTicks;
 
     SilenceFiller(int payloadType) {
         this.payloadType = payloadType;
@@ -37,6 +40,7 @@ final class SilenceFiller {
 
     /** Rewrites an RTP packet or a sender report in place, so that it continues the silence. Leaves anything else alone. */
     void rewrite(ByteBuffer packet, long nowTicks) {
+        deadlineTicks = nowTicks + TIMEOUT_TICKS;
         if (packet.limit() >= SENDER_REPORT_BYTES && packet.get(1) == SENDER_REPORT) {
             shiftTimestamp(packet, 16, nowTicks);
         } else if (packet.limit() >= RTP_HEADER_BYTES && (packet.get(1) & 0x7F) == payloadType) {
@@ -65,7 +69,7 @@ final class SilenceFiller {
 
     /** Writes the next packet of silence, or returns false if none is due. */
     boolean fill(ByteBuffer packet, long nowTicks) {
-        if (nowTicks - lastTicks < DELAY_TICKS) {
+        if (nowTicks - lastTicks < DELAY_TICKS || nowTicks > deadlineTicks) {
             return false;
         }
         paused = true;

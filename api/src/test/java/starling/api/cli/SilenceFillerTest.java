@@ -45,6 +45,14 @@ class SilenceFillerTest {
     }
 
     @Test
+    void shouldFillOnlyWhileTheNodeForwards() {
+        assertFalse(filler.fill(silence, 20 * SECOND), "nothing has arrived");
+        receive(7, 0, 20 * SECOND);
+        assertTrue(filler.fill(silence, 31 * SECOND), "one report is lost");
+        assertFalse(filler.fill(silence, 33 * SECOND));
+    }
+
+    @Test
     void shouldIgnoreTruncatedPackets() {
         filler.rewrite(ByteBuffer.allocate(0), 0);
         filler.rewrite(ByteBuffer.allocate(11).put(1, (byte) 109), 0);
@@ -60,6 +68,7 @@ class SilenceFillerTest {
     }
 
     private int fill(long nowTicks) {
+        filler.rewrite(ByteBuffer.allocate(8).put(1, (byte) 201), nowTicks); // the node's RTCP
         int count = 0;
         while (filler.fill(silence, nowTicks)) {
             count++;
