@@ -244,7 +244,7 @@ class StreamsTest {
     @Tag("trial")
     @Tag("recording")
     void shouldPlayAFileWithALongGapToItsEnd() throws Exception {
-        ffmpeg("-i film.mp4 -an -vf setpts=PTS+gte(T\\,3)*14/TB -fps_mode vfr screen.mkv").ends(0);
+        ffmpeg("-i film.mp4 -an -vf setpts=PTS+gte(T\\,3)*14/TB screen.mkv").ends(0);
         starling("ingest screen.mkv CHANNEL").ends(0);
     }
 

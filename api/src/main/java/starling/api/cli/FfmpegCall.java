@@ -1,6 +1,7 @@
 package starling.api.cli;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -37,10 +38,25 @@ final class FfmpegCall {
         return String.format(Locale.ROOT, "-b:v %1$dk -maxrate %1$dk -bufsize %1$dk", kbps);
     }
 
-    FfmpegCall reading(Forwarding forwarding, AudioRelay audio) {
-        input = audio.sdp();
-        return options("-protocol_whitelist pipe,udp,rtp -buffer_size 4M -localaddr",
-                forwarding.address().getHostAddress(), "-f sdp -i pipe:0");
+    /** FFmpeg 5.1 added {@code -fps_mode}, and FFmpeg 9 removed {@code -vsync}. */
+    static String variableFrameRate() throws CommandException {
+        return hasOption("long", "-fps_mode") ? "-fps_mode vfr" : "-vsync vfr";
+    }
+
+    /** Whether the installed FFmpeg lists the option in this topic of its help. */
+    static boolean hasOption(String topic, String option) throws CommandException {
+        return new FfmpegCall().options("-h", topic).countLines(" *" + option + "\\b.*") > 0;
+    }
+
+    FfmpegCall reading(String sdp, InetAddress here) throws CommandException {
+        input = sdp;
+        if (hasOption("demuxer=sdp", "-localaddr")) {
+            options("-localaddr", here.getHostAddress());
+        } else {
+            System.err.println("starling: warning: this FFmpeg accepts RTP at all addresses (expected: only at "
+                    + here.getHostAddress() + "); use FFmpeg 5 or newer, or a firewall for UDP 5004 to 10000");
+        }
+        return options("-protocol_whitelist pipe,udp,rtp -buffer_size 4M -f sdp -i pipe:0");
     }
 
     /** Adds texts that are split at spaces. */

@@ -15,9 +15,9 @@ final class HlsEncoder {
         // Players take H.264; it is cut where the sender makes key frames, anything else where the encoder is told to.
         String video = forwarding.hasH264()
                 ? "-c:v copy"
-                : FfmpegCall.H264 + " -fps_mode vfr -vf " + FfmpegCall.padTo(options.size())
+                : FfmpegCall.H264 + " " + FfmpegCall.variableFrameRate() + " -vf " + FfmpegCall.padTo(options.size())
                         + " -force_key_frames expr:gte(t,n_forced*2)";
-        return new FfmpegCall().reading(forwarding, audio).options(video, FfmpegCall.AAC, "-f hls -hls_time 2",
+        return new FfmpegCall().reading(audio.sdp(), forwarding.address()).options(video, FfmpegCall.AAC, "-f hls -hls_time 2",
                 options.liveOnly() ? "-hls_list_size 10" : "-hls_playlist_type event",
                 "-hls_flags " + (options.liveOnly() ? "+" : "-") + "delete_segments" + (resumes ? "+append_list" : ""),
                 PLAYLIST)

@@ -30,7 +30,7 @@ record HlsOptions(String channel, Optional<String> connection, Optional<Path> ou
 
             Serves a sender's audio and video as HLS, and prints the URL. Players can seek back to the start. The command
             ends when the sender leaves, or on Ctrl-C; players still get the last segments, and the files are kept.
-            CONNECTION is needed if the channel has several senders. Needs FFmpeg 5.1 or newer.
+            CONNECTION is needed if the channel has several senders. Needs FFmpeg 4.4 or newer.
 
               --output DIR           a new or empty directory, or that of a killed run, which is continued
                                      (default: hls-CONNECTION-TIME in this directory)

@@ -25,7 +25,7 @@ final class IngestCommand {
                                    [--api URL]
 
             Sends a file or an rtsp://, rtmp:// or srt:// stream into a channel as H.264 and Opus. It ends with the source,
-            or by Ctrl-C. Needs FFmpeg 5.1 or newer.
+            or by Ctrl-C. Needs FFmpeg 4.4 or newer.
 
               --listen             wait at SOURCE for an encoder such as OBS, and again after each stream. RTMP and RTSP
                                    are not encrypted; on a public address use SRT with ?passphrase=

@@ -67,7 +67,7 @@ final class IngestSource {
      * @param port where the publisher accepts RTSP on loopback
      * @param omitted a track that is not sent, but only watched for its first frame
      */
-    FfmpegCall call(int port, @Nullable MediaKind omitted) {
+    FfmpegCall call(int port, @Nullable MediaKind omitted) throws CommandException {
         FfmpegCall call = tls.apply(new FfmpegCall()).options(IngestLog.OPTIONS, inputOptions(), "-i")
                 .argument(isFile() ? "file:" + name : name);
         if (omitted != null) {
@@ -81,7 +81,7 @@ final class IngestSource {
         } else {
             // FFmpeg makes no key frame on request, so receivers recover from a loss only at the next regular one.
             call.options(FfmpegCall.H264, FfmpegCall.videoBitRate(options.videoKbps()),
-                    "-profile:v baseline -fps_mode vfr -bsf:v dump_extra",
+                    FfmpegCall.variableFrameRate(), "-profile:v baseline -bsf:v dump_extra",
                     "-force_key_frames expr:isnan(prev_forced_t)+gte(t,prev_forced_t+1) -vf",
                     // Browsers take all pixels to be square.
                     "scale=iw*sar:ih," + options.size().replaceFirst("(.*)x(.*)", "scale='min(iw,$1)':'min(ih,$2)'")

@@ -16,7 +16,7 @@ final class RestreamCommand {
                                      [--tls-verify] [--ca-file FILE] [--address ADDRESS] [--config FILE] [--api URL]
 
             Sends one sender's media as H.264 and AAC to an rtmp://, rtmps:// or srt:// URL. It ends when the sender leaves,
-            or by Ctrl-C. CONNECTION is needed if the channel has several senders. Needs FFmpeg 5.1 or newer.
+            or by Ctrl-C. CONNECTION is needed if the channel has several senders. Needs FFmpeg 4.4 or newer.
 
               --size WIDTHxHEIGHT  video resolution (default: 1280x720)
               --bit-rate KBPS      video bit rate (default: 2500)
@@ -96,7 +96,7 @@ final class RestreamCommand {
     }
 
     private FfmpegCall call(Forwarding forwarding, AudioRelay audio) throws CommandException {
-        FfmpegCall call = new FfmpegCall().reading(forwarding, audio);
+        FfmpegCall call = new FfmpegCall().reading(audio.sdp(), forwarding.address());
         if (!options.has("--copy")) {
             // Streaming services expect a constant size and frame rate, and a key frame every 2 s.
             call.options(FfmpegCall.H264, FfmpegCall.videoBitRate(options.videoKbps()), "-g 60 -vf",

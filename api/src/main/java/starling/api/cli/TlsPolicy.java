@@ -27,7 +27,7 @@ final class TlsPolicy {
                 "--tls-verify, --ca-file: no TLS here (expected: an rtmps:// or rtsps:// URL)");
         expect(caFile == null || new File(caFile).canRead(),
                 "--ca-file: cannot be read (expected: a file with PEM certificates)");
-        supported = rtmps || (rtsps && new FfmpegCall().options("-h demuxer=rtsp").countLines(" *-tls_verify .*") > 0);
+        supported = rtmps || (rtsps && FfmpegCall.hasOption("demuxer=rtsp", "-tls_verify"));
         if (rtsps && !supported) {
             failOrWarn("a newer FFmpeg, whose RTSP demuxer has the option tls_verify");
         }

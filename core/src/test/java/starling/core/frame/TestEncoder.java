@@ -52,7 +52,7 @@ final class TestEncoder {
             out.putInt(frames.get(i).length).putLong(i).put(frames.get(i));
         }
         Files.write(file, out.array());
-        return new String(run("-c:v vp9 -i " + file + " -fps_mode passthrough -f framemd5"), StandardCharsets.US_ASCII)
+        return new String(run("-c:v vp9 -i " + file + " -f framemd5"), StandardCharsets.US_ASCII)
                 .lines()
                 .filter(line -> !line.startsWith("#")).map(line -> line.substring(line.lastIndexOf(' '))).toList();
     }
