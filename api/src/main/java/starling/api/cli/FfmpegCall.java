@@ -56,7 +56,8 @@ final class FfmpegCall {
             System.err.println("starling: warning: this FFmpeg accepts RTP at all addresses (expected: only at "
                     + here.getHostAddress() + "); use FFmpeg 5 or newer, or a firewall for UDP 5004 to 10000");
         }
-        return options("-protocol_whitelist pipe,udp,rtp -buffer_size 4M -f sdp -i pipe:0");
+        // By default FFmpeg waits only 100 ms for a retransmission.
+        return options("-protocol_whitelist pipe,udp,rtp -buffer_size 4M -max_delay 400000 -f sdp -i pipe:0");
     }
 
     /** Adds texts that are split at spaces. */
