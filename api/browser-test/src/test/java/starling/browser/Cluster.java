@@ -191,7 +191,7 @@ final class Cluster implements AutoCloseable {
             node.awaitStopped();
         }
         for (NodeLogs log : logs) {
-            log.assertFaultless();
+            log.assertFaultlessAfterTests();
         }
     }
 }

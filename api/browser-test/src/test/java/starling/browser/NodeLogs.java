@@ -27,18 +27,23 @@ record NodeLogs(NodeProcess node, Instant from, int printed) {
 
     /** Errors, and whatever operators see with a stack trace. */
     List<String> faults() throws IOException {
+        return faultsExcept(SLOW_STOP);
+    }
+
+    private List<String> faultsExcept(String tags) throws IOException {
+        String excused = ".*(" + tags + ").*";
         List<String> faults = new ArrayList<>();
         for (String name : FILES) {
             for (String line : Files.readAllLines(node.directory().resolve("log").resolve(name))) {
                 JsonNode json = JSON.readTree(line);
                 boolean trace = json.has("exception") && !name.equals(INTERNAL);
-                if ((json.path("level").asText().equals("error") || trace) && !line.contains(SLOW_STOP)
+                if ((json.path("level").asText().equals("error") || trace) && !line.matches(excused)
                         && !Instant.parse(json.path("timestamp").asText()).isBefore(from)) {
                     faults.add(name + ": " + line);
                 }
             }
         }
-        String since = node.console().substring(printed).replaceAll(".*" + SLOW_STOP + ".*", "");
+        String since = node.console().substring(printed).replaceAll(excused, "");
         if (since.contains("\tat ") || since.contains(" ERROR ")) {
             faults.add(since);
         }
@@ -47,5 +52,10 @@ record NodeLogs(NodeProcess node, Instant from, int printed) {
 
     void assertFaultless() throws IOException {
         assertEquals(List.of(), faults(), node.address()::name);
+    }
+
+    /** Tests close their pages without a disconnect, and such a connection times out 16 s later. */
+    void assertFaultlessAfterTests() throws IOException {
+        assertEquals(List.of(), faultsExcept(SLOW_STOP + "|ICE-CONNECTION-STATE-FAILED"), node.address()::name);
     }
 }
