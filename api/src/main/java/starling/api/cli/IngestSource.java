@@ -32,6 +32,8 @@ final class IngestSource {
         expect(url != null || (new File(name).canRead() && !new File(name).isDirectory()),
                 name.replaceAll(".*@|\\?.*", "***")
                         + ": cannot be read (expected: a file, or an rtsp://, rtmp:// or srt:// URL)");
+        expect(!options.has("--check-key") || !keyPath().isEmpty(),
+                "--check-key: no key to check (expected: --listen at rtmp://HOST/APP/KEY or rtsp://HOST/KEY)");
         tls = new TlsPolicy(url, options);
         loopsPicture = options.has("--loop") && !options.has("--copy") && isRegularFile()
                 && new FfmpegCall().options("-i").argument("file:" + name)
@@ -65,7 +67,7 @@ final class IngestSource {
      * @param port where the publisher accepts RTSP on loopback
      * @param omitted a track that is not sent, but only watched for its first frame
      */
-    FfmpegCall call(int port, @Nullable MediaKind omitted) {
+    FfmpegCall call(int port, @Nullable MediaKind omitted) throws CommandException {
         FfmpegCall call = tls.apply(new FfmpegCall()).options(IngestLog.OPTIONS, inputOptions(), "-i")
                 .argument(isFile() ? "file:" + name : name);
         if (omitted != null) {
@@ -79,7 +81,7 @@ final class IngestSource {
         } else {
             // FFmpeg makes no key frame on request, so receivers recover from a loss only at the next regular one.
             call.options(FfmpegCall.H264, FfmpegCall.videoBitRate(options.videoKbps()),
-                    "-profile:v baseline -fps_mode vfr -bsf:v dump_extra",
+                    FfmpegCall.variableFrameRate(), "-profile:v baseline -bsf:v dump_extra",
                     "-force_key_frames expr:isnan(prev_forced_t)+gte(t,prev_forced_t+1) -vf",
                     // Browsers take all pixels to be square.
                     "scale=iw*sar:ih," + options.size().replaceFirst("(.*)x(.*)", "scale='min(iw,$1)':'min(ih,$2)'")
