@@ -152,8 +152,9 @@ final class ClusterSystem {
     /** Lets operations called on other nodes reach this node's members. */
     void serveMembers(MemberPort members) {
         memberCalls = MemberCalls.start(system, view, members);
-        here.whenJoined(() -> members.service(OrderPort.class).ifPresent(orders -> new MissedOrders(memberCalls, orders, nanoClock)
-                .fetch(here.branches().branches().stream().map(Branch::channel).toList())));
+        here.whenJoined(() -> members.service(OrderPort.class)
+                .ifPresent(orders -> new MissedOrders(memberCalls, orders, nanoClock)
+                        .fetch(here.branches().branches().stream().map(Branch::channel).toList())));
         moves = Optional.of(ClusterMoves.start(system, view, memberCalls, members, nanoClock));
     }
 

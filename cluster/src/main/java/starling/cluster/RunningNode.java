@@ -188,7 +188,8 @@ final class RunningNode implements StarlingNode {
         registry.provide(AudioStreamingPort.class, listeners.streams());
         Reconnections reconnections = reconnections(listeners, supervisor, registry);
         ConnectionReports entities = new ConnectionReports(() -> supervisor.current()
-                .filter(life -> settings.cluster().enabled() && life.view().member()).map(life -> life.memberCalls().directory()));
+                .filter(life -> settings.cluster().enabled() && life.view().member())
+                .map(life -> life.memberCalls().directory()));
         NodeEvents events = NodeEvents.all(registry, counters, journal.events(), forwardings, captures, new MoveLog(),
                 entities, reconnections, listeners.events());
         Recorder recorder = Recorder.start(Path.of(settings.recording().directory()), settings.webhooks().label(),

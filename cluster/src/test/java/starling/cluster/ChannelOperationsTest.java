@@ -337,12 +337,14 @@ class ChannelOperationsTest {
         ClusterSystem life = ((NodeSupervisor) NODES.get(0).cluster()).current().orElseThrow();
         ActorSelection entity = Adapter.toClassic(life.system())
                 .actorSelection("/system/sharding/connection/" + id.nodeKey() + "/" + id.value());
-        ask(() -> entity.resolveOne(Duration.ofSeconds(5)).handle((found, failure) -> failure == null), started -> started);
+        ask(() -> entity.resolveOne(Duration.ofSeconds(5)).handle((found, failure) -> failure == null),
+                started -> started);
 
         get(NODES.get(0).channels().members()
                 .end(to -> new MembersActor.Disconnect(MemberSelection.of(new ChannelId("entity"), id), "", to)));
 
-        ask(() -> life.memberCalls().directory().beginMove(id, 1, new ConnectionEntity.Location(life.view().self().name(), 0)),
+        ask(() -> life.memberCalls().directory().beginMove(id, 1,
+                new ConnectionEntity.Location(life.view().self().name(), 0)),
                 ConnectionEntity.Verdict.STALE::equals);
     }
 

@@ -121,7 +121,8 @@ class MergedSessionsTest {
         ChannelCopy copy = new ChannelCopy(old, SessionTerms.NONE,
                 List.of(new FeatureState(StateMessages.MODERATION, 5, locked.text())), List.of(), null, true);
         nodes.node(away).actor.tell(new MemberMove.Expect(MovingNodes.ROOM, ConnectionId.random(nodes.random, 1), old,
-                nodes.spawn(command -> {}), Optional.of(new MemberMove.Takeover(new NodeLife("dead@127.0.0.1", 99), copy))));
+                nodes.spawn(command -> {}),
+                Optional.of(new MemberMove.Takeover(new NodeLife("dead@127.0.0.1", 99), copy))));
         nodes.pass(Duration.ofSeconds(1));
         assertEquals(2, moderate(Kind.READ, null).rulings().size());
         assertEquals(List.of(CloseReason.CHANNEL_LOCKED), early.refusals);
@@ -138,17 +139,21 @@ class MergedSessionsTest {
 
     private Moderation moderate(Kind kind, String client) {
         ModerationChanged changed = nodes.ask(to -> new ChannelActor.ChangeModeration(
-                new ModerationChange(kind, Optional.ofNullable(client).map(ClientId::new), Ruling.bar(""), Optional.empty()), to));
+                new ModerationChange(kind, Optional.ofNullable(client).map(ClientId::new), Ruling.bar(""),
+                        Optional.empty()),
+                to));
         nodes.pass(Duration.ofMillis(50));
         return Moderation.parse(changed.moderated().text()).orElseThrow();
     }
 
     private void show(int slide) {
-        ask("channel-state.change", new ChangeState(Optional.of("{\"slide\":" + slide + "}"), Optional.empty(), Optional.empty()));
+        ask("channel-state.change",
+                new ChangeState(Optional.of("{\"slide\":" + slide + "}"), Optional.empty(), Optional.empty()));
     }
 
     private String ticketKey(String proposed) {
-        return FeatureJson.read(ask("ticket-key.get", new GetTicketKey(proposed)), GetTicketKey.Key.class).orElseThrow().secret();
+        return FeatureJson.read(ask("ticket-key.get", new GetTicketKey(proposed)), GetTicketKey.Key.class).orElseThrow()
+                .secret();
     }
 
     private String ask(String tag, Object request) {

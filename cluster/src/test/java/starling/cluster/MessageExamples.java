@@ -226,9 +226,12 @@ final class MessageExamples {
                 new MembersActor.AskOrders(List.of(BRANCH.channel()), asker()),
                 new MembersActor.Orders(List.of(new EndOrder.Aged(new EndOrder(MemberSelection.all(BRANCH.channel()),
                         Optional.of(BRANCH.session()), "{}", true), 1500))),
-                new ChannelActor.BranchSays(NODE, new BranchNews.Summary(BRANCH.channel(), 1, 1, BRANCH.session(), 0, COUNTS, NewsPage.ONLY, List.of())
-                        .with(Optional.of(new PendingTakeovers(List.of(MEMBER.connectionId()), List.of(MEMBER.clientId()))))),
-                new BranchesActor.ToBranch(BRANCH.channel(), new HubNews.Checked(1, 2, 3, Optional.empty(), Optional.of(List.of()))),
+                new ChannelActor.BranchSays(NODE, new BranchNews.Summary(BRANCH.channel(), 1, 1, BRANCH.session(), 0,
+                        COUNTS, NewsPage.ONLY, List.of())
+                        .with(Optional
+                                .of(new PendingTakeovers(List.of(MEMBER.connectionId()), List.of(MEMBER.clientId()))))),
+                new BranchesActor.ToBranch(BRANCH.channel(),
+                        new HubNews.Checked(1, 2, 3, Optional.empty(), Optional.of(List.of()))),
                 new ChannelActor.Place(NODE, true, true, asker()),
                 new ChannelActor.Find(BRANCH.channel(), NODE, true, asker()), new ChannelActor.NoBranch(NODE),
                 new ChannelActor.BranchSays(NODE, new BranchNews.Summary(BRANCH.channel(), 5, 6, BRANCH.session(), 2,

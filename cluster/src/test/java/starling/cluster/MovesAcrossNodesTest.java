@@ -281,7 +281,8 @@ class MovesAcrossNodesTest {
         assertEquals(ClusterError.NODE_UNREACHABLE, cluster.error(members(1).owner(pending).thenAccept(node -> {})));
         for (int node = 1; node <= 3; node++) {
             assertEquals(ClusterError.NODE_UNREACHABLE,
-                    cluster.error(members(node).reach(to -> new MembersActor.Push(selection, "{}", to)).thenAccept(reached -> {})));
+                    cluster.error(members(node).reach(to -> new MembersActor.Push(selection, "{}", to))
+                            .thenAccept(reached -> {})));
         }
 
         assertEquals(1, get(members(3).end(to -> new MembersActor.Disconnect(selection, "", to))).members());
@@ -366,7 +367,8 @@ class MovesAcrossNodesTest {
     /** Waits until the entity finds the connection. */
     private static Location locate(int asked, ConnectionId connection) throws Exception {
         return Await.await("the entity's answer",
-                () -> get(directory(asked).locate(connection).thenApply(Located::location).exceptionally(unavailable -> Optional.empty())),
+                () -> get(directory(asked).locate(connection).thenApply(Located::location)
+                        .exceptionally(unavailable -> Optional.empty())),
                 Optional::isPresent).orElseThrow();
     }
 

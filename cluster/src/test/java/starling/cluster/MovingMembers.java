@@ -61,7 +61,8 @@ final class MovingMembers implements MovePort {
         return fake(MemberPort.class, (method, arguments) -> switch (method) {
             case "moves" -> this;
             case "service" -> Stream.of(
-                    fake(StandbyPort.class, (name, of) -> name.equals("isOrphaned") && orphans.contains((ConnectionId) of[0])),
+                    fake(StandbyPort.class,
+                            (name, of) -> name.equals("isOrphaned") && orphans.contains((ConnectionId) of[0])),
                     fake(OrderPort.class, (name, of) -> switch (name) {
                         case "record" -> endOrphan((EndOrder) of[0]);
                         case "otherNodes" -> Optional.empty();

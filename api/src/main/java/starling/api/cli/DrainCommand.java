@@ -75,7 +75,8 @@ final class DrainCommand {
         }
         boolean hadCalls = status.path("connections").intValue() > 0;
         // The last one has left a moment before it is counted.
-        while (status.path("connections").intValue() > 0 || status.path("moving").booleanValue() || status.has("standbys")) {
+        while (status.path("connections").intValue() > 0 || status.path("moving").booleanValue()
+                || status.has("standbys")) {
             show(status);
             if (deadlineSeconds >= 0 && nanoClock.getAsLong() - end >= 0) {
                 return atDeadline(status);

@@ -17,10 +17,12 @@ final class HlsEncoder {
                 ? "-c:v copy"
                 : FfmpegCall.H264 + " " + FfmpegCall.variableFrameRate() + " -vf " + FfmpegCall.padTo(options.size())
                         + " -force_key_frames expr:gte(t,n_forced*2)";
-        return new FfmpegCall().reading(audio.sdp(), forwarding.address()).options(video, FfmpegCall.AAC, "-f hls -hls_time 2",
-                options.liveOnly() ? "-hls_list_size 10" : "-hls_playlist_type event",
-                "-hls_flags " + (options.liveOnly() ? "+" : "-") + "delete_segments" + (resumes ? "+append_list" : ""),
-                PLAYLIST)
+        return new FfmpegCall()
+                .reading(audio.sdp(), forwarding.address()).options(video, FfmpegCall.AAC, "-f hls -hls_time 2",
+                        options.liveOnly() ? "-hls_list_size 10" : "-hls_playlist_type event",
+                        "-hls_flags " + (options.liveOnly() ? "+" : "-") + "delete_segments"
+                                + (resumes ? "+append_list" : ""),
+                        PLAYLIST)
                 .in(directory, "[ -f " + PLAYLIST + " ] && echo '" + HlsDirectory.END_TAG + "' >>" + PLAYLIST)
                 .start(System.err::println);
     }

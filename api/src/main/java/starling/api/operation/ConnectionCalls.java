@@ -67,7 +67,8 @@ record ConnectionCalls(Owner owner, AllMembers members) {
             MemberSelection selection = selector.selection(body);
             String reason = body.has(REASON) ? JsonText.of(body.get(REASON)).toString() : "";
             refuseIfTooLong(reason, OperationError.REASON_TOO_LARGE, REASON + ": ");
-            return TakeoverPendingException.recover(owner.check(selection), () -> CompletableFuture.<Void>completedStage(null))
+            return TakeoverPendingException
+                    .recover(owner.check(selection), () -> CompletableFuture.<Void>completedStage(null))
                     .thenCompose(here -> members.end(to -> new MembersActor.Disconnect(selection, reason, to)))
                     .thenApply(reached -> {
                         selector.refuseIfNobody(reached, body);

@@ -139,7 +139,8 @@ final class BranchStreams {
         if (stream != null) {
             send.accept(branch, new HubNews.Checked(stream.id, stream.next++,
                     book.hash(node -> areTogether(node, branch)), Optional.empty(),
-                    Optional.of(book.pending().toList()).filter(all -> knowsTakeovers && all.size() < PendingTakeovers.MAX)));
+                    Optional.of(book.pending().toList())
+                            .filter(all -> knowsTakeovers && all.size() < PendingTakeovers.MAX)));
         }
     }
 

@@ -187,7 +187,8 @@ final class ChannelBook {
     }
 
     Stream<ClientId> pendingClients() {
-        return branches.values().stream().filter(held -> !held.pending.isEmpty()).flatMap(held -> held.pendingClients.stream());
+        return branches.values().stream().filter(held -> !held.pending.isEmpty())
+                .flatMap(held -> held.pendingClients.stream());
     }
 
     MovingAudience moving() {

@@ -141,9 +141,11 @@ final class CoordinatorFeatures implements Coordinator {
     }
 
     void attached(ChannelBook.Held branch) {
-        boolean inUse = book.branches().size() > 1 || replicas.values().stream().anyMatch(replica -> replica.revision() > 0);
+        boolean inUse = book.branches().size() > 1
+                || replicas.values().stream().anyMatch(replica -> replica.revision() > 0);
         if (inUse && isOtherSession(branch.session())) {
-            replicas.forEach((name, replica) -> replica.combine(reported(branch.node(), branch.life(), name).orElse(null)));
+            replicas.forEach(
+                    (name, replica) -> replica.combine(reported(branch.node(), branch.life(), name).orElse(null)));
         }
         recover(branch);
         resend(branch);

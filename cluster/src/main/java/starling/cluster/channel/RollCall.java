@@ -41,7 +41,8 @@ final class RollCall {
     }
 
     private boolean hasStandbys() {
-        return view.table().nodes().stream().flatMap(node -> view.facts(node).stream()).anyMatch(NodeFacts::hasStandbys);
+        return view.table().nodes().stream().flatMap(node -> view.facts(node).stream())
+                .anyMatch(NodeFacts::hasStandbys);
     }
 
     void answered(NodeRef node) {

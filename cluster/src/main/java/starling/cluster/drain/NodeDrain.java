@@ -193,7 +193,8 @@ public final class NodeDrain {
                 : new Moves(true, evacuated.with(evacuation.tally()), evacuation.obstacle());
         return new Status(draining(), closing != null || (evacuation != null && evacuation.closes()), local.mode(),
                 local.connections().count(),
-                branches.size(), branches.subList(0, Math.min(LISTED_CHANNELS, branches.size())), moves, awaitedStandbys());
+                branches.size(), branches.subList(0, Math.min(LISTED_CHANNELS, branches.size())), moves,
+                awaitedStandbys());
     }
 
     /** Owners replace their standbys when they see this node's mode. That takes a third node with room. */

@@ -36,7 +36,8 @@ sealed interface JournalRecord {
      *
      * @param arrivals changes of {@link StoredArrivals}; absent in older records
      */
-    record Changed(List<OpenEntry> opened, List<String> closed, Map<String, Integer> arrivals) implements JournalRecord {
+    record Changed(List<OpenEntry> opened, List<String> closed,
+            Map<String, Integer> arrivals) implements JournalRecord {
         public Changed {
             opened = List.copyOf(opened);
             closed = List.copyOf(closed);

@@ -57,7 +57,8 @@ record JournalWork(NodeName node, OpenSessions open, VanishedSessions vanished, 
         entries.forEach(entry -> bySession
                 .computeIfAbsent(entry.sessionId() + " " + entry.channelId(), key -> new ArrayList<>()).add(entry));
         Map<ConnectionId, Integer> epochs = entries.stream().filter(entry -> !entry.connectionId().isEmpty())
-                .collect(Collectors.toMap(entry -> new ConnectionId(entry.connectionId()), OpenEntry::epoch, Math::max));
+                .collect(
+                        Collectors.toMap(entry -> new ConnectionId(entry.connectionId()), OpenEntry::epoch, Math::max));
         return vanished.survivors().among(epochs).thenApply(survivors -> {
             survivors.forEach(id -> open.departed(id, epochs.getOrDefault(id, 0)));
             return bySession.values().stream().flatMap(parts -> describe(parts).without(survivors).stream()).toList();

@@ -112,21 +112,27 @@ public final class AllMembers {
     }
 
     /** Ends the selected connections, also those whose takeover is pending. Fails with a {@link ClusterException} if the outcome is unknown. */
-    public CompletionStage<MembersActor.Reached> end(Function<ActorRef<MembersActor.Reached>, MembersActor.ToSelected> order) {
+    public CompletionStage<MembersActor.Reached> end(
+            Function<ActorRef<MembersActor.Reached>, MembersActor.ToSelected> order) {
         MemberSelection selection = order.apply(nobody.narrow()).selection();
         if (selection.connection().isEmpty()) {
             return deliver(order).ended(selection);
         }
-        return TakeoverPendingException.recover(reach(order), () -> done(new MembersActor.Reached(false, 0))).thenCompose(owner -> owner.members() > 0 && here.service(StandbyPort.class).isEmpty()
-                ? done(owner)
-                : deliver(order).ended(selection).thenApply(all -> owner.members() == 0 && all.members() > 0 ? all : owner));
+        return TakeoverPendingException.recover(reach(order), () -> done(new MembersActor.Reached(false, 0)))
+                .thenCompose(owner -> owner.members() > 0 && here.service(StandbyPort.class).isEmpty()
+                        ? done(owner)
+                        : deliver(order).ended(selection)
+                                .thenApply(all -> owner.members() == 0 && all.members() > 0 ? all : owner));
     }
 
-    private OrderDelivery deliver(Function<ActorRef<MembersActor.Reached>, ? extends MembersActor.Question<MembersActor.Reached>> order) {
+    private OrderDelivery deliver(
+            Function<ActorRef<MembersActor.Reached>, ? extends MembersActor.Question<MembersActor.Reached>> order) {
         Optional<MemberCalls> others = cluster.get();
-        OrderDelivery delivery = new OrderDelivery(self, others.isPresent(), here.service(OrderPort.class).filter(OrderPort::mayBeReplaced).isPresent());
+        OrderDelivery delivery = new OrderDelivery(self, others.isPresent(),
+                here.service(OrderPort.class).filter(OrderPort::mayBeReplaced).isPresent());
         delivery.expect(self, order.apply(nobody.narrow()).answer(here));
-        others.ifPresent(calls -> calls.others().forEach(node -> delivery.expect(node.name().value(), calls.ask(node, MembersActor.Reached.class, order))));
+        others.ifPresent(calls -> calls.others().forEach(
+                node -> delivery.expect(node.name().value(), calls.ask(node, MembersActor.Reached.class, order))));
         return delivery;
     }
 

@@ -61,12 +61,14 @@ public final class ConnectionDirectory {
                 .of(ConnectionEntity.KEY,
                         entity -> ConnectionEntity.create(searchFor(entity.getEntityId()), forward, entity.getShard()))
                 .withMessageExtractor(new ConnectionShards<>()).withAllocationStrategy(new NodeKeyAllocation(view)));
-        this.reports = new ReportQueue<>(() -> takingOver.getAsBoolean() || view.removedWithin(FAILOVER.toNanos()), report -> {
-            if (hasAuthority()) {
-                region.tell(report);
-            }
-        });
-        system.scheduler().scheduleWithFixedDelay(ReportQueue.INTERVAL, ReportQueue.INTERVAL, reports::flush, system.executionContext());
+        this.reports = new ReportQueue<>(() -> takingOver.getAsBoolean() || view.removedWithin(FAILOVER.toNanos()),
+                report -> {
+                    if (hasAuthority()) {
+                        region.tell(report);
+                    }
+                });
+        system.scheduler().scheduleWithFixedDelay(ReportQueue.INTERVAL, ReportQueue.INTERVAL, reports::flush,
+                system.executionContext());
     }
 
     private ConnectionEntity.Search searchFor(String id) {
@@ -75,13 +77,15 @@ public final class ConnectionDirectory {
 
     /** Whether entities get reports, and their grants can be required. An older node may host any shard, and drops reports. */
     public boolean hasAuthority() {
-        return view.table().nodes().stream().allMatch(node -> node.ref().equals(view.self()) || node.knowsPendingTakeovers());
+        return view.table().nodes().stream()
+                .allMatch(node -> node.ref().equals(view.self()) || node.knowsPendingTakeovers());
     }
 
     /** Reports that this node serves the connection from now on. */
     public void arrived(ConnectionId connection, int epoch) {
         exists(connection);
-        reports.add(new ShardingEnvelope<>(connection.value(), new ConnectionEntity.Arrived(new Location(view.self().name(), epoch))));
+        reports.add(new ShardingEnvelope<>(connection.value(),
+                new ConnectionEntity.Arrived(new Location(view.self().name(), epoch))));
     }
 
     public void ended(ConnectionId connection) {
@@ -146,17 +150,20 @@ public final class ConnectionDirectory {
         CompletionStage<Located> confirmed = expected.flatMap(known -> view.table().byName(known.node()))
                 .map(node -> askNode(node, connection))
                 .orElseGet(() -> CompletableFuture.completedStage(Located.NOWHERE));
-        return confirmed.thenCompose(found -> found.location().isPresent() ? confirmed : askAllNodes(node -> askNode(node, connection)));
+        return confirmed.thenCompose(
+                found -> found.location().isPresent() ? confirmed : askAllNodes(node -> askNode(node, connection)));
     }
 
     /** Waits for every node, because two have the connection during a handover. */
     private CompletionStage<Located> askAllNodes(Function<MemberNode, CompletionStage<Located>> ask) {
         return view.table().nodes().stream().filter(MemberNode::serving).map(ask).reduce(
-                CompletableFuture.completedStage(Located.NOWHERE), (one, other) -> one.thenCombine(other, Located::merge));
+                CompletableFuture.completedStage(Located.NOWHERE),
+                (one, other) -> one.thenCombine(other, Located::merge));
     }
 
     private CompletionStage<Located> askNode(MemberNode node, ConnectionId connection) {
         return epochs.ask(node, connection).thenApply(
-                answer -> new Located(answer.epoch().map(number -> new Location(node.name().value(), number)), answer.pending()));
+                answer -> new Located(answer.epoch().map(number -> new Location(node.name().value(), number)),
+                        answer.pending()));
     }
 }

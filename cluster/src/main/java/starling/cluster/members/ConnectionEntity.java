@@ -46,8 +46,8 @@ public final class ConnectionEntity extends ExtensibleBehavior<Object> {
      * @param location just confirmed by that node; empty if the connection was not found or a node did not answer
      * @param pending whether it has no node, but a standby may still take it over
      */
-    public record Located(Optional<Location> location, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean pending)
-            implements TaggedMessage {
+    public record Located(Optional<Location> location,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean pending) implements TaggedMessage {
         static final Located NOWHERE = new Located(Optional.empty(), false);
 
         /** Combines the answers of two nodes. */
@@ -198,7 +198,9 @@ public final class ConnectionEntity extends ExtensibleBehavior<Object> {
         context.pipeToSelf(search.find(location), (found, silence) -> {
             Located confirmed = silence == null ? found : Located.NOWHERE;
             return new Searched(confirmed.location(), () -> answer
-                    .accept(confirmed.pending() || confirmed.location().equals(location) ? confirmed : Located.NOWHERE));
+                    .accept(confirmed.pending() || confirmed.location().equals(location)
+                            ? confirmed
+                            : Located.NOWHERE));
         });
         return this;
     }

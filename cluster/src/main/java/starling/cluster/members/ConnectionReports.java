@@ -23,7 +23,8 @@ public record ConnectionReports(Supplier<Optional<ConnectionDirectory>> director
 
     @Override
     public void connectionMovedHere(MovedConnection moved) {
-        directory.get().ifPresent(entities -> entities.arrived(moved.member().connectionId(), moved.belonging().moves()));
+        directory.get()
+                .ifPresent(entities -> entities.arrived(moved.member().connectionId(), moved.belonging().moves()));
     }
 
     @Override

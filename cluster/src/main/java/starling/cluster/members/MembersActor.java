@@ -129,10 +129,12 @@ public final class MembersActor {
      * @param epoch empty if the connection is not on that node
      * @param pending whether that node may still take it over
      */
-    public record Epoch(Optional<Integer> epoch, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean pending) implements TaggedMessage {
+    public record Epoch(Optional<Integer> epoch,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean pending) implements TaggedMessage {
         static Epoch of(MemberPort here, ConnectionId connection) {
             // In this order, so that no takeover falls between both.
-            boolean orphaned = here.service(StandbyPort.class).filter(standbys -> standbys.isOrphaned(connection)).isPresent();
+            boolean orphaned = here.service(StandbyPort.class).filter(standbys -> standbys.isOrphaned(connection))
+                    .isPresent();
             Optional<Integer> epoch = here.moves().epoch(connection);
             return new Epoch(epoch, orphaned && epoch.isEmpty());
         }
@@ -156,7 +158,8 @@ public final class MembersActor {
         @Override
         public CompletionStage<Reached> answer(MemberPort here) {
             Reached pending = recorded(here, new EndOrder(selection, Optional.empty(), reason, false));
-            return done(pending.plus(new Reached(here.hasBranch(selection.channel()), here.disconnect(selection, reason))));
+            return done(
+                    pending.plus(new Reached(here.hasBranch(selection.channel()), here.disconnect(selection, reason))));
         }
     }
 
@@ -190,7 +193,8 @@ public final class MembersActor {
             Optional<OrderPort> orders = here.service(OrderPort.class);
             int pending = orders.map(port -> port.record(order)).orElse(0);
             return here.ask(order.channel(), new LocalModeration.Enforce(order))
-                    .thenApply(removed -> new Reached(true, pending + removed, orders.map(port -> port.standbyNodes(order.channel()))));
+                    .thenApply(removed -> new Reached(true, pending + removed,
+                            orders.map(port -> port.standbyNodes(order.channel()))));
         }
     }
 
@@ -363,7 +367,8 @@ public final class MembersActor {
     }
 
     /** Asks for the orders that a rejoining node may have missed. */
-    public record AskOrders(List<ChannelId> channels, ActorRef<Orders> replyTo) implements Question<Orders>, TaggedMessage {
+    public record AskOrders(List<ChannelId> channels,
+            ActorRef<Orders> replyTo) implements Question<Orders>, TaggedMessage {
         @Override
         public CompletionStage<Orders> answer(MemberPort here) {
             return done(new Orders(here.service(OrderPort.class).map(port -> port.recent(channels)).orElse(List.of())));

@@ -32,16 +32,19 @@ public record MissedOrders(MemberCalls calls, OrderPort here, LongSupplier nanoC
         long askedNanos = nanoClock.getAsLong();
         // The node's version is unknown until its first report.
         calls.others().stream().filter(node -> node.ref().equals(from) && node.knowsPendingTakeovers()).findAny()
-                .ifPresentOrElse(node -> calls.ask(node, MembersActor.Orders.class, to -> new MembersActor.AskOrders(some, to))
-                        .whenComplete((answer, silence) -> {
-                            if (silence != null) {
-                                retry.run();
-                                return;
-                            }
-                            // Erring towards an older order spares a client that has joined after it.
-                            long rttMillis = TimeUnit.NANOSECONDS.toMillis(nanoClock.getAsLong() - askedNanos);
-                            answer.orders().forEach(each -> here.replay(new EndOrder.Aged(each.order(), each.ageMillis() + rttMillis)));
-                            fetch(from, channels.subList(some.size(), channels.size()), attempts);
-                        }), retry);
+                .ifPresentOrElse(
+                        node -> calls.ask(node, MembersActor.Orders.class, to -> new MembersActor.AskOrders(some, to))
+                                .whenComplete((answer, silence) -> {
+                                    if (silence != null) {
+                                        retry.run();
+                                        return;
+                                    }
+                                    // Erring towards an older order spares a client that has joined after it.
+                                    long rttMillis = TimeUnit.NANOSECONDS.toMillis(nanoClock.getAsLong() - askedNanos);
+                                    answer.orders().forEach(each -> here
+                                            .replay(new EndOrder.Aged(each.order(), each.ageMillis() + rttMillis)));
+                                    fetch(from, channels.subList(some.size(), channels.size()), attempts);
+                                }),
+                        retry);
     }
 }

@@ -42,7 +42,8 @@ final class OrderDelivery {
     }
 
     void expect(String node, CompletionStage<Reached> answer) {
-        answers.put(node, answer.thenApply(Optional::of).exceptionally(silent -> Optional.empty()).toCompletableFuture());
+        answers.put(node,
+                answer.thenApply(Optional::of).exceptionally(silent -> Optional.empty()).toCompletableFuture());
     }
 
     /** For a disconnect or the end of a session. */
@@ -77,7 +78,8 @@ final class OrderDelivery {
     }
 
     private CompletionStage<List<Reached>> await(Collection<String> nodes) {
-        List<CompletableFuture<Optional<Reached>>> some = nodes.stream().flatMap(node -> Stream.ofNullable(answers.get(node))).toList();
+        List<CompletableFuture<Optional<Reached>>> some = nodes.stream()
+                .flatMap(node -> Stream.ofNullable(answers.get(node))).toList();
         return CompletableFuture.allOf(some.toArray(CompletableFuture[]::new))
                 .thenApply(done -> some.stream().flatMap(answer -> answer.join().stream()).toList());
     }
@@ -92,12 +94,14 @@ final class OrderDelivery {
         List<String> silent = silent(nodes);
         if (!silent.isEmpty()) {
             LOG.warn("API-CALL-INCOMPLETE | silent={}", silent);
-            throw new ClusterException(ClusterError.NODE_UNREACHABLE, silent + " did not answer, so the outcome there is unknown"
-                    + " (expected: a confirmation from each node of the channel; call again)");
+            throw new ClusterException(ClusterError.NODE_UNREACHABLE,
+                    silent + " did not answer, so the outcome there is unknown"
+                            + " (expected: a confirmation from each node of the channel; call again)");
         }
         if (mayBeReplaced) {
-            throw new ClusterException(ClusterError.NODE_UNREACHABLE, self + " has no majority, so its connections may continue on"
-                    + " their standbys (expected: a node with the majority; call again there)");
+            throw new ClusterException(ClusterError.NODE_UNREACHABLE,
+                    self + " has no majority, so its connections may continue on"
+                            + " their standbys (expected: a node with the majority; call again there)");
         }
     }
 }

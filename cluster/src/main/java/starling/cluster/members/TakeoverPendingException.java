@@ -21,8 +21,9 @@ public final class TakeoverPendingException extends ClusterException {
     /** For operations that also apply to a pending connection: runs {@code instead} if the call fails for this reason. */
     public static <T> CompletionStage<T> recover(CompletionStage<T> call, Supplier<CompletionStage<T>> instead) {
         return call.exceptionallyCompose(
-                failure -> failure instanceof TakeoverPendingException || failure.getCause() instanceof TakeoverPendingException
-                        ? instead.get()
-                        : CompletableFuture.failedStage(failure));
+                failure -> failure instanceof TakeoverPendingException
+                        || failure.getCause() instanceof TakeoverPendingException
+                                ? instead.get()
+                                : CompletableFuture.failedStage(failure));
     }
 }

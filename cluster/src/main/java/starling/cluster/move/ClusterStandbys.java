@@ -59,7 +59,8 @@ public record ClusterStandbys(ClusterView view, MemberCalls calls, MemberPort he
 
     @Override
     public void disconnect(ChannelId channel, ConnectionId connection, String reason) {
-        calls.askAll(MembersActor.Reached.class, to -> new MembersActor.Disconnect(MemberSelection.of(channel, connection), reason, to));
+        calls.askAll(MembersActor.Reached.class,
+                to -> new MembersActor.Disconnect(MemberSelection.of(channel, connection), reason, to));
     }
 
     @Override

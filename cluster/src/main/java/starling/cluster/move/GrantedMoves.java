@@ -33,7 +33,8 @@ record GrantedMoves(String self, ConnectionDirectory directory, Later later) {
                     // A drain must not wait for another node. Without the entity, the handover still keeps the call on one node.
                     case UNKNOWN -> draining || !directory.hasAuthority()
                             ? port.move(connection, target)
-                            : refused(MoveOutcome.Kind.BUSY, "the cluster has not granted its migration (expected: all nodes answer; try again, or drain its node)");
+                            : refused(MoveOutcome.Kind.BUSY,
+                                    "the cluster has not granted its migration (expected: all nodes answer; try again, or drain its node)");
                     case BUSY -> refused(MoveOutcome.Kind.BUSY, Mobility.NOT_YET.why());
                     case STALE -> refused(MoveOutcome.Kind.GONE, "it has moved to another node");
                 });

@@ -255,7 +255,8 @@ public final class MoveRound {
             case BUSY, AWAITS_RELEASE -> {
                 if (outcome.kind() == MoveOutcome.Kind.AWAITS_RELEASE && wanted.isEmpty()) {
                     results.postponed(connection, outcome.why());
-                } else if (nowNanos - group.busySinceNanos.computeIfAbsent(connection, first -> nowNanos) >= PATIENCE_NANOS) {
+                } else if (nowNanos
+                        - group.busySinceNanos.computeIfAbsent(connection, first -> nowNanos) >= PATIENCE_NANOS) {
                     results.stays(connection, outcome.why());
                 } else {
                     if (group.waiting.isEmpty()) { // a crowd does not wait for one

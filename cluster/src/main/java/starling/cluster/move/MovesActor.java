@@ -59,7 +59,8 @@ public final class MovesActor {
 
     private MovesActor() {}
 
-    private static Arrivals arrivals(StandbyPort standbys, Optional<StoredArrivals> stored, List<ConnectionId> connections) {
+    private static Arrivals arrivals(StandbyPort standbys, Optional<StoredArrivals> stored,
+            List<ConnectionId> connections) {
         boolean pending = connections.stream().anyMatch(standbys::isOrphaned); // first, so that no takeover falls between both
         pending |= stored.filter(journal -> !journal.isRecovered()).isPresent();
         Map<String, Integer> epochs = new HashMap<>();
@@ -83,7 +84,8 @@ public final class MovesActor {
             return Behaviors.same();
         }).onMessage(FindArrivals.class, asked -> {
             asked.replyTo()
-                    .tell(here.service(StandbyPort.class).map(standbys -> arrivals(standbys, here.service(StoredArrivals.class), asked.connections()))
+                    .tell(here.service(StandbyPort.class).map(
+                            standbys -> arrivals(standbys, here.service(StoredArrivals.class), asked.connections()))
                             .orElse(new Arrivals(Map.of(), false)));
             return Behaviors.same();
         }).onMessage(Hand.class, order -> {

@@ -53,8 +53,10 @@ record OtherNodes(ClusterView view, MemberCalls calls) implements Destinations {
     }
 
     @Override
-    public CompletionStage<MoveOutcome> move(MovePort port, ConnectionId connection, MoveTarget target, boolean draining) {
-        return new GrantedMoves(view.self().name(), calls.directory(), Later.SYSTEM).move(port, connection, target, draining);
+    public CompletionStage<MoveOutcome> move(MovePort port, ConnectionId connection, MoveTarget target,
+            boolean draining) {
+        return new GrantedMoves(view.self().name(), calls.directory(), Later.SYSTEM).move(port, connection, target,
+                draining);
     }
 
     @Override

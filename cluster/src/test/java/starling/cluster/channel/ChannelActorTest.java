@@ -731,12 +731,14 @@ class ChannelActorTest {
     }
 
     private void restored(NodeRef standby, Branch branch, List<ConnectionId> pending) {
-        channel.tell(new ChannelActor.BranchSays(standby, ((BranchNews.Summary) summary(new Branch(ROOM, branch.session(), 0)))
-                .with(Optional.of(new PendingTakeovers(pending, List.of(new ClientId("pending")))))));
+        channel.tell(new ChannelActor.BranchSays(standby,
+                ((BranchNews.Summary) summary(new Branch(ROOM, branch.session(), 0)))
+                        .with(Optional.of(new PendingTakeovers(pending, List.of(new ClientId("pending")))))));
     }
 
     private static <T> T last(Class<T> type) {
-        return QUESTIONS.stream().filter(BranchesActor.ToBranch.class::isInstance).map(sent -> ((BranchesActor.ToBranch) sent).news())
+        return QUESTIONS.stream().filter(BranchesActor.ToBranch.class::isInstance)
+                .map(sent -> ((BranchesActor.ToBranch) sent).news())
                 .filter(type::isInstance).map(type::cast).reduce((older, newer) -> newer).orElseThrow();
     }
 
@@ -749,8 +751,10 @@ class ChannelActorTest {
         TestProbe<ModerationChanged> caller = kit.createTestProbe();
 
         place(A, false);
-        channel.tell(new ChannelActor.ChangeModeration(new ModerationChange(ModerationChange.Kind.LOCK, Optional.empty(), Ruling.NONE,
-                Optional.empty()), caller.getRef()));
+        channel.tell(new ChannelActor.ChangeModeration(
+                new ModerationChange(ModerationChange.Kind.LOCK, Optional.empty(), Ruling.NONE,
+                        Optional.empty()),
+                caller.getRef()));
         found(A, Optional.empty());
         client.expectNoMessage(A_WHILE);
         restored(C, branch, List.of(ConnectionId.random(new Random(1), 1)));
@@ -758,7 +762,8 @@ class ChannelActorTest {
         assertEquals(Optional.of(branch.session()), client.expectMessageClass(ChannelActor.Placed.class).session());
         ModerationChanged locked = caller.receiveMessage();
         assertEquals(List.of(C.name()), locked.nodes());
-        assertEquals(Set.of(new ClientId("pending")), Moderation.parse(locked.moderated().text()).orElseThrow().rulings().keySet());
+        assertEquals(Set.of(new ClientId("pending")),
+                Moderation.parse(locked.moderated().text()).orElseThrow().rulings().keySet());
     }
 
     @Test
@@ -776,8 +781,10 @@ class ChannelActorTest {
         reported(A, branch, two, List.of());
         assertEquals(Set.of(C.name()), last(HubNews.Attached.class).pending(), "A must not end the session");
         restored(C, branch, ids.subList(0, 1));
-        channel.tell(new ChannelActor.BranchSays(A, new BranchNews.SeatsWanted(ROOM, life(branch), 1, ids.subList(2, 4))));
-        channel.tell(new ChannelActor.BranchSays(A, new BranchNews.Check(ROOM, life(branch), 1, 0, ChannelCounts.NONE, 0)));
+        channel.tell(
+                new ChannelActor.BranchSays(A, new BranchNews.SeatsWanted(ROOM, life(branch), 1, ids.subList(2, 4))));
+        channel.tell(
+                new ChannelActor.BranchSays(A, new BranchNews.Check(ROOM, life(branch), 1, 0, ChannelCounts.NONE, 0)));
 
         assertEquals(ids.subList(2, 3), last(HubNews.Seats.class).given());
         assertEquals(Optional.of(ids.subList(0, 1)), last(HubNews.Checked.class).takeovers());

@@ -102,7 +102,8 @@ class NodeDrainTest {
                 new Class<?>[]{StandbyPort.class}, (proxy, method, arguments) -> new StandbyPort.Counts(2, 0)));
         FakeMoves others = new FakeMoves().node("owner", 2, 10);
         AtomicLong nanos = new AtomicLong();
-        NodeDrain standby = new NodeDrain(local, registry, () -> Optional.of(others), nanos::get, (delay, task) -> tasks.add(task));
+        NodeDrain standby = new NodeDrain(local, registry, () -> Optional.of(others), nanos::get,
+                (delay, task) -> tasks.add(task));
         standby.move(Optional.empty());
         assertEquals(0, standby.status().standbys());
 

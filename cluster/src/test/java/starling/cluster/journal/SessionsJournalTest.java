@@ -166,7 +166,8 @@ class SessionsJournalTest {
         StandbyNodes nodes = (StandbyNodes) Proxy.newProxyInstance(getClass().getClassLoader(),
                 new Class<?>[]{StandbyNodes.class}, (proxy, successors, arguments) -> answers.next());
         try (Life second = new Life(IN_FILE, dir, true, "",
-                vanished -> vanished.spareSurvivors(new Survivors(() -> Optional.of(nodes), () -> true, Runnable::run, () -> 0)))) {
+                vanished -> vanished
+                        .spareSurvivors(new Survivors(() -> Optional.of(nodes), () -> true, Runnable::run, () -> 0)))) {
             assertEquals(new SessionVanished(NODE, ROOM, SESSION, Instant.EPOCH, 1, List.of(lost),
                     SessionVanished.Source.JOURNAL), second.next());
             second.end();

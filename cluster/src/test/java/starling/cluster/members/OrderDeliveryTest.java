@@ -17,8 +17,10 @@ import starling.media.members.MemberSelection;
 class OrderDeliveryTest {
     /** Node a has one connection and names one further node. Node b answers, c is silent, and d is no member. */
     @ParameterizedTest
-    @CsvSource({"b,true,false,1", "c,true,false,unknown", "d,true,false,1", "d,false,false,unknown", "b,true,true,unknown"})
-    void shouldConfirmOnlyWhatEveryConcernedNodeHasConfirmed(String named, boolean member, boolean replaced, String expected) {
+    @CsvSource({"b,true,false,1", "c,true,false,unknown", "d,true,false,1", "d,false,false,unknown",
+            "b,true,true,unknown"})
+    void shouldConfirmOnlyWhatEveryConcernedNodeHasConfirmed(String named, boolean member, boolean replaced,
+            String expected) {
         OrderDelivery delivery = delivery(Optional.of(List.of(named)), member, replaced);
 
         assertEquals(expected, ended(delivery));
@@ -39,11 +41,14 @@ class OrderDeliveryTest {
     }
 
     private static String ended(OrderDelivery delivery) {
-        return outcome(delivery.ended(MemberSelection.all(new ChannelId("room"))).thenApply(MembersActor.Reached::members));
+        return outcome(
+                delivery.ended(MemberSelection.all(new ChannelId("room"))).thenApply(MembersActor.Reached::members));
     }
 
     private static String outcome(CompletionStage<Integer> answer) {
         return answer.thenApply(String::valueOf)
-                .exceptionally(failure -> failure.getCause() instanceof ClusterException ? "unknown" : failure.toString()).toCompletableFuture().join();
+                .exceptionally(
+                        failure -> failure.getCause() instanceof ClusterException ? "unknown" : failure.toString())
+                .toCompletableFuture().join();
     }
 }

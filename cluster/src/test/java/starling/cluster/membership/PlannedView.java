@@ -80,7 +80,8 @@ public final class PlannedView {
     }
 
     public void load(NodeRef node, CpuLoad cpu) {
-        nodes.compute(node.name(), (name, known) -> known.withFacts(known.facts().orElseThrow().with(new NodePlaces(0, 0, 10, cpu))));
+        nodes.compute(node.name(),
+                (name, known) -> known.withFacts(known.facts().orElseThrow().with(new NodePlaces(0, 0, 10, cpu))));
         view.publish(NodeTable.of(nodes));
     }
 

@@ -93,7 +93,8 @@ public final class FakeMoves implements MovePort, Destinations {
     }
 
     @Override
-    public CompletionStage<MoveOutcome> move(MovePort port, ConnectionId connection, MoveTarget target, boolean draining) {
+    public CompletionStage<MoveOutcome> move(MovePort port, ConnectionId connection, MoveTarget target,
+            boolean draining) {
         return port.move(connection, target);
     }
 

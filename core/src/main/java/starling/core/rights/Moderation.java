@@ -40,7 +40,8 @@ public record Moderation(boolean locked, Map<ClientId, Ruling> rulings, boolean 
         int room = MAX_BYTES - new Moderation(locked, rulings, evicting).bytes();
         for (ClientId client : other.rulings.keySet().stream()
                 .sorted(Comparator.comparing((ClientId each) -> !other.of(each).bars())
-                        .thenComparing(each -> other.of(each).uninvited().equals(Ruling.NONE)).thenComparing(ClientId::value))
+                        .thenComparing(each -> other.of(each).uninvited().equals(Ruling.NONE))
+                        .thenComparing(ClientId::value))
                 .toList()) {
             Ruling both = of(client).stricter(other.of(client));
             int growth = entryBytes(client, both) - (rulings.containsKey(client) ? entryBytes(client, of(client)) : 0);

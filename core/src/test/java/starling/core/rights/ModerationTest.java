@@ -130,7 +130,8 @@ class ModerationTest {
         ClientId client = new ClientId("a");
         Moderation mild = new Moderation(false,
                 Map.of(client, new Ruling(Map.of(Ruling.ENTER, true), Map.of(MediaKind.AUDIO, true), "")));
-        Moderation strict = new Moderation(false, Map.of(client, Ruling.bar("spam").then(Ruling.mute(MediaKind.AUDIO, false))));
+        Moderation strict = new Moderation(false,
+                Map.of(client, Ruling.bar("spam").then(Ruling.mute(MediaKind.AUDIO, false))));
         assertEquals(strict, mild.combine(strict));
         assertEquals(strict, strict.combine(mild));
     }

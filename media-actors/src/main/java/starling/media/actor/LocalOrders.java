@@ -19,7 +19,8 @@ import starling.media.port.NodeContext;
 
 /** Applies orders to this node's standbys, and missed orders to its connections. Thread safe. */
 @NullMarked
-record LocalOrders(NodeContext node, LocalRegistry registry, EndOrders log, Optional<Standbys> standbys) implements OrderPort {
+record LocalOrders(NodeContext node, LocalRegistry registry, EndOrders log,
+        Optional<Standbys> standbys) implements OrderPort {
     @Override
     public int record(EndOrder order) {
         log.add(order, node.clocks().nanos());

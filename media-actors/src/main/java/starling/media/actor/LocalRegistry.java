@@ -316,7 +316,8 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
 
     Stream<Member> olderThan(ChannelId channel, Duration age) {
         Instant then = clock.instant().minus(age);
-        return members.rows(Optional.of(channel)).filter(row -> row.joined().isBefore(then)).map(MemberTable.Row::member);
+        return members.rows(Optional.of(channel)).filter(row -> row.joined().isBefore(then))
+                .map(MemberTable.Row::member);
     }
 
     boolean tell(ChannelId channel, BranchCommand message) {

@@ -85,7 +85,8 @@ public sealed interface BranchNews {
         /** Where nothing was ever decided. */
         public Summary(ChannelId channel, long life, long revision, SessionId session, int connections,
                 ChannelCounts counts, NewsPage part, List<MemberFacts> members, Audience audience) {
-            this(channel, life, revision, session, connections, counts, part, members, audience, 0, Map.of(), Optional.empty());
+            this(channel, life, revision, session, connections, counts, part, members, audience, 0, Map.of(),
+                    Optional.empty());
         }
 
         /** The same behind a moderation and feature states of these revisions. */

@@ -21,7 +21,6 @@ public record StateKey<V>(String name, V initial, Function<V, String> write, Fun
         this(name, initial, write, read, replacesOnTie, Optional.empty());
     }
 
-
     public StateKey(String name, V initial, Function<V, String> write, Function<String, Optional<V>> read) {
         this(name, initial, write, read, true);
     }

@@ -25,6 +25,7 @@ public record EndOrder(MemberSelection selection, Optional<SessionId> session, S
     }
 
     public boolean selects(Member member, SessionId in) {
-        return selection.selects(member) && session.orElse(in).equals(in) && !(sparesHidden && member.rights().hidden());
+        return selection.selects(member) && session.orElse(in).equals(in)
+                && !(sparesHidden && member.rights().hidden());
     }
 }

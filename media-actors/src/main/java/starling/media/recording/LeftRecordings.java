@@ -83,7 +83,9 @@ final class LeftRecordings {
         waiting.incrementAndGet();
         survivors.among(epochs).thenAcceptAsync(continued -> {
             undecided.forEach(recording -> attempt(() -> recording.close(recording.lastStop(),
-                    recording.owesReport() && Collections.disjoint(continued, recording.continuable().keySet()) ? news : null)));
+                    recording.owesReport() && Collections.disjoint(continued, recording.continuable().keySet())
+                            ? news
+                            : null)));
             attempt(left::close);
             waiting.decrementAndGet();
         }, files);

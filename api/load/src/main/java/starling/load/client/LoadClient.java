@@ -146,7 +146,8 @@ public final class LoadClient {
     public CompletableFuture<LoadClient> joinByWhip(Function<String, CompletableFuture<String>> exchange) {
         // The answer to a server that receives Opus is also an offer to send it.
         OfferSdp.Section opus = new OfferSdp.Section("audio", 9, "UDP/TLS/RTP/SAVPF", "0", "recvonly",
-                new OfferSdp.Format(111, List.of("rtpmap:111 opus/48000/2")), OfferSdp.Format.NONE, Map.of(), List.of());
+                new OfferSdp.Format(111, List.of("rtpmap:111 opus/48000/2")), OfferSdp.Format.NONE, Map.of(),
+                List.of());
         String offer = answers.answer(
                 new OfferSdp(ice, around.certificate().fingerprint(), List.of(), Optional.empty(), 0, List.of(opus)));
         return exchange.apply(offer).thenCompose(answer -> {

@@ -88,7 +88,8 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
         this.voice = new BranchVoice(branch, members, book, features, session, pending);
         this.places = new SenderPlaces(node);
         Onward onward = new Onward();
-        this.hearing = new BranchHearing(branch, session, voice, features, pending, new UnlistedSenders(branch, members),
+        this.hearing = new BranchHearing(branch, session, voice, features, pending,
+                new UnlistedSenders(branch, members),
                 new RemoteArrivals(id, signaling.names(), members, events, reports, features, places, onward),
                 this::changed, this::announce);
         this.moves = new BranchMoves(branch,

@@ -65,7 +65,8 @@ final class BranchHearing {
      * @param announce announces a member of this node
      */
     BranchHearing(BranchContext branch, BranchSession session, BranchVoice voice, LocalFeatures features,
-            PendingParticipants pending, UnlistedSenders unlisted, RemoteArrivals arrivals, Consumer<RemoteArrivals.Change> changed,
+            PendingParticipants pending, UnlistedSenders unlisted, RemoteArrivals arrivals,
+            Consumer<RemoteArrivals.Change> changed,
             Consumer<BranchCommand.Connected> announce) {
         this.branch = branch;
         this.session = session;

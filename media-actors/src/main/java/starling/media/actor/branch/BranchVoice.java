@@ -76,7 +76,8 @@ final class BranchVoice {
         features.publish();
         Optional<PendingTakeovers> takeovers = pending.report();
         book.summary(session.session(), members.size(), members.countsHere(), branch.now())
-                .forEach(page -> node.cluster().tell(page.behind(features.admissionRevision(), features.revisions()).with(takeovers)));
+                .forEach(page -> node.cluster()
+                        .tell(page.behind(features.admissionRevision(), features.revisions()).with(takeovers)));
         session.gate().report();
         features.each(LocalPart::attached);
     }

@@ -49,10 +49,14 @@ final class PendingParticipants {
     Optional<PendingTakeovers> report() {
         reported.clear();
         reported.addAll(all());
-        return reported.isEmpty() ? Optional.empty() : Optional.of(new PendingTakeovers(List.copyOf(reported),
-                reported.stream().flatMap(id -> Stream.ofNullable(members.announced(id))).map(known -> known.member)
-                        .filter(member -> !member.rights().hidden() && !member.clientId().value().equals(member.connectionId().value()))
-                        .map(Member::clientId).limit(ChannelCopies.MAX_PARTICIPANTS).toList()));
+        return reported.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new PendingTakeovers(List.copyOf(reported),
+                        reported.stream().flatMap(id -> Stream.ofNullable(members.announced(id)))
+                                .map(known -> known.member)
+                                .filter(member -> !member.rights().hidden()
+                                        && !member.clientId().value().equals(member.connectionId().value()))
+                                .map(Member::clientId).limit(ChannelCopies.MAX_PARTICIPANTS).toList()));
     }
 
     boolean needsReport() {

@@ -84,6 +84,7 @@ public interface ConnectionCommand {
 
     /** The {@link Disconnect} or {@link Removed} that the connection has missed. */
     static ConnectionCommand of(EndOrder order) {
-        return Removed.orDisconnect(order.reason().isEmpty() ? JsonText.NONE : JsonText.parse(order.reason()).orElse(JsonText.NONE));
+        return Removed.orDisconnect(
+                order.reason().isEmpty() ? JsonText.NONE : JsonText.parse(order.reason()).orElse(JsonText.NONE));
     }
 }

@@ -175,7 +175,8 @@ public final class StandbyActor extends AbstractBehavior<ConnectionCommand> {
     /** The former owner reports the end. This only keeps the client from reconnecting by itself. */
     private Behavior<ConnectionCommand> onOrdered(ConnectionCommand order) {
         CloseReason cause = CloseReason.DISCONNECTED_API;
-        node.events().connectionClosed(id, orphaned.map(known -> known.checkpoint().read().connection().member()), cause,
+        node.events().connectionClosed(id, orphaned.map(known -> known.checkpoint().read().connection().member()),
+                cause,
                 order instanceof ConnectionCommand.Removed removed ? removed.closeReason() : cause.text());
         return Behaviors.stopped();
     }

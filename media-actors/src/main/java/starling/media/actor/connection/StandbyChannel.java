@@ -37,7 +37,8 @@ final class StandbyChannel {
         boolean orphaned;
         boolean pending;
 
-        Entry(StandbyRequest request, StandbyRequest.Opening opening, ActorRef<ConnectionCommand> actor, long nowNanos) {
+        Entry(StandbyRequest request, StandbyRequest.Opening opening, ActorRef<ConnectionCommand> actor,
+                long nowNanos) {
             this.id = request.connection();
             this.appointment = request.appointment();
             this.opening = opening;

@@ -44,7 +44,8 @@ final class StandbyKeeper {
             CloseReason.SIGNALING_TIMEOUT, CloseReason.DATA_CHANNEL_FAILED, CloseReason.DATA_CHANNEL_UNREAD);
 
     /** These ends prove nothing about the client either, so they are held back while this node may have been replaced. */
-    private static final Set<CloseReason> DECIDED_HERE = Set.of(CloseReason.DISCONNECTED_API, CloseReason.LIFETIME_EXPIRED, CloseReason.CHANNEL_LOCKED);
+    private static final Set<CloseReason> DECIDED_HERE = Set.of(CloseReason.DISCONNECTED_API,
+            CloseReason.LIFETIME_EXPIRED, CloseReason.CHANNEL_LOCKED);
     private static final Duration DOUBT_LIMIT = Duration.ofHours(1);
     /** Once this node is back in the cluster, the others have so long to name a successor. */
     private static final Duration REJOINED = Duration.ofSeconds(30);
@@ -175,7 +176,8 @@ final class StandbyKeeper {
     }
 
     void onMembershipChanged() {
-        if (appointment == null || parts.node().cluster().standbys().filter(appointment::holds).filter(nodes -> !shouldReplace(nodes)).isEmpty()) {
+        if (appointment == null || parts.node().cluster().standbys().filter(appointment::holds)
+                .filter(nodes -> !shouldReplace(nodes)).isEmpty()) {
             failures = 0;
             release();
         }

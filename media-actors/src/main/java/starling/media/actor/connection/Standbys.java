@@ -141,7 +141,8 @@ public final class Standbys implements StandbyPort {
         }
         List<EndOrder> missed = orders.since(entry.channel(), entry.openedNanos);
         // A terminated session must not be restored. The actor checks the other orders, because that needs its checkpoint.
-        entry.pending = missed.stream().noneMatch(order -> order.session().equals(Optional.of(entry.opening.connection().session())));
+        entry.pending = missed.stream()
+                .noneMatch(order -> order.session().equals(Optional.of(entry.opening.connection().session())));
         return new StandbyActor.Orphaned(own, takeover, missed, () -> enqueue(entry));
     }
 
@@ -165,8 +166,10 @@ public final class Standbys implements StandbyPort {
 
     /** Whether an owner is missing from these memberships, but this node has not seen its removal. */
     public synchronized boolean awaitsRemoval(ChannelId id, Set<Long> memberships) {
-        return !memberships.isEmpty() && Stream.ofNullable(channels.get(id)).flatMap(channel -> channel.entries.stream())
-                .anyMatch(entry -> !entry.orphaned && entry.checkpoint != null && !memberships.contains(entry.opening.owner().incarnation()));
+        return !memberships.isEmpty()
+                && Stream.ofNullable(channels.get(id)).flatMap(channel -> channel.entries.stream())
+                        .anyMatch(entry -> !entry.orphaned && entry.checkpoint != null
+                                && !memberships.contains(entry.opening.owner().incarnation()));
     }
 
     /** Ends the pending connections that the order selects; returns their number. */
@@ -217,7 +220,8 @@ public final class Standbys implements StandbyPort {
             return false;
         }
         entries.remove(id);
-        channels.computeIfPresent(entry.channel(), (any, channel) -> channel.entries.remove(entry) && channel.entries.isEmpty() ? null : channel);
+        channels.computeIfPresent(entry.channel(),
+                (any, channel) -> channel.entries.remove(entry) && channel.entries.isEmpty() ? null : channel);
         takeovers.remove(entry.actor);
         entry.released.complete(MoveAnswer.DONE);
         return true;

@@ -166,7 +166,8 @@ public final class LocalModeration implements LocalPart {
             if (member.given().isPresent() || state.value().rulings().containsKey(member.clientId())) {
                 Sending sending = sending(member);
                 boolean banned = removal(member).isPresent(); // its node may not know
-                member.tracks().stream().map(RemoteTrack::source).filter(track -> banned || !sending.passes(track.kind()))
+                member.tracks().stream().map(RemoteTrack::source)
+                        .filter(track -> banned || !sending.passes(track.kind()))
                         .forEach(withheld::add);
             }
         }

@@ -449,7 +449,8 @@ class StandbyConnectionTest extends TwoNodesAndACall {
 
     @ParameterizedTest
     @CsvSource({"false,false", "false,true", "true,false", "true,true"})
-    void shouldNotContinueAConnectionThatWasDisconnected(boolean afterRemoval, boolean terminated) throws InterruptedException {
+    void shouldNotContinueAConnectionThatWasDisconnected(boolean afterRemoval, boolean terminated)
+            throws InterruptedException {
         callWithStandby();
         if (afterRemoval) {
             cluster.remove(a);
@@ -528,7 +529,8 @@ class StandbyConnectionTest extends TwoNodesAndACall {
         run(1_000);
 
         for (int number = 1; number <= 3; number++) {
-            b.registry.tell(MovingNode.ROOM, new HubNews.Checked(b.stream, number, 0, Optional.empty(), Optional.of(List.of(pendingElsewhere))));
+            b.registry.tell(MovingNode.ROOM,
+                    new HubNews.Checked(b.stream, number, 0, Optional.empty(), Optional.of(List.of(pendingElsewhere))));
             run(5_000);
             assertEquals(List.of(lost.value()), b.sent(Label.NOTIFY, "connection.destroyed").stream()
                     .map(json -> ClientText.read(json).path("connection_id").asText()).toList());
@@ -588,7 +590,8 @@ class StandbyConnectionTest extends TwoNodesAndACall {
         MovingNode standby = node("nodeE", new ConnectionLimit(count), true, MemberNames.USUAL);
         ScriptedStandbys pair = new ScriptedStandbys(List.of(owner, standby));
         for (int i = 0; i < count; i++) {
-            id = enter(owner, new TestSocket(), ",\"data_channel_signaling\":true,\"ignore_disconnect_websocket\":true");
+            id = enter(owner, new TestSocket(),
+                    ",\"data_channel_signaling\":true,\"ignore_disconnect_websocket\":true");
             owner.media.events(id).dataChannelsOpened();
         }
         pass(1_100);

@@ -35,8 +35,11 @@ public final class RelayFuzz {
         String route = one(RelayBody.ROUTE, 0, handle + "000000000002" + "0064");
         String probe = one(RelayBody.PROBE, RelayBody.INDIRECT | RelayBody.NOMINATED, "012c");
         String detour = one(RelayBody.DETOUR, 0, "012c00" + "10000064" + "00".repeat(28));
-        return List.of(probe + detour, media + state, join + route, subscribe + nack + one(RelayBody.UNSUBSCRIBE, 0, handle),
-                subscribe + one(RelayBody.KEY_FRAME, 0, handle)).stream().map(HexFormat.of()::parseHex)
+        return List
+                .of(probe + detour, media + state, join + route,
+                        subscribe + nack + one(RelayBody.UNSUBSCRIBE, 0, handle),
+                        subscribe + one(RelayBody.KEY_FRAME, 0, handle))
+                .stream().map(HexFormat.of()::parseHex)
                 .toList();
     }
 
