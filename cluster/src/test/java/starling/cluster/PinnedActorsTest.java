@@ -79,7 +79,7 @@ class PinnedActorsTest {
     }
 
     private static Optional<Location> locate(StarlingNode caller, ConnectionId id) throws Exception {
-        return get(system(caller).memberCalls().directory().locate(id)
+        return get(system(caller).memberCalls().directory().locate(id).thenApply(located -> located.location())
                 .exceptionally(unavailable -> Optional.empty()));
     }
 
