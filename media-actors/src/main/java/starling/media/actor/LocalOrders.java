@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import starling.core.id.ChannelId;
+import starling.core.id.SessionId;
 import starling.media.actor.branch.SessionTally;
 import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.ConnectionCommand;
@@ -45,12 +46,20 @@ record LocalOrders(NodeContext node, LocalRegistry registry, EndOrders log,
     public void replay(EndOrder.Aged missed) {
         EndOrder order = missed.order();
         ChannelId channel = order.selection().channel();
+        Duration age = Duration.ofMillis(missed.ageMillis());
         if (order.session().isPresent()) {
-            registry.endSession(channel, order.session().get());
+            SessionId session = order.session().get();
+            long orderedNanos = node.clocks().nanos() - age.toNanos();
+            registry.endSession(channel, session);
+            // A rejoining node may merge into the channel's next session before it has fetched the order.
+            if (registry.tally(channel).filter(tally -> tally.hasMergedSince(session, orderedNanos)).isPresent()) {
+                registry.olderThan(channel, age)
+                        .forEach(member -> registry.tell(member.connectionId(), ConnectionCommand.of(order)));
+            }
             return;
         }
         registry.tell(channel, new BranchCommand.Ordered(missed));
-        registry.branch(channel).ifPresent(branch -> registry.olderThan(channel, Duration.ofMillis(missed.ageMillis()))
+        registry.branch(channel).ifPresent(branch -> registry.olderThan(channel, age)
                 .filter(member -> order.selects(member, branch.session()))
                 .forEach(member -> registry.tell(member.connectionId(), ConnectionCommand.of(order))));
     }

@@ -150,7 +150,8 @@ final class BranchHearing {
             keepOrphans(List.of());
         }
         Set<ConnectionId> here = pending.all();
-        if (pending.needsReport()) {
+        // The others may have continued on another standby node, which only the coordinator can find.
+        if (pending.needsReport() || (voice.isDeferred() && orphans.hasOthersThan(here))) {
             voice.attach();
         } else if (orphans.hasOthersThan(here)) {
             voice.check(remote.isEmpty());

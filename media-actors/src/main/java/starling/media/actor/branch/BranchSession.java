@@ -269,6 +269,7 @@ final class BranchSession implements SessionGate.Door {
         if (gate.isOpen()) {
             node.events().sessionDestroyed(channel, session());
             node.events().sessionCreated(channel, channelSession);
+            branch.tally().merged(session(), branch.now());
         }
         reports.adopt(channelSession);
         register();

@@ -67,6 +67,10 @@ final class BranchVoice {
         branch.later(new BranchContext.AttachDue(), DEFERRAL.plusNanos(node.random().nextLong(2 * DEFERRAL.toNanos())));
     }
 
+    boolean isDeferred() {
+        return deferred;
+    }
+
     void summary() {
         if (deferred) {
             deferred = false;

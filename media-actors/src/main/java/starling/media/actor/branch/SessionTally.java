@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import starling.core.id.SessionId;
 import starling.core.member.RecordingOrder;
 import starling.core.member.SessionTerms;
 import starling.media.members.ListedChannel;
@@ -21,6 +22,8 @@ public final class SessionTally {
     private Optional<RecordingOrder> recording = Optional.empty();
     private volatile Optional<List<String>> otherNodes = Optional.empty();
     private volatile List<String> standbyNodes = List.of();
+    private Optional<SessionId> merged = Optional.empty();
+    private long mergedNanos;
 
     public SessionTally(Instant created) {
         this.created = created;
@@ -79,6 +82,16 @@ public final class SessionTally {
         return new ListedSession(branch.channel(), branch.session(), created, connections, total, peak,
                 terms.metadata(),
                 terms.spotlight().isPresent());
+    }
+
+    synchronized void merged(SessionId ended, long nowNanos) {
+        merged = Optional.of(ended);
+        mergedNanos = nowNanos;
+    }
+
+    /** Whether the local channel was in this session at that time, and has joined another one since. */
+    public synchronized boolean hasMergedSince(SessionId session, long nanos) {
+        return merged.equals(Optional.of(session)) && mergedNanos - nanos >= 0;
     }
 
     /** Empty while not all nodes with a part of the channel are known. */

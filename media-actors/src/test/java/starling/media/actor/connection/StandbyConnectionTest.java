@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import starling.core.id.ClientId;
 import starling.core.id.ConnectionId;
 import starling.core.id.RecordingId;
+import starling.core.id.SessionId;
 import starling.core.json.JsonText;
 import starling.core.media.TransportKind;
 import starling.core.member.ChannelCounts;
@@ -489,6 +490,21 @@ class StandbyConnectionTest extends TwoNodesAndACall {
         assertEquals(1, reports(a, ChannelReport.ConnectionDestroyed.class));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldReplayTheTerminationOfASessionThatHasMergedSince(boolean mergedSince) throws InterruptedException {
+        callWithStandby();
+        a.attaches = false;
+        a.registry.tell(MovingNode.ROOM, new HubNews.Attached(++a.stream, a.branchLife,
+                SessionId.random(a.fixture.random), List.of(), Set.of(), true));
+        run(mergedSince ? 0 : 100);
+
+        orders(a).replay(new EndOrder.Aged(
+                new EndOrder(MemberSelection.all(MovingNode.ROOM), Optional.of(MovingNode.SESSION), "", false), 0));
+
+        assertEquals(mergedSince ? 1 : 0, reports(a, ChannelReport.ConnectionDestroyed.class));
+    }
+
     @Test
     void shouldReportPendingParticipantsAndConfirmedModerationInTheFirstSummary() throws InterruptedException {
         callWithStandby();
@@ -582,24 +598,36 @@ class StandbyConnectionTest extends TwoNodesAndACall {
         assertEquals(1, reports(b, ChannelReport.ConnectionDestroyed.class));
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void shouldReportALargeFailoverToTheCoordinatorLaterOrWhenAsked(boolean asked) throws InterruptedException {
+    /** Returns the standby node, which had no room for {@code others} further participants. */
+    private MovingNode largeFailover(int others) throws InterruptedException {
         int count = TakeoverQueue.MAX_RUNNING + 1;
-        MovingNode owner = node("nodeD", new ConnectionLimit(count), true, MemberNames.USUAL);
+        MovingNode owner = node("nodeD", new ConnectionLimit(count + others), true, MemberNames.USUAL);
         MovingNode standby = node("nodeE", new ConnectionLimit(count), true, MemberNames.USUAL);
         ScriptedStandbys pair = new ScriptedStandbys(List.of(owner, standby));
-        for (int i = 0; i < count; i++) {
+        for (int i = 0; i < count + others; i++) {
             id = enter(owner, new TestSocket(),
                     ",\"data_channel_signaling\":true,\"ignore_disconnect_websocket\":true");
             owner.media.events(id).dataChannelsOpened();
         }
         pass(1_100);
-        owner.registry.joined().forEach(each -> standby.media.events(each).reached());
+        owner.registry.joined().stream().flatMap(each -> Stream.ofNullable(standby.media.events(each)))
+                .forEach(MediaEvents::reached);
 
         pair.kill(owner);
         run(4_000);
         assertEquals(count, standby.registry.joined().size());
+        return standby;
+    }
+
+    @Test
+    void shouldReportALargeFailoverSoonIfParticipantsMayBeOnAnotherStandby() throws InterruptedException {
+        assertTrue(largeFailover(1).fixture.cluster.news.stream().anyMatch(BranchNews.Summary.class::isInstance));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldReportALargeFailoverToTheCoordinatorLaterOrWhenAsked(boolean asked) throws InterruptedException {
+        MovingNode standby = largeFailover(0);
         assertEquals(List.of(), List.copyOf(standby.fixture.cluster.news));
 
         if (asked) {
