@@ -62,14 +62,12 @@ class UpgradeTest {
                         assertEquals(0, node.drain("--move", 3 * DRAIN_SECONDS));
                         replace(cluster, number, program);
                         assertFoundFromEveryNode(cluster, connections);
-                        // An older node's clients would not get the state, so it can be set only when no such node is left.
                         String answer = cluster.node(program.equals(before) ? NODES : number)
                                 .post("Starling_20261227.SetChannelState",
                                         "{\"channel_id\": %s, \"state\": {\"slide\": 1}}"
                                                 .formatted(connections.get(0).get("channel_id")))
                                 .body();
-                        assertEquals(number < NODES, answer.contains("ClusterNodeOutdated"), answer);
-                        assertEquals(number == NODES && !program.equals(before), answer.contains("slide"), answer);
+                        assertTrue(answer.contains("slide"), answer);
                     }
                 }
                 assertUnderstood(cluster, began);

@@ -58,9 +58,10 @@ public final class MemberCalls {
         return view.table().nodes().stream().filter(node -> node.serving() && !node.ref().equals(view.self())).toList();
     }
 
-    /** Sends a message to every other node. Delivery is not guaranteed. */
+    /** Sends a message to every other node, except those of older releases. Delivery is not guaranteed. */
     public void sendToAll(MembersActor.Command message) {
         view.table().nodes().stream().filter(node -> !node.ref().equals(view.self()))
+                .filter(node -> node.facts().isEmpty() || node.knowsPendingTakeovers())
                 .forEach(node -> Adapter.toClassic(system)
                         .actorSelection(node.address() + "/system/" + MembersActor.NAME)
                         .tell(message, akka.actor.ActorRef.noSender()));

@@ -22,9 +22,12 @@ import starling.media.port.NodeContext;
 @NullMarked
 record LocalOrders(NodeContext node, LocalRegistry registry, EndOrders log,
         Optional<Standbys> standbys) implements OrderPort {
+    /** Two nodes that keep their leases get an order within this time of each other. */
+    private static final Duration SKEW = Duration.ofSeconds(4);
+
     @Override
     public int record(EndOrder order) {
-        log.add(order, node.clocks().nanos());
+        log.add(order, node.clocks().nanos(), node.cluster().serves());
         registry.tell(order.selection().channel(), new BranchCommand.Ordered(new EndOrder.Aged(order, 0)));
         return standbys.map(table -> table.end(order)).orElse(0);
     }
@@ -47,6 +50,9 @@ record LocalOrders(NodeContext node, LocalRegistry registry, EndOrders log,
         EndOrder order = missed.order();
         ChannelId channel = order.selection().channel();
         Duration age = Duration.ofMillis(missed.ageMillis());
+        if (log.since(channel, node.clocks().nanos() - age.plus(SKEW).toNanos()).contains(order)) {
+            return; // not missed
+        }
         if (order.session().isPresent()) {
             SessionId session = order.session().get();
             long orderedNanos = node.clocks().nanos() - age.toNanos();

@@ -15,12 +15,13 @@ public final class EndOrders {
     private static final int CAPACITY = 10_000;
     private static final int MAX_PER_MESSAGE = 100;
 
-    private record Stored(EndOrder order, long atNanos) {}
+    private record Stored(EndOrder order, long atNanos, boolean timely) {}
 
     private final Deque<Stored> newestFirst = new ArrayDeque<>();
 
-    public synchronized void add(EndOrder order, long nowNanos) {
-        newestFirst.addFirst(new Stored(order, nowNanos));
+    /** @param timely false if the order may be much older, because this node has hung. Other nodes do not get it then */
+    public synchronized void add(EndOrder order, long nowNanos, boolean timely) {
+        newestFirst.addFirst(new Stored(order, nowNanos, timely));
         if (newestFirst.size() > CAPACITY) {
             newestFirst.removeLast();
         }
@@ -32,7 +33,7 @@ public final class EndOrders {
     }
 
     public synchronized List<EndOrder.Aged> recent(Set<ChannelId> channels, long nowNanos) {
-        return newestFirst.stream().filter(stored -> channels.contains(stored.order().selection().channel()))
+        return newestFirst.stream().filter(stored -> stored.timely() && channels.contains(stored.order().selection().channel()))
                 .limit(MAX_PER_MESSAGE)
                 .map(stored -> new EndOrder.Aged(stored.order(),
                         TimeUnit.NANOSECONDS.toMillis(nowNanos - stored.atNanos())))

@@ -215,9 +215,7 @@ final class BranchHearing {
         if (remote.knowsAll()) {
             endSearch();
         }
-        if (remote.hasBranches()) {
-            session.onOtherNode();
-        }
+        session.onOtherNodes(remote);
         branch.tally().otherNodes(remote.nodeNames());
         features.each(part -> part.received(news));
         if (waiting && remote.isComplete()) {

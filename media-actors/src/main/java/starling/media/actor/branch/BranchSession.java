@@ -12,6 +12,8 @@ import starling.core.member.SessionTerms;
 import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.ConnectionCommand;
 import starling.media.actor.command.NodeCommand;
+import starling.media.actor.elsewhere.RemoteMembers;
+import starling.media.channel.NodeLife;
 import starling.media.move.ChannelCopy;
 import starling.media.port.Branch;
 import starling.media.port.NodeContext;
@@ -50,6 +52,7 @@ final class BranchSession implements SessionGate.Door {
     private boolean used;
     /** Whether this is only a copy of a session that was on one removed node. That node may still run it, and reports its end. */
     private boolean provisional;
+    private String formerOwner = "";
     /** How often the bookkeeping was asked in vain whether this is the last branch. */
     private int silences;
 
@@ -102,7 +105,8 @@ final class BranchSession implements SessionGate.Door {
         gate.moveBegins();
     }
 
-    void restore(ChannelCopy copy) {
+    void restore(ChannelCopy copy, NodeLife lost) {
+        formerOwner = lost.node();
         provisional = copy.alone() && !gate.isOpen();
         gate.restore(copy.terms());
         if (provisional) {
@@ -114,9 +118,9 @@ final class BranchSession implements SessionGate.Door {
         return provisional && !used;
     }
 
-    /** Another node has a part of the channel, and may leave the session's reports to this one. */
-    void onOtherNode() {
-        provisional = false;
+    /** Another node may leave the session's reports to this one, unless it has only a provisional copy, too. */
+    void onOtherNodes(RemoteMembers remote) {
+        provisional = provisional && remote.isEmpty() && remote.branchOn(formerOwner).isEmpty();
     }
 
     /** It is here. */

@@ -14,6 +14,7 @@ import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.ConnectionCommand;
 import starling.media.actor.command.MemberMove;
 import starling.media.channel.NodeLife;
+import starling.media.members.EndOrder;
 import starling.media.move.ChannelCopy;
 
 /** Copies the local channel for the standbys of its connections, and restores it from such a copy. Part of {@link BranchActor}. */
@@ -101,10 +102,11 @@ final class ChannelCopies {
         }
         restoredFrom = takeover.lost();
         parts.hearing().awaitTakeover(takeover.lost(), copy.participants());
+        takeover.missed().forEach(order -> parts.hearing().ordered(new BranchCommand.Ordered(new EndOrder.Aged(order, 0))));
         if (same) {
             parts.features().merge(copy.states());
             session.reports().inherit(copy.past());
-            session.restore(copy);
+            session.restore(copy, takeover.lost());
         } else {
             parts.features().combine(copy.states());
         }

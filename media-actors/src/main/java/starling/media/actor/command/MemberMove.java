@@ -2,12 +2,14 @@ package starling.media.actor.command;
 
 import akka.actor.typed.ActorRef;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
 import starling.core.member.Member;
 import starling.media.channel.NodeLife;
+import starling.media.members.EndOrder;
 import starling.media.move.Belonging;
 import starling.media.move.ChannelCopy;
 import starling.media.port.MediaMeter;
@@ -34,8 +36,8 @@ public sealed interface MemberMove extends NodeCommand, BranchCommand {
         }
     }
 
-    /** The expected member's node has died, and this was its channel there. */
-    record Takeover(NodeLife lost, ChannelCopy channel) {}
+    /** The expected member's node has died, and this was its channel there before the {@code missed} orders. */
+    record Takeover(NodeLife lost, ChannelCopy channel, List<EndOrder> missed) {}
 
     /** It does not come. */
     record Forget(ChannelId channel, ConnectionId id) implements MemberMove {}

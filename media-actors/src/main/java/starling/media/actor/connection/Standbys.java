@@ -117,7 +117,7 @@ public final class Standbys implements StandbyPort {
     public synchronized Runnable orphan(NodeLife gone) {
         Map<ActorRef<ConnectionCommand>, ConnectionCommand> messages = new LinkedHashMap<>();
         for (StandbyChannel channel : channels.values()) {
-            Supplier<MemberMove.Takeover> takeover = channel.takeover(gone);
+            Supplier<MemberMove.Takeover> takeover = channel.takeover(gone, orders);
             channel.entries.stream().filter(entry -> !entry.orphaned && entry.opening.owner().equals(gone))
                     .forEach(entry -> messages.put(entry.actor, orphan(entry, takeover)));
         }
@@ -159,7 +159,7 @@ public final class Standbys implements StandbyPort {
         Optional<Supplier<MemberMove.Takeover>> found;
         synchronized (this) {
             found = Optional.ofNullable(channels.get(id)).flatMap(channel -> channel.pending().findFirst()
-                    .map(entry -> channel.takeover(entry.opening.owner())));
+                    .map(entry -> channel.takeover(entry.opening.owner(), orders)));
         }
         return found.map(Supplier::get);
     }

@@ -528,7 +528,8 @@ class StandbyConnectionTest extends TwoNodesAndACall {
         callWithStandby();
         cluster.remove(a);
         run(100);
-        b.registry.tell(MovingNode.ROOM, new HubNews.Teller(b.branchLife, true));
+        b.registry.tell(MovingNode.ROOM, new HubNews.Attached(++b.stream, b.branchLife, MovingNode.SESSION,
+                List.of(ScriptedStandbys.life(c)), Set.of(), false)); // a second standby node
         run(21_000);
 
         assertChannelEndsOn(b);
@@ -636,5 +637,29 @@ class StandbyConnectionTest extends TwoNodesAndACall {
             run(42_000);
         }
         assertTrue(standby.fixture.cluster.news.stream().anyMatch(BranchNews.Summary.class::isInstance));
+    }
+
+    @Test
+    void shouldNotReplayAnOrderThatAnotherNodeOnlyGotLater() throws InterruptedException {
+        EndOrder order = disconnect(MemberSelection.all(MovingNode.ROOM));
+        orders(a).record(order);
+        callWithStandby();
+
+        orders(a).replay(new EndOrder.Aged(order, 0));
+
+        assertCallOn(a);
+    }
+
+    @Test
+    void shouldNotRestoreASenderThatWasDisconnectedAfterTheCheckpoint() throws InterruptedException {
+        callWithStandby();
+        ConnectionId kicked = sender();
+        run(1_000);
+        orders(b).record(disconnect(MemberSelection.of(MovingNode.ROOM, kicked)));
+
+        cluster.kill(a);
+        run(1_500);
+
+        assertEquals(List.of(), b.media.tracks.get(id).sends());
     }
 }
