@@ -3,9 +3,11 @@ package starling.cluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -25,6 +27,7 @@ import starling.cluster.ledger.LedgerStatus;
 import starling.cluster.link.NodeLink;
 import starling.cluster.membership.LocalNode;
 import starling.cluster.move.ClusterStandbys;
+import starling.cluster.move.Later;
 import starling.cluster.node.ClusterError;
 import starling.cluster.node.ClusterException;
 import starling.cluster.node.NodeMode;
@@ -57,6 +60,7 @@ import starling.media.port.Threads;
 final class NodeSupervisor implements ClusterPort, ClusterOperations {
     /** How long established connections outlive a lost majority: the ledger may be electing its leader. */
     private static final Duration MINORITY_PATIENCE = Duration.ofSeconds(3);
+    private static final Duration EXIT_ANSWER_LIFETIME = Duration.ofSeconds(10);
     private static final long LOOK_MILLIS = 50;
     private static final long ALONE_LOOK_MILLIS = 1000;
     private static final long MINORITY_LOOK_MILLIS = 200;
@@ -73,6 +77,8 @@ final class NodeSupervisor implements ClusterPort, ClusterOperations {
     private final ClusterLives lives;
     private final Newcomers newcomers;
     private final NodeListing listing;
+    /** All local channels ask about a removed node at once, and share one probe. */
+    private final Map<NodeLife, CompletionStage<Boolean>> exits = new ConcurrentHashMap<>();
     private final ScheduledExecutorService timer = Executors
             .newSingleThreadScheduledExecutor(Threads.daemon("cluster-supervisor"));
 
@@ -252,7 +258,10 @@ final class NodeSupervisor implements ClusterPort, ClusterOperations {
 
     @Override
     public CompletionStage<Boolean> hasExited(NodeLife gone) {
-        return keeper.hasExited(new NodeName(gone.node()), gone.incarnation());
+        return exits.computeIfAbsent(gone, any -> {
+            Later.SYSTEM.run(EXIT_ANSWER_LIFETIME, () -> exits.remove(gone));
+            return keeper.hasExited(new NodeName(gone.node()), gone.incarnation());
+        });
     }
 
     @Override

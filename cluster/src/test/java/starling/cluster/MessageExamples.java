@@ -222,7 +222,7 @@ final class MessageExamples {
                 new MembershipActor.Report(FACTS),
                 new BranchesActor.FindBranch(new ChannelId("sora"), asker(), Set.of()),
                 new BranchesActor.FindBranch(new ChannelId("sora"), asker(), Set.of(7L)),
-                new MembersActor.Reached(true, 3, Optional.of(List.of(NODE.name()))),
+                new MembersActor.Reached(true, 3, Optional.of(List.of(NODE.name())), List.of(LIFE.node())),
                 new MembersActor.AskOrders(List.of(BRANCH.channel()), asker()),
                 new MembersActor.Orders(List.of(new EndOrder.Aged(new EndOrder(MemberSelection.all(BRANCH.channel()),
                         Optional.of(BRANCH.session()), "{}", true), 1500))),

@@ -191,10 +191,10 @@ public final class MembersActor {
         @Override
         public CompletionStage<Reached> answer(MemberPort here) {
             Optional<OrderPort> orders = here.service(OrderPort.class);
-            int pending = orders.map(port -> port.record(order)).orElse(0);
+            OrderPort.Recorded kept = orders.map(port -> port.record(order)).orElse(OrderPort.Recorded.NOBODY);
             return here.ask(order.channel(), new LocalModeration.Enforce(order))
-                    .thenApply(removed -> new Reached(true, pending + removed,
-                            orders.map(port -> port.standbyNodes(order.channel()))));
+                    .thenApply(removed -> new Reached(true, kept.pending() + removed,
+                            orders.map(port -> port.standbyNodes(order.channel())), kept.removedNodes()));
         }
     }
 
@@ -350,19 +350,22 @@ public final class MembersActor {
      * @param found whether there is such a channel, session or connection on the node
      * @param members to whom it was done
      * @param nodes further nodes that have to confirm the order; empty if the node does not know
+     * @param removedNodes see {@link OrderPort.Recorded}
      */
     public record Reached(boolean found, int members,
-            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<List<String>> nodes) implements ClusterMessage {
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<List<String>> nodes,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> removedNodes) implements ClusterMessage {
         public Reached {
             nodes = nodes == null ? Optional.empty() : nodes;
+            removedNodes = removedNodes == null ? List.of() : List.copyOf(removedNodes);
         }
 
         public Reached(boolean found, int members) {
-            this(found, members, Optional.empty());
+            this(found, members, Optional.empty(), List.of());
         }
 
         Reached plus(Reached other) {
-            return new Reached(found || other.found, members + other.members, nodes);
+            return new Reached(found || other.found, members + other.members, nodes, removedNodes);
         }
     }
 
@@ -543,8 +546,8 @@ public final class MembersActor {
     /** Call it before ending the members, so that a connection that is taken over meanwhile is not missed. */
     private static Reached recorded(MemberPort here, EndOrder order) {
         Optional<OrderPort> orders = here.service(OrderPort.class);
-        int pending = orders.map(port -> port.record(order)).orElse(0);
-        return new Reached(pending > 0, pending, orders.flatMap(port -> port.otherNodes(order.selection().channel())));
+        OrderPort.Recorded kept = orders.map(port -> port.record(order)).orElse(OrderPort.Recorded.NOBODY);
+        return new Reached(kept.pending() > 0, kept.pending(), orders.flatMap(port -> port.otherNodes(order.selection().channel())), kept.removedNodes());
     }
 
     /** @param full as many items as a page has unless it is the last */

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
@@ -52,9 +53,9 @@ final class OrderDelivery {
             Reached sum = all.stream().reduce(NOBODY, Reached::plus);
             List<List<String>> named = all.stream().flatMap(answer -> answer.nodes().stream()).toList();
             if (selection.connection().isPresent()) {
-                require(List.of());
+                require(List.of(), all);
             } else {
-                require(named.isEmpty() ? answers.keySet() : named.stream().flatMap(List::stream).toList());
+                require(named.isEmpty() ? answers.keySet() : named.stream().flatMap(List::stream).toList(), all);
             }
             List<String> silent = silent(answers.keySet());
             if (!silent.isEmpty()) {
@@ -72,7 +73,7 @@ final class OrderDelivery {
             owners.forEach(answer -> answer.nodes().ifPresent(concerned::addAll));
             return await(concerned);
         }).thenApply(all -> {
-            require(concerned);
+            require(concerned, all);
             return all.stream().mapToInt(Reached::members).sum();
         });
     }
@@ -84,14 +85,15 @@ final class OrderDelivery {
                 .thenApply(done -> some.stream().flatMap(answer -> answer.join().stream()).toList());
     }
 
-    /** A node that the cluster has removed does not count: it fetches the order when it rejoins. */
+    /** A node that the cluster has removed is not among them. */
     private List<String> silent(Collection<String> nodes) {
         return nodes.stream().distinct().filter(node -> Optional.ofNullable(answers.get(node))
                 .map(answer -> answer.join().isEmpty()).orElse(!isMember)).toList();
     }
 
-    private void require(Collection<String> nodes) {
-        List<String> silent = silent(nodes);
+    private void require(Collection<String> nodes, List<Reached> all) {
+        Set<String> silent = new TreeSet<>(silent(nodes));
+        all.stream().flatMap(answer -> answer.removedNodes().stream()).filter(node -> !answers.containsKey(node)).forEach(silent::add);
         if (!silent.isEmpty()) {
             LOG.warn("API-CALL-INCOMPLETE | silent={}", silent);
             throw new ClusterException(ClusterError.NODE_UNREACHABLE,

@@ -32,9 +32,19 @@ class OrderDeliveryTest {
         assertEquals("unknown", ended(delivery(Optional.empty(), true, false)));
     }
 
+    @ParameterizedTest
+    @CsvSource({"d,unknown", "a,1"})
+    void shouldNotConfirmForARemovedNodeUntilItHasRejoined(String removed, String expected) {
+        OrderDelivery delivery = delivery(Optional.of(List.of("b")), true, false);
+        delivery.expect("b", CompletableFuture.completedStage(new MembersActor.Reached(true, 0, Optional.empty(), List.of(removed))));
+
+        assertEquals(expected, ended(delivery));
+        assertEquals(expected, outcome(delivery.enforced(List.of("a"))));
+    }
+
     private static OrderDelivery delivery(Optional<List<String>> named, boolean member, boolean replaced) {
         OrderDelivery delivery = new OrderDelivery("a", member, replaced);
-        delivery.expect("a", CompletableFuture.completedStage(new MembersActor.Reached(true, 1, named)));
+        delivery.expect("a", CompletableFuture.completedStage(new MembersActor.Reached(true, 1, named, List.of())));
         delivery.expect("b", CompletableFuture.completedStage(new MembersActor.Reached(false, 0)));
         delivery.expect("c", CompletableFuture.failedStage(new TimeoutException()));
         return delivery;

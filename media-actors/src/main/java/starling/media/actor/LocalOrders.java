@@ -26,18 +26,21 @@ record LocalOrders(NodeContext node, LocalRegistry registry, EndOrders log,
     private static final Duration SKEW = Duration.ofSeconds(4);
 
     @Override
-    public int record(EndOrder order) {
+    public Recorded record(EndOrder order) {
         log.add(order, node.clocks().nanos(), node.cluster().serves());
         registry.tell(order.selection().channel(), new BranchCommand.Ordered(new EndOrder.Aged(order, 0)));
-        return standbys.map(table -> table.end(order)).orElse(0);
+        ChannelId channel = order.selection().channel();
+        List<String> removed = registry.branch(channel).flatMap(branch -> registry.tally(channel)
+                .map(tally -> tally.lost().nodesOf(member -> order.selects(member, branch.session()), node.clocks().nanos()))).orElse(List.of());
+        return new Recorded(standbys.map(table -> table.end(order)).orElse(0), removed);
     }
 
     @Override
-    public int record(ModerationOrder order) {
+    public Recorded record(ModerationOrder order) {
         standbys.ifPresent(table -> table.moderate(order));
         return order.removal().map(removal -> record(new EndOrder(MemberSelection.of(order.channel(), removal.client()),
                 Optional.empty(), new ConnectionCommand.Removed(removal.reason()).apiReason().toString(),
-                removal.sparesHidden()))).orElse(0);
+                removal.sparesHidden()))).orElse(Recorded.NOBODY);
     }
 
     @Override

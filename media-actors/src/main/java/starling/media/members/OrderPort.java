@@ -8,11 +8,19 @@ import starling.core.id.ChannelId;
 /** Makes API calls hold for connections whose node has missed them (ADR 68). Any thread; never blocks. */
 @NullMarked
 public interface OrderPort {
-    /** Keeps the order for later takeovers and for nodes that rejoin. Returns the number of pending takeovers that it ends. */
-    int record(EndOrder order);
+    /**
+     * @param pending the number of pending takeovers that the order ends
+     * @param removedNodes those that may still serve a selected participant
+     */
+    record Recorded(int pending, List<String> removedNodes) {
+        public static final Recorded NOBODY = new Recorded(0, List.of());
+    }
+
+    /** Keeps the order for later takeovers and for nodes that rejoin. */
+    Recorded record(EndOrder order);
 
     /** The same for a removal. The standbys here also keep the new state. */
-    int record(ModerationOrder order);
+    Recorded record(ModerationOrder order);
 
     /** The newest orders for these channels; as many as fit into one message. */
     List<EndOrder.Aged> recent(List<ChannelId> channels);

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import starling.core.id.ConnectionId;
 import starling.core.member.ChannelCounts;
+import starling.core.member.Member;
 import starling.core.member.MemberFacts;
 import starling.media.actor.command.BranchCommand;
 import starling.media.actor.elsewhere.MissingMembers;
@@ -122,6 +123,7 @@ final class BranchHearing {
 
     private void found(ConnectionId id) {
         missing.found(id);
+        branch.tally().lost().found(id);
         unlisted.listed(id);
         if (orphans.found(id)) {
             orphansUntilNanos = branch.now() + TAKEOVER.toNanos();
@@ -140,8 +142,22 @@ final class BranchHearing {
         orphans.add(unknown.stream().map(MemberFacts::connectionId).toList(), Optional.of(lost));
         changed.accept(arrivals.apply(lost, new RemoteMembers.Difference(unknown, List.of(), Map.of()),
                 session.session(), branch.now()));
+        rememberLost(lost);
         orphansUntilNanos = branch.now() + TAKEOVER.toNanos();
         branch.later(new OrphansDue(), ORPHAN_CHECK);
+    }
+
+    private void rememberLost(NodeLife node) {
+        LostParticipants lost = branch.tally().lost();
+        List<Member> members = arrivals.membersOn(node);
+        if (!members.isEmpty()) {
+            lost.add(members, node, branch.now());
+            branch.node().cluster().hasExited(node).thenAccept(exited -> {
+                if (exited) {
+                    lost.exited(node);
+                }
+            });
+        }
     }
 
     /** Reports this node's pending takeovers if they have changed, or asks for those of the others. */
@@ -284,6 +300,7 @@ final class BranchHearing {
             awaitTakeover(life, List.of());
         } else {
             search(remote.nodeGone(life), Optional.of(life));
+            rememberLost(life);
         }
         if (remote.knowsAll()) {
             endSearch();

@@ -5,6 +5,7 @@ import java.util.concurrent.TimeUnit;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
+import starling.core.member.Member;
 import starling.core.member.MemberFacts;
 import starling.core.member.MemberNames;
 import starling.core.member.NotifyMetadata;
@@ -47,6 +48,10 @@ final class RemoteArrivals {
 
     boolean knows(ConnectionId id) {
         return members.announced(id) != null;
+    }
+
+    List<Member> membersOn(NodeLife node) {
+        return members.announced().stream().filter(known -> node.equals(known.node())).map(known -> known.member).toList();
     }
 
     /** @param node whose members have changed */

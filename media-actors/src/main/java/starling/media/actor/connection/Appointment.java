@@ -48,11 +48,14 @@ record Appointment(StandbyNodes nodes, NodeLife standby, ConnectionId connection
      * @param epoch that a takeover gives the connection
      * @return where the connection has continued; empty if it is still the owner's
      */
-    CompletionStage<Optional<StandbyNodes.Successor>> release(StandbyNodes now, int epoch) {
+    CompletionStage<Optional<StandbyNodes.Successor>> release(StandbyNodes now, int epoch, boolean hasLease) {
         boolean wasRemoved = !now.self().equals(nodes.self());
         // After a site cut, the standby has rejoined as a new member, too.
         Optional<NodeLife> there = now.memberNamed(standby.node()).filter(life -> wasRemoved || life.equals(standby));
         boolean present = there.isPresent();
+        if (!present && !(hasLease && now.memberNamed(now.self().node()).equals(Optional.of(now.self())))) {
+            return CompletableFuture.failedStage(new IllegalStateException("a node that is being removed sees all others leave"));
+        }
         CompletionStage<MoveAnswer> released = present
                 ? now.ask(there.get(), new StandbyRequest(connection, number, StandbyRequest.Step.RELEASE, new byte[0]))
                 : CompletableFuture.completedStage(MoveAnswer.DONE);

@@ -245,7 +245,7 @@ final class StandbyKeeper {
                 runAfterRelease();
             }
         };
-        steps.await(parts.node().cluster().standbys().map(nodes -> over.release(nodes, copied.belonging().moves()))
+        steps.await(parts.node().cluster().standbys().map(nodes -> over.release(nodes, copied.belonging().moves(), parts.node().cluster().serves()))
                 .orElseGet(() -> CompletableFuture.failedStage(new IllegalStateException("this node is no member"))),
                 successor -> {
                     if (successor.isPresent()) {

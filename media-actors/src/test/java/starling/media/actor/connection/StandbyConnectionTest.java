@@ -50,6 +50,7 @@ import starling.media.members.MemberSelection;
 import starling.media.members.ModerationOrder;
 import starling.media.members.OrderPort;
 import starling.media.move.MoveOutcome;
+import starling.media.move.StandbyNodes;
 import starling.media.port.ChannelReport;
 import starling.media.port.ConnectionLimit;
 
@@ -457,7 +458,7 @@ class StandbyConnectionTest extends TwoNodesAndACall {
             cluster.remove(a);
         }
         assertEquals(afterRemoval ? 1 : 0, orders(b).record(new EndOrder(MemberSelection.all(MovingNode.ROOM),
-                Optional.of(MovingNode.SESSION).filter(any -> terminated), "", false)));
+                Optional.of(MovingNode.SESSION).filter(any -> terminated), "", false)).pending());
         if (!afterRemoval) {
             cluster.kill(a);
         }
@@ -661,5 +662,42 @@ class StandbyConnectionTest extends TwoNodesAndACall {
         run(1_500);
 
         assertEquals(List.of(), b.media.tracks.get(id).sends());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldNameARemovedNodeThatMayStillServeASelectedParticipant(boolean exited) throws InterruptedException {
+        callWithStandby();
+        EndOrder order = disconnect(MemberSelection.of(MovingNode.ROOM, sender()));
+        run(1_000);
+        if (exited) {
+            cluster.kill(a);
+        } else {
+            cluster.remove(a);
+            b.media.events(id).clientTurned();
+        }
+        run(1_500);
+
+        assertEquals(exited ? List.of() : List.of(a.node()), orders(b).record(order).removedNodes());
+        run(60_000);
+        assertEquals(List.of(), orders(b).record(order).removedNodes());
+    }
+
+    @Test
+    void shouldNotTakeItsOwnRemovalForTheEndOfItsStandby() throws InterruptedException {
+        callWithStandby();
+        Optional<StandbyNodes> ending = a.fixture.cluster.standbys;
+        cluster.remove(a);
+        b.media.events(id).clientTurned();
+        cluster.remove(b);
+        a.fixture.cluster.standbys = ending;
+        a.registry.drainChanged();
+        run(2_000);
+
+        cluster.join(b);
+        cluster.join(a);
+        run(2_000);
+
+        assertEquals(List.of("created", "away"), a.events);
     }
 }

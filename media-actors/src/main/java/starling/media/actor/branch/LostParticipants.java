@@ -1,0 +1,40 @@
+package starling.media.actor.branch;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.NullMarked;
+import starling.core.id.ConnectionId;
+import starling.core.member.Member;
+import starling.media.channel.NodeLife;
+
+/** The participants of removed nodes that may still run. An API call that ends one of them has an unknown outcome. Thread safe. */
+@NullMarked
+public final class LostParticipants {
+    /** The relay serves a removed node for this long. Afterwards its clients reach nobody here. */
+    private static final long LIMIT_NANOS = Duration.ofSeconds(60).toNanos();
+
+    private record Lost(Member member, NodeLife node, long untilNanos) {}
+
+    private final Map<ConnectionId, Lost> lost = new HashMap<>(0);
+
+    synchronized void add(List<Member> members, NodeLife node, long nowNanos) {
+        lost.values().removeIf(each -> nowNanos - each.untilNanos() >= 0);
+        members.forEach(member -> lost.put(member.connectionId(), new Lost(member, node, nowNanos + LIMIT_NANOS)));
+    }
+
+    synchronized void found(ConnectionId id) {
+        lost.remove(id);
+    }
+
+    synchronized void exited(NodeLife node) {
+        lost.values().removeIf(each -> each.node().equals(node));
+    }
+
+    public synchronized List<String> nodesOf(Predicate<Member> selected, long nowNanos) {
+        return lost.values().stream().filter(each -> nowNanos - each.untilNanos() < 0 && selected.test(each.member()))
+                .map(each -> each.node().node()).distinct().toList();
+    }
+}
