@@ -3,6 +3,7 @@ package starling.partition.system;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -72,11 +73,19 @@ public record WebhookJudge(History history) {
 
     private void once(String type, String field, Invariant invariant, List<Finding> found) {
         history.webhooks(type).collect(Collectors.groupingBy(webhook -> webhook.text(field))).forEach((id, all) -> {
-            boolean bothDied = crashes() > 1 && all.stream().allMatch(end -> end.text("reason").equals("NODE-DOWN"));
-            if (all.size() > 1 && !bothDied) {
+            if (all.size() > 1 && !isRepeatedByCrash(id, all)) {
                 found.add(new Finding(invariant, all.get(0).text("channel_id") + ": " + field + " " + id + " has " + all));
             }
         });
+    }
+
+    /** NODE-DOWN can follow an end that the journal had not stored yet, or come from both owner and standby. */
+    private boolean isRepeatedByCrash(String id, List<Webhook> ends) {
+        Predicate<Webhook> nodeDown = end -> end.text("reason").equals("NODE-DOWN");
+        Webhook first = ends.get(0);
+        boolean unstored = history.clients.stream()
+                .anyMatch(client -> client.connectionId.equals(id) && crashedAfter(client, first.at()));
+        return ends.stream().skip(1).allMatch(nodeDown) && (unstored || (crashes() > 1 && nodeDown.test(first)));
     }
 
     /** A crash loses the events that are not stored yet. */

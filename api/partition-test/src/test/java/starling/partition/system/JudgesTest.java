@@ -112,6 +112,17 @@ class JudgesTest {
     }
 
     @Test
+    void shouldExcuseNodeDownOnlyAfterAnEndJustBeforeTheCrash() {
+        fault(Fault.KILL, 1);
+        webhook("connection.destroyed", 20_000).put("reason", "NODE-DOWN");
+        webhook("connection.destroyed", FAULT - 100);
+        assertFinds(webhooks.judge());
+        history.webhooks.values().removeIf(webhook -> webhook.at() < FAULT);
+        webhook("connection.destroyed", FAULT - 1_000);
+        assertFinds(webhooks.judge(), Invariant.WEBHOOK_LEDGER);
+    }
+
+    @Test
     void shouldDemandOneReportWithAllFiles() {
         history.clients.clear();
         webhook("recording.started", 0);
