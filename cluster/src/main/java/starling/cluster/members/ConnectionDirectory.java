@@ -60,6 +60,7 @@ public final class ConnectionDirectory {
         this.region = ClusterSharding.get(system).init(Entity
                 .of(ConnectionEntity.KEY,
                         entity -> ConnectionEntity.create(searchFor(entity.getEntityId()), forward, entity.getShard()))
+                .withStopMessage(new ConnectionEntity.Stop())
                 .withMessageExtractor(new ConnectionShards<>()).withAllocationStrategy(new NodeKeyAllocation(view)));
         this.reports = new ReportQueue<>(() -> takingOver.getAsBoolean() || view.removedWithin(FAILOVER.toNanos()),
                 report -> {

@@ -98,6 +98,9 @@ public final class ConnectionEntity extends ExtensibleBehavior<Object> {
 
     private record Searched(Optional<Location> found, Runnable then) {}
 
+    /** From the shard. Akka's default stop message needs an interceptor for each entity. */
+    record Stop() {}
+
     private record GrantExpired(int renewal) {}
 
     private enum Timeout {
@@ -150,6 +153,8 @@ public final class ConnectionEntity extends ExtensibleBehavior<Object> {
             return expired.renewal() == renewals ? release() : this;
         } else if (message instanceof MembersActor.Command question) {
             return onLegacyQuestion(question);
+        } else if (message instanceof Stop) {
+            return Behaviors.stopped();
         }
         return message == Timeout.IDLE ? onIdle() : Behaviors.unhandled();
     }
