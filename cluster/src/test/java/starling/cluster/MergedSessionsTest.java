@@ -122,7 +122,7 @@ class MergedSessionsTest {
                 List.of(new FeatureState(StateMessages.MODERATION, 5, locked.text())), List.of(), null, true);
         nodes.node(away).actor.tell(new MemberMove.Expect(MovingNodes.ROOM, ConnectionId.random(nodes.random, 1), old,
                 nodes.spawn(command -> {}),
-                Optional.of(new MemberMove.Takeover(new NodeLife("dead@127.0.0.1", 99), copy))));
+                Optional.of(new MemberMove.Takeover(new NodeLife("dead@127.0.0.1", 99), copy, List.of()))));
         nodes.pass(Duration.ofSeconds(1));
         assertEquals(2, moderate(Kind.READ, null).rulings().size());
         assertEquals(List.of(CloseReason.CHANNEL_LOCKED), early.refusals);

@@ -92,7 +92,7 @@ public final class AllMembers {
             boolean branch = here.hasBranch(selection.channel());
             return ask(MembersActor.Reached.class, selection.connection().get(), question,
                     answer -> answer.members() == 0)
-                    .thenApply(there -> new MembersActor.Reached(branch || there.found(), there.members()));
+                    .thenApply(there -> there.plus(new MembersActor.Reached(branch, 0)));
         }
         return own.answer(here).thenCompose(reached -> others(question).thenApply(answers -> {
             boolean found = reached.found() || answers.stream().anyMatch(AllMembers::found);
@@ -114,14 +114,26 @@ public final class AllMembers {
     /** Ends the selected connections, also those whose takeover is pending. Fails with a {@link ClusterException} if the outcome is unknown. */
     public CompletionStage<MembersActor.Reached> end(
             Function<ActorRef<MembersActor.Reached>, MembersActor.ToSelected> order) {
-        MemberSelection selection = order.apply(nobody.narrow()).selection();
-        if (selection.connection().isEmpty()) {
-            return deliver(order).ended(selection);
+        boolean removing = here.service(StandbyPort.class).isPresent()
+                && cluster.get().filter(calls -> calls.directory().isRemoving()).isPresent();
+        return endEverywhere(order).thenApply(reached -> {
+            if (removing && reached.members() == 0) {
+                throw new ClusterException(ClusterError.NODE_UNREACHABLE,
+                        "nobody was found, but a node is being removed (expected: standbys that have seen that; call again)");
+            }
+            return reached;
+        });
+    }
+
+    private CompletionStage<MembersActor.Reached> endEverywhere(
+            Function<ActorRef<MembersActor.Reached>, MembersActor.ToSelected> order) {
+        if (order.apply(nobody.narrow()).selection().connection().isEmpty()) {
+            return deliver(order).ended(Optional.empty());
         }
         return TakeoverPendingException.recover(reach(order), () -> done(new MembersActor.Reached(false, 0)))
                 .thenCompose(owner -> owner.members() > 0 && here.service(StandbyPort.class).isEmpty()
                         ? done(owner)
-                        : deliver(order).ended(selection)
+                        : deliver(order).ended(Optional.of(owner.nodes().orElse(List.of())))
                                 .thenApply(all -> owner.members() == 0 && all.members() > 0 ? all : owner));
     }
 

@@ -101,10 +101,15 @@ public final class ConnectionDirectory {
         return ask(connection, ConnectionEntity.Locate::new);
     }
 
+    /** Whether a standby may not have seen its owner's removal yet. */
+    boolean isRemoving() {
+        return view.table().nodes().stream().anyMatch(node -> !node.serving() && !node.reachable())
+                || view.removedWithin(GOSSIP.toNanos());
+    }
+
     /** Finds a pending or completed takeover without the entity, whose shard often dies with the connection's node. */
     CompletionStage<Located> locateTakeover(ConnectionId connection) {
-        boolean removing = view.table().nodes().stream().anyMatch(node -> !node.serving() && !node.reachable())
-                || view.removedWithin(GOSSIP.toNanos());
+        boolean removing = isRemoving();
         return askAllNodes(node -> node.isFirstRelease()
                 ? CompletableFuture.completedStage(Located.NOWHERE)
                 : askNode(node, connection).exceptionally(silent -> Located.NOWHERE))

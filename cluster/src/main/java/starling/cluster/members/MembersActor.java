@@ -547,7 +547,8 @@ public final class MembersActor {
     private static Reached recorded(MemberPort here, EndOrder order) {
         Optional<OrderPort> orders = here.service(OrderPort.class);
         OrderPort.Recorded kept = orders.map(port -> port.record(order)).orElse(OrderPort.Recorded.NOBODY);
-        return new Reached(kept.pending() > 0, kept.pending(), orders.flatMap(port -> port.otherNodes(order.selection().channel())), kept.removedNodes());
+        return new Reached(kept.pending() > 0, kept.pending(),
+                orders.flatMap(port -> port.otherNodes(order.selection())), kept.removedNodes());
     }
 
     /** @param full as many items as a page has unless it is the last */

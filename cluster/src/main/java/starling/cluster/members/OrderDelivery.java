@@ -17,7 +17,6 @@ import org.slf4j.LoggerFactory;
 import starling.cluster.members.MembersActor.Reached;
 import starling.cluster.node.ClusterError;
 import starling.cluster.node.ClusterException;
-import starling.media.members.MemberSelection;
 import starling.media.members.OrderPort;
 
 /**
@@ -47,13 +46,13 @@ final class OrderDelivery {
                 answer.thenApply(Optional::of).exceptionally(silent -> Optional.empty()).toCompletableFuture());
     }
 
-    /** For a disconnect or the end of a session. */
-    CompletionStage<Reached> ended(MemberSelection selection) {
+    /** For a disconnect or the end of a session. If the {@code concerned} nodes are not known yet, the answers name them. */
+    CompletionStage<Reached> ended(Optional<List<String>> concerned) {
         return await(answers.keySet()).thenApply(all -> {
             Reached sum = all.stream().reduce(NOBODY, Reached::plus);
             List<List<String>> named = all.stream().flatMap(answer -> answer.nodes().stream()).toList();
-            if (selection.connection().isPresent()) {
-                require(List.of(), all);
+            if (concerned.isPresent()) {
+                require(concerned.get(), all);
             } else {
                 require(named.isEmpty() ? answers.keySet() : named.stream().flatMap(List::stream).toList(), all);
             }
@@ -93,7 +92,8 @@ final class OrderDelivery {
 
     private void require(Collection<String> nodes, List<Reached> all) {
         Set<String> silent = new TreeSet<>(silent(nodes));
-        all.stream().flatMap(answer -> answer.removedNodes().stream()).filter(node -> !answers.containsKey(node)).forEach(silent::add);
+        all.stream().flatMap(answer -> answer.removedNodes().stream()).filter(node -> !answers.containsKey(node))
+                .forEach(silent::add);
         if (!silent.isEmpty()) {
             LOG.warn("API-CALL-INCOMPLETE | silent={}", silent);
             throw new ClusterException(ClusterError.NODE_UNREACHABLE,

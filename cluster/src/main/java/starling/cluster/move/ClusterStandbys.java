@@ -109,9 +109,9 @@ public record ClusterStandbys(ClusterView view, MemberCalls calls, MemberPort he
     public CompletionStage<Map<ConnectionId, Successor>> successors(List<ConnectionId> connections) {
         Map<ConnectionId, Successor> found = new ConcurrentHashMap<>();
         List<CompletableFuture<?>> answers = new ArrayList<>();
-        // A node that has not reported yet is asked, too.
+        // A node that is still joining is asked, too: it may be a standby that has restarted.
         for (MemberNode node : view.table().nodes().stream()
-                .filter(each -> each.serving() && view.facts(each).map(NodeFacts::hasStandbys).orElse(true))
+                .filter(each -> view.facts(each).map(NodeFacts::hasStandbys).orElse(true))
                 .toList()) {
             for (int from = 0; from < connections.size(); from += PAGE) {
                 List<ConnectionId> page = List

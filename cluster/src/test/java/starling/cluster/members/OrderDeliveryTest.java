@@ -11,8 +11,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import starling.cluster.node.ClusterException;
-import starling.core.id.ChannelId;
-import starling.media.members.MemberSelection;
 
 class OrderDeliveryTest {
     /** Node a has one connection and names one further node. Node b answers, c is silent, and d is no member. */
@@ -36,7 +34,8 @@ class OrderDeliveryTest {
     @CsvSource({"d,unknown", "a,1"})
     void shouldNotConfirmForARemovedNodeUntilItHasRejoined(String removed, String expected) {
         OrderDelivery delivery = delivery(Optional.of(List.of("b")), true, false);
-        delivery.expect("b", CompletableFuture.completedStage(new MembersActor.Reached(true, 0, Optional.empty(), List.of(removed))));
+        delivery.expect("b", CompletableFuture
+                .completedStage(new MembersActor.Reached(true, 0, Optional.empty(), List.of(removed))));
 
         assertEquals(expected, ended(delivery));
         assertEquals(expected, outcome(delivery.enforced(List.of("a"))));
@@ -52,7 +51,7 @@ class OrderDeliveryTest {
 
     private static String ended(OrderDelivery delivery) {
         return outcome(
-                delivery.ended(MemberSelection.all(new ChannelId("room"))).thenApply(MembersActor.Reached::members));
+                delivery.ended(Optional.empty()).thenApply(MembersActor.Reached::members));
     }
 
     private static String outcome(CompletionStage<Integer> answer) {

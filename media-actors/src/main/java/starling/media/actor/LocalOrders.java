@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import starling.core.id.ChannelId;
 import starling.core.id.SessionId;
@@ -31,7 +32,9 @@ record LocalOrders(NodeContext node, LocalRegistry registry, EndOrders log,
         registry.tell(order.selection().channel(), new BranchCommand.Ordered(new EndOrder.Aged(order, 0)));
         ChannelId channel = order.selection().channel();
         List<String> removed = registry.branch(channel).flatMap(branch -> registry.tally(channel)
-                .map(tally -> tally.lost().nodesOf(member -> order.selects(member, branch.session()), node.clocks().nanos()))).orElse(List.of());
+                .map(tally -> tally.lost().nodesOf(member -> order.selects(member, branch.session()),
+                        node.clocks().nanos())))
+                .orElse(List.of());
         return new Recorded(standbys.map(table -> table.end(order)).orElse(0), removed);
     }
 
@@ -74,8 +77,14 @@ record LocalOrders(NodeContext node, LocalRegistry registry, EndOrders log,
     }
 
     @Override
-    public Optional<List<String>> otherNodes(ChannelId channel) {
-        return registry.tally(channel).flatMap(SessionTally::otherNodes);
+    public Optional<List<String>> otherNodes(MemberSelection selection) {
+        List<String> held = standbys.isPresent() && registry.count(selection) > 0
+                ? standbyNodes(selection.channel())
+                : List.of();
+        return selection.connection().isPresent()
+                ? Optional.of(held)
+                : registry.tally(selection.channel()).flatMap(SessionTally::otherNodes)
+                        .map(owners -> Stream.concat(owners.stream(), held.stream()).toList());
     }
 
     @Override

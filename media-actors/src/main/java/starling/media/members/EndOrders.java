@@ -33,7 +33,8 @@ public final class EndOrders {
     }
 
     public synchronized List<EndOrder.Aged> recent(Set<ChannelId> channels, long nowNanos) {
-        return newestFirst.stream().filter(stored -> stored.timely() && channels.contains(stored.order().selection().channel()))
+        return newestFirst.stream()
+                .filter(stored -> stored.timely() && channels.contains(stored.order().selection().channel()))
                 .limit(MAX_PER_MESSAGE)
                 .map(stored -> new EndOrder.Aged(stored.order(),
                         TimeUnit.NANOSECONDS.toMillis(nowNanos - stored.atNanos())))

@@ -28,8 +28,8 @@ public interface OrderPort {
     /** Ends the selected connections that are older than the order. */
     void replay(EndOrder.Aged missed);
 
-    /** The other nodes that have a part of the channel; empty if this node does not know. */
-    Optional<List<String>> otherNodes(ChannelId channel);
+    /** The other nodes on which selected connections may be or continue; empty if this node does not know. */
+    Optional<List<String>> otherNodes(MemberSelection selection);
 
     /** The standby nodes of the channel's connections here. */
     List<String> standbyNodes(ChannelId channel);

@@ -101,7 +101,8 @@ final class ClusterProbe {
         if (metrics.status() != 200) {
             return Map.of(metrics.body(), 0);
         }
-        return Pattern.compile("\nstarling_((?:" + names + ")(?:\\{.*})?) ([1-9]\\d*)").matcher(metrics.body()).results()
+        return Pattern.compile("\nstarling_((?:" + names + ")(?:\\{.*})?) ([1-9]\\d*)").matcher(metrics.body())
+                .results()
                 .collect(Collectors.toMap(gauge -> gauge.group(1), gauge -> Integer.parseInt(gauge.group(2))));
     }
 

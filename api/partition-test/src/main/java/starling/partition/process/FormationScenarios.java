@@ -41,7 +41,8 @@ public final class FormationScenarios extends Scenarios {
         Files.writeString(directory.resolve("hosts"), "");
         for (int node = 1; node <= 4; node++) {
             assign(node, node);
-            cluster.process(node).addJavaOption("-XX:+UseParallelGC -Djdk.net.hosts.file=" + directory.resolve("hosts"));
+            cluster.process(node)
+                    .addJavaOption("-XX:+UseParallelGC -Djdk.net.hosts.file=" + directory.resolve("hosts"));
         }
         form();
         changeAddresses();

@@ -91,7 +91,8 @@ public final class PartitionTestMain implements Callable<Integer> {
             return 2;
         }
         if (system && (slack < 1 || slack > 100 || sizes.contains(2))) {
-            OUT.println("--slack " + slack + ", --nodes " + sizes + " (expected with --system: 1 to 100, and sizes of 3 to 5)");
+            OUT.println("--slack " + slack + ", --nodes " + sizes
+                    + " (expected with --system: 1 to 100, and sizes of 3 to 5)");
             return 2;
         }
         standby |= system;

@@ -60,7 +60,8 @@ final class RtcCaller extends Caller implements ClientListener {
     private CompletableFuture<HttpResponse<String>> whip(URI url, String method, String body) {
         return http.sendAsync(HttpRequest.newBuilder(url).timeout(Duration.ofSeconds(30))
                 .headers("Content-Type", "application/sdp", "Authorization", "Bearer " + number)
-                .method(method, HttpRequest.BodyPublishers.ofString(body)).build(), HttpResponse.BodyHandlers.ofString());
+                .method(method, HttpRequest.BodyPublishers.ofString(body)).build(),
+                HttpResponse.BodyHandlers.ofString());
     }
 
     @Override

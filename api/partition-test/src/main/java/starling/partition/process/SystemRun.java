@@ -77,12 +77,14 @@ final class SystemRun implements AutoCloseable {
         List<Future<?>> timers = List.of(
                 threads.scheduleAtFixedRate(callers::speak, 0, Caller.PACKET_MILLIS, TimeUnit.MILLISECONDS),
                 threads.scheduleWithFixedDelay(() -> probe.list(faults::isRunning), 1, 1, TimeUnit.SECONDS),
-                threads.scheduleWithFixedDelay(() -> probe.readRemovals(faults::isSpared), 0, 25, TimeUnit.MILLISECONDS));
+                threads.scheduleWithFixedDelay(() -> probe.readRemovals(faults::isSpared), 0, 25,
+                        TimeUnit.MILLISECONDS));
         int home = home();
         playAll(player -> player.begin(home));
         finishSteps();
         history.clients.stream().filter(client -> client.ended != History.NEVER).forEach(
-                client -> violations.add(new Finding(Invariant.MEDIA_FLOWS, client.channel + ": " + client + " ended")));
+                client -> violations
+                        .add(new Finding(Invariant.MEDIA_FLOWS, client.channel + ": " + client + " ended")));
         if (!violations.isEmpty() || !expect(history.now(), AGREE_SECONDS, () -> continuity.silent(history.now()))
                 || !expect(history.now(), AGREE_SECONDS, () -> missingStandbys(client -> true))) {
             return List.of(new Finding(Invariant.CLUSTER_SERVES, "before any fault: " + violations.get(0).what()));
@@ -205,7 +207,8 @@ final class SystemRun implements AutoCloseable {
         history.note(history.rejoined, "", "all nodes are ready");
         open(Window.AFTER_REJOIN, victim);
         // A restricted client may have used up the nodes of its regions.
-        if (expect(history.rejoined, STANDBY_SECONDS, () -> missingStandbys(client -> client.forbiddenNodes.isEmpty()))) {
+        if (expect(history.rejoined, STANDBY_SECONDS,
+                () -> missingStandbys(client -> client.forbiddenNodes.isEmpty()))) {
             history.note(history.now(), "", "all calls have standbys");
         }
         finishSteps();

@@ -92,7 +92,8 @@ final class SystemSchedules {
         }
         OUT.println("windows hit: " + windows);
         if (windows.entrySet().stream().allMatch(hit -> hit.getKey() == Window.BEFORE_FAULT || hit.getValue() == 0)) {
-            OUT.println("FAILED: no command hit a window around a node's removal (expected: at least one; use more --runs)");
+            OUT.println(
+                    "FAILED: no command hit a window around a node's removal (expected: at least one; use more --runs)");
             return count;
         }
         return broken;
@@ -115,10 +116,12 @@ final class SystemSchedules {
     private void report(Scenario scenario, History history, List<Finding> violations) throws IOException {
         history.commands.forEach(
                 command -> Window.of(command, history).ifPresent(window -> windows.merge(window, 1, Integer::sum)));
-        long takeovers = history.clients.stream().flatMap(client -> client.places.stream()).filter(Client.Place::takeover)
+        long takeovers = history.clients.stream().flatMap(client -> client.places.stream())
+                .filter(Client.Place::takeover)
                 .count();
         OUT.println("  " + history.now() / 1_000 + " s, " + history.clients.size() + " clients, " + takeovers
-                + " takeovers, " + history.packets.size() + " packets, " + history.webhooks.size() + " webhooks, commands "
+                + " takeovers, " + history.packets.size() + " packets, " + history.webhooks.size()
+                + " webhooks, commands "
                 + history.commands.stream()
                         .collect(Collectors.groupingBy(Command::outcome, TreeMap::new, Collectors.counting())));
         if (log.isPresent()) {
@@ -142,7 +145,8 @@ final class SystemSchedules {
                 "seed" + scenario.seed() + "-");
         Files.write(kept.resolve("history.txt"), lines);
         for (NodeFiles node : nodes) {
-            Files.copy(node.directory().resolve("log/internal.jsonl"), kept.resolve("node-0" + node.number() + ".jsonl"));
+            Files.copy(node.directory().resolve("log/internal.jsonl"),
+                    kept.resolve("node-0" + node.number() + ".jsonl"));
         }
         OUT.println("  Repeat with --runs 1 --seed " + scenario.seed() + " --nodes " + nodes.size()
                 + ". The whole history and the nodes' logs are in " + kept);

@@ -59,7 +59,8 @@ public record CommandJudge(History history) {
                 .toList();
         return forbidden.stream().findFirst().map(first -> new Finding(Invariant.NO_FORBIDDEN_MEDIA,
                 command.channel() + ": " + forbidden.size() + " packets passed " + command + ", the first from "
-                        + first.sender() + " to " + (first.sender() == first.receiver() ? "a recording" : first.receiver())
+                        + first.sender() + " to "
+                        + (first.sender() == first.receiver() ? "a recording" : first.receiver())
                         + ", sent at " + first.sent() + " ms and received at " + first.received() + " ms"));
     }
 
@@ -70,7 +71,8 @@ public record CommandJudge(History history) {
                         && client.isConnectedAt(command.sent()) && history.isServed(client, history.rejoined))
                 .findFirst()
                 .map(client -> new Finding(command.ends(client) ? Invariant.ENDED_STAYS_ENDED : Invariant.STATE_HOLDS,
-                        client.channel + ": " + command + " found nothing, but " + client + " continued on its standby"));
+                        client.channel + ": " + command + " found nothing, but " + client
+                                + " continued on its standby"));
     }
 
     /**

@@ -85,7 +85,8 @@ public record ContinuityJudge(History history, int slack) {
 
     private boolean wasOn(Client client, Predicate<Fault> faults) {
         return history.outages.stream()
-                .anyMatch(outage -> faults.test(outage.fault()) && outage.nodes().contains(client.nodeAt(outage.from())));
+                .anyMatch(
+                        outage -> faults.test(outage.fault()) && outage.nodes().contains(client.nodeAt(outage.from())));
     }
 
     private boolean isSeparated(Pair pair) {
@@ -109,7 +110,8 @@ public record ContinuityJudge(History history, int slack) {
         for (long arrival : arrivals) {
             if (arrival - last > limit) {
                 return Optional.of(new Finding(takeover ? Invariant.STANDBY_TAKES_OVER : Invariant.MEDIA_FLOWS,
-                        pair.sender.channel + ": no media from " + pair.sender + " to " + pair.receiver + " from " + last
+                        pair.sender.channel + ": no media from " + pair.sender + " to " + pair.receiver + " from "
+                                + last
                                 + " to " + arrival + " ms (expected: a pause of at most " + limit + " ms)"));
             }
             last = Math.max(last, arrival);

@@ -56,7 +56,8 @@ public record IdentityJudge(History history, int slack) {
             return Stream.of("changed its session: " + sessions);
         }
         return history.clients(client.channel).flatMap(other -> other.notices.stream()
-                .filter(notice -> notice.connectionId().equals(client.connectionId) && notice.at() > history.firstFault()
+                .filter(notice -> notice.connectionId().equals(client.connectionId)
+                        && notice.at() > history.firstFault()
                         && notice.at() < end && !history.wasRemoved(other.nodeAt(notice.at()), end))
                 .map(notice -> "caused " + notice.type() + " at " + other + " at " + notice.at() + " ms"));
     }

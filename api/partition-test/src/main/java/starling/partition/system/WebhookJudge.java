@@ -54,9 +54,11 @@ public record WebhookJudge(History history) {
                     .filter(end -> !end.text("reason").equals("SESSION-MERGED"));
             Stream.concat(of(client, "connection.destroyed").stream(), sessionEnds)
                     .forEach(end -> history.mediaAfter(client, end.at() + History.GRACE_MILLIS)
-                            .filter(packet -> !history.cannotKnow(packet, end.at())).mapToLong(History.Packet::sent).max()
+                            .filter(packet -> !history.cannotKnow(packet, end.at())).mapToLong(History.Packet::sent)
+                            .max()
                             .ifPresent(last -> found.add(
-                                    broken(client.channel, client + " has media until " + last + " ms, after " + end))));
+                                    broken(client.channel,
+                                            client + " has media until " + last + " ms, after " + end))));
         }
         for (History.Archive file : history.archives) {
             reports(file.recordingId()).stream().limit(1).filter(report -> !names(report.body().path("data"), file))
@@ -68,13 +70,15 @@ public record WebhookJudge(History history) {
 
     private static boolean names(JsonNode report, History.Archive file) {
         return report.path("archives").findValuesAsText("filename").contains(file.filename())
-                || report.path("failed_archives").findValuesAsText("connection_id").contains(file.sender().connectionId);
+                || report.path("failed_archives").findValuesAsText("connection_id")
+                        .contains(file.sender().connectionId);
     }
 
     private void once(String type, String field, Invariant invariant, List<Finding> found) {
         history.webhooks(type).collect(Collectors.groupingBy(webhook -> webhook.text(field))).forEach((id, all) -> {
             if (all.size() > 1 && !isRepeatedByCrash(id, all)) {
-                found.add(new Finding(invariant, all.get(0).text("channel_id") + ": " + field + " " + id + " has " + all));
+                found.add(new Finding(invariant,
+                        all.get(0).text("channel_id") + ": " + field + " " + id + " has " + all));
             }
         });
     }

@@ -33,7 +33,7 @@ class ShortSchedulesTest {
 
     /** A temporary node crashes, and then a follower hangs. With this slack, time limits only catch hangs. */
     @Test
-    @Tag("trial")
+    @Tag("slow")
     void shouldKeepTheInvariantsOfTheWholeSystem() throws IOException, InterruptedException {
         assertKept("--nodes", "4", "--system", "--runs", "2", "--seed", "31", "--slack", "4");
     }

@@ -102,7 +102,8 @@ final class ChannelCopies {
         }
         restoredFrom = takeover.lost();
         parts.hearing().awaitTakeover(takeover.lost(), copy.participants());
-        takeover.missed().forEach(order -> parts.hearing().ordered(new BranchCommand.Ordered(new EndOrder.Aged(order, 0))));
+        takeover.missed()
+                .forEach(order -> parts.hearing().ordered(new BranchCommand.Ordered(new EndOrder.Aged(order, 0))));
         if (same) {
             parts.features().merge(copy.states());
             session.reports().inherit(copy.past());

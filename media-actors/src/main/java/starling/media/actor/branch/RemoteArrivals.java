@@ -51,7 +51,8 @@ final class RemoteArrivals {
     }
 
     List<Member> membersOn(NodeLife node) {
-        return members.announced().stream().filter(known -> node.equals(known.node())).map(known -> known.member).toList();
+        return members.announced().stream().filter(known -> node.equals(known.node())).map(known -> known.member)
+                .toList();
     }
 
     /** @param node whose members have changed */

@@ -54,7 +54,8 @@ record Appointment(StandbyNodes nodes, NodeLife standby, ConnectionId connection
         Optional<NodeLife> there = now.memberNamed(standby.node()).filter(life -> wasRemoved || life.equals(standby));
         boolean present = there.isPresent();
         if (!present && !(hasLease && now.memberNamed(now.self().node()).equals(Optional.of(now.self())))) {
-            return CompletableFuture.failedStage(new IllegalStateException("a node that is being removed sees all others leave"));
+            return CompletableFuture
+                    .failedStage(new IllegalStateException("a node that is being removed sees all others leave"));
         }
         CompletionStage<MoveAnswer> released = present
                 ? now.ask(there.get(), new StandbyRequest(connection, number, StandbyRequest.Step.RELEASE, new byte[0]))

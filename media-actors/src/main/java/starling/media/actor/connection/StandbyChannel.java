@@ -77,7 +77,8 @@ final class StandbyChannel {
             ChannelCopy copy = newest.orElseThrow().read().channel();
             return new MemberMove.Takeover(owner, confirmed.filter(order -> order.session().equals(copy.session()))
                     .map(order -> copy.with(StateMessages.state(order.moderated()))).orElse(copy),
-                    orders.since(newest.orElseThrow().read().connection().member().channelId(), newest.orElseThrow().receivedNanos));
+                    orders.since(newest.orElseThrow().read().connection().member().channelId(),
+                            newest.orElseThrow().receivedNanos));
         };
     }
 }

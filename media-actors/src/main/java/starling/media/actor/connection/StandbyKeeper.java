@@ -43,7 +43,7 @@ final class StandbyKeeper {
     private static final Set<CloseReason> DOUBTFUL = Set.of(CloseReason.ICE_CONNECTION_STATE_FAILED,
             CloseReason.SIGNALING_TIMEOUT, CloseReason.DATA_CHANNEL_FAILED, CloseReason.DATA_CHANNEL_UNREAD);
 
-    /** These ends prove nothing about the client either, so they are held back while this node may have been replaced. */
+    /** If this node is cut off, the client may miss these ends and continue on its standby. So they wait for the release, too. */
     private static final Set<CloseReason> DECIDED_HERE = Set.of(CloseReason.DISCONNECTED_API,
             CloseReason.LIFETIME_EXPIRED, CloseReason.CHANNEL_LOCKED);
     private static final Duration DOUBT_LIMIT = Duration.ofHours(1);
@@ -73,7 +73,6 @@ final class StandbyKeeper {
     List<Effect> filter(List<Effect> wanted) {
         Optional<Effect.Close> close = wanted.stream().filter(Effect.Close.class::isInstance)
                 .map(Effect.Close.class::cast).findAny();
-        boolean mayBeReplaced = close.isPresent() && mayBeReplaced();
         if (close.isPresent() || (phase == Phase.OFFERED && !offers().offersStandby())) {
             release();
         } else if (phase == Phase.IDLE && isReady()) {
@@ -81,10 +80,11 @@ final class StandbyKeeper {
             steps.after(DELAY.multipliedBy(1L << Math.min(failures, MAX_DOUBLINGS)), this::appoint);
         }
         List<Effect> now = checkpoints == null ? wanted : checkpoints.filter(wanted);
-        if (phase == Phase.RELEASING && close.filter(how -> isDoubtful(how, mayBeReplaced)).isPresent()) {
+        if (phase == Phase.RELEASING && close.filter(this::isDoubtful).isPresent()) {
             doubted = close.get();
+            parts.effects().execute(now.stream().filter(effect -> !(effect instanceof Effect.Close)).toList());
             parts.media().close();
-            return now.stream().filter(effect -> !(effect instanceof Effect.Close)).toList();
+            return List.of();
         }
         return now;
     }
@@ -96,9 +96,9 @@ final class StandbyKeeper {
                 || !cluster.standbys().map(StandbyNodes::self).equals(Optional.of(appointment.nodes().self())));
     }
 
-    private boolean isDoubtful(Effect.Close how, boolean mayBeReplaced) {
+    private boolean isDoubtful(Effect.Close how) {
         return DOUBTFUL.contains(how.cause())
-                || (mayBeReplaced && DECIDED_HERE.contains(how.cause()))
+                || DECIDED_HERE.contains(how.cause())
                 || (how.cause() == CloseReason.CLUSTER_NO_MAJORITY && !parts.media().answers());
     }
 
@@ -245,8 +245,11 @@ final class StandbyKeeper {
                 runAfterRelease();
             }
         };
-        steps.await(parts.node().cluster().standbys().map(nodes -> over.release(nodes, copied.belonging().moves(), parts.node().cluster().serves()))
-                .orElseGet(() -> CompletableFuture.failedStage(new IllegalStateException("this node is no member"))),
+        steps.await(
+                parts.node().cluster().standbys()
+                        .map(nodes -> over.release(nodes, copied.belonging().moves(), parts.node().cluster().serves()))
+                        .orElseGet(() -> CompletableFuture
+                                .failedStage(new IllegalStateException("this node is no member"))),
                 successor -> {
                     if (successor.isPresent()) {
                         leaveTo(successor.get().node(), copied);

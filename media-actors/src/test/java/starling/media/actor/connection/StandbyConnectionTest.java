@@ -700,4 +700,19 @@ class StandbyConnectionTest extends TwoNodesAndACall {
 
         assertEquals(List.of("created", "away"), a.events);
     }
+
+    @Test
+    void shouldReportADisconnectOnlyWhenTheStandbyIsReleased() throws InterruptedException {
+        callWithStandby();
+        MemberSelection selection = MemberSelection.of(MovingNode.ROOM, id);
+        assertEquals(Optional.of(List.of(b.node())), orders(a).otherNodes(selection));
+        cluster.silent.add(b);
+
+        a.registry.disconnect(selection, "");
+        assertEquals(0, a.media.open());
+        assertEquals(0, reports(a, ChannelReport.ConnectionDestroyed.class));
+
+        cluster.heal();
+        assertEquals(1, reports(a, ChannelReport.ConnectionDestroyed.class));
+    }
 }
