@@ -64,7 +64,7 @@ final class MovingMembers implements MovePort {
                     fake(StandbyPort.class,
                             (name, of) -> name.equals("isOrphaned") && orphans.contains((ConnectionId) of[0])),
                     fake(OrderPort.class, (name, of) -> switch (name) {
-                        case "record" -> endOrphan((EndOrder) of[0]);
+                        case "record" -> new OrderPort.Recorded(endOrphan((EndOrder) of[0]), List.of());
                         case "otherNodes" -> Optional.empty();
                         default -> false;
                     }))

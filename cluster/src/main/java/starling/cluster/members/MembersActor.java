@@ -2,6 +2,7 @@ package starling.cluster.members;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.Behaviors;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
@@ -537,10 +538,10 @@ public final class MembersActor {
     private MembersActor() {}
 
     public static Behavior<Command> create(MemberPort members) {
-        return Behaviors.receiveMessage(question -> {
+        return Behaviors.supervise(Behaviors.<Command>receiveMessage(question -> {
             question.answerBy(members);
             return Behaviors.same();
-        });
+        })).onFailure(SupervisorStrategy.resume());
     }
 
     /** Call it before ending the members, so that a connection that is taken over meanwhile is not missed. */
