@@ -180,7 +180,7 @@ class StandbySessionTest extends MovingRoom {
         call(0);
         takeOver(b, Fate.DIES);
         client.media.clear();
-        run(10_100);
+        run(30_100);
 
         assertEquals(0, client.media.size());
         assertEquals("SETUP_TIMEOUT", client.closed());
