@@ -13,18 +13,19 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A few schedules against real processes; scripts/partition-test runs as many as one likes. */
-@Tag("cluster")
 class ShortSchedulesTest {
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
 
     @Test
     @Tag("trial")
+    @Tag("cluster")
     void shouldKeepEveryPromise() throws IOException, InterruptedException {
         assertKept("--nodes", "3", "--runs", "2", "--seed", "1");
     }
 
     @Test
     @Tag("trial")
+    @Tag("cluster")
     void shouldKeepEveryPromiseWhileCallsMove() throws IOException, InterruptedException {
         String output = assertKept("--nodes", "3", "--moves", "--runs", "1", "--seed", "1");
 
@@ -34,6 +35,7 @@ class ShortSchedulesTest {
     /** A temporary node crashes, and then a follower hangs. With this slack, time limits only catch hangs. */
     @Test
     @Tag("slow")
+    @Tag("cluster")
     void shouldKeepTheInvariantsOfTheWholeSystem() throws IOException, InterruptedException {
         assertKept("--nodes", "4", "--system", "--runs", "2", "--seed", "31", "--slack", "4");
     }
