@@ -70,6 +70,7 @@ final class MovingMembers implements MovePort {
                     }))
                     .filter(((Class<?>) arguments[0])::isInstance).findAny();
             case "disconnect" -> 0;
+            case "hasTakeoverBacklog" -> false;
             case "afterMove" -> handedOver;
             case "hasBranch" -> !here.isEmpty();
             case "channelOf" -> {

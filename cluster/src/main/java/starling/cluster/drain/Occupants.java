@@ -7,7 +7,6 @@ import starling.core.member.CloseReason;
 import starling.media.actor.LocalRegistry;
 import starling.media.members.ListedConnection;
 import starling.media.move.MovePort;
-import starling.media.move.StandbyPort;
 
 /** Who is on the node that is emptied. */
 interface Occupants {
@@ -46,7 +45,7 @@ interface Occupants {
 
             @Override
             public boolean isTakingOver() {
-                return registry.service(StandbyPort.class).filter(StandbyPort::hasBacklog).isPresent();
+                return registry.hasTakeoverBacklog();
             }
 
             @Override

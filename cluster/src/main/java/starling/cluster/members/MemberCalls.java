@@ -19,7 +19,6 @@ import starling.cluster.membership.MemberNode;
 import starling.cluster.node.ClusterMessage;
 import starling.core.id.ConnectionId;
 import starling.media.members.MemberPort;
-import starling.media.move.StandbyPort;
 
 /** Sends questions to one other node or to all. Thread safe. */
 public final class MemberCalls {
@@ -34,7 +33,7 @@ public final class MemberCalls {
         this.limit = system.settings().config().getDuration("starling.member-call-limit");
         this.directory = new ConnectionDirectory(system, view, (node, connection) -> epoch(here, node, connection),
                 system.systemActorOf(MembersActor.create(here), MembersActor.NAME, Props.empty()), limit.dividedBy(2),
-                () -> here.service(StandbyPort.class).filter(StandbyPort::hasBacklog).isPresent());
+                here::hasTakeoverBacklog);
     }
 
     /**
@@ -62,9 +61,7 @@ public final class MemberCalls {
     public void sendToAll(MembersActor.Command message) {
         view.table().nodes().stream().filter(node -> !node.ref().equals(view.self()))
                 .filter(node -> node.facts().isEmpty() || node.knowsPendingTakeovers())
-                .forEach(node -> Adapter.toClassic(system)
-                        .actorSelection(node.address() + "/system/" + MembersActor.NAME)
-                        .tell(message, akka.actor.ActorRef.noSender()));
+                .forEach(node -> select(node, MembersActor.NAME).tell(message, akka.actor.ActorRef.noSender()));
     }
 
     /** Asks every other node once; complete when all have answered or had their time. */
@@ -98,8 +95,7 @@ public final class MemberCalls {
         if (!node.reachable()) {
             return CompletableFuture.failedFuture(new IllegalStateException(node.name() + " cannot be reached"));
         }
-        ActorSelection there = Adapter.toClassic(system)
-                .actorSelection(node.address() + "/system/" + actor);
+        ActorSelection there = select(node, actor);
         try {
             // The timeout of an ask never fires if this life of the clustered half ends first.
             return Patterns.askWithReplyTo(there, replyTo -> question.apply(Adapter.toTyped(replyTo)), patience)
@@ -108,6 +104,10 @@ public final class MemberCalls {
         } catch (IllegalStateException ended) { // a move may outlast this life of the clustered half
             return CompletableFuture.failedFuture(ended);
         }
+    }
+
+    private ActorSelection select(MemberNode node, String actor) {
+        return Adapter.toClassic(system).actorSelection(node.address() + "/system/" + actor);
     }
 
     private CompletionStage<MembersActor.Epoch> epoch(MemberPort here, MemberNode node, ConnectionId connection) {

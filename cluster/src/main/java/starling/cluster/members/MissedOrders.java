@@ -1,11 +1,13 @@
 package starling.cluster.members;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
+import starling.cluster.membership.MemberNode;
 import starling.cluster.membership.NodeRef;
 import starling.core.id.ChannelId;
 import starling.media.members.EndOrder;
@@ -31,20 +33,26 @@ public record MissedOrders(MemberCalls calls, OrderPort here, LongSupplier nanoC
         List<ChannelId> some = channels.stream().limit(CHANNELS_PER_QUESTION).toList();
         long askedNanos = nanoClock.getAsLong();
         // The node's version is unknown until its first report.
-        calls.others().stream().filter(node -> node.ref().equals(from) && node.knowsPendingTakeovers()).findAny()
-                .ifPresentOrElse(
-                        node -> calls.ask(node, MembersActor.Orders.class, to -> new MembersActor.AskOrders(some, to))
-                                .whenComplete((answer, silence) -> {
-                                    if (silence != null) {
-                                        retry.run();
-                                        return;
-                                    }
-                                    // Erring towards an older order spares a client that has joined after it.
-                                    long rttMillis = TimeUnit.NANOSECONDS.toMillis(nanoClock.getAsLong() - askedNanos);
-                                    answer.orders().forEach(each -> here
-                                            .replay(new EndOrder.Aged(each.order(), each.ageMillis() + rttMillis)));
-                                    fetch(from, channels.subList(some.size(), channels.size()), attempts);
-                                }),
-                        retry);
+        Optional<MemberNode> node = calls.others().stream()
+                .filter(other -> other.ref().equals(from) && other.knowsPendingTakeovers()).findAny();
+        if (node.isEmpty()) {
+            retry.run();
+            return;
+        }
+        calls.ask(node.get(), MembersActor.Orders.class, to -> new MembersActor.AskOrders(some, to))
+                .whenComplete((answer, silence) -> {
+                    if (silence != null) {
+                        retry.run();
+                        return;
+                    }
+                    replay(answer.orders(), askedNanos);
+                    fetch(from, channels.subList(some.size(), channels.size()), attempts);
+                });
+    }
+
+    /** Adds the RTT to each age: erring towards an older order spares a client that has joined after it. */
+    private void replay(List<EndOrder.Aged> orders, long askedNanos) {
+        long rttMillis = TimeUnit.NANOSECONDS.toMillis(nanoClock.getAsLong() - askedNanos);
+        orders.forEach(each -> here.replay(new EndOrder.Aged(each.order(), each.ageMillis() + rttMillis)));
     }
 }

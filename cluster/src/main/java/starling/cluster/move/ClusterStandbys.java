@@ -29,7 +29,6 @@ import starling.media.members.MemberPort;
 import starling.media.members.MemberSelection;
 import starling.media.move.MoveAnswer;
 import starling.media.move.StandbyNodes;
-import starling.media.move.StandbyPort;
 import starling.media.move.StandbyRequest;
 
 /** The standby nodes of one life of the clustered half, reached through their {@link MovesActor}s. Thread safe. */
@@ -65,8 +64,7 @@ public record ClusterStandbys(ClusterView view, MemberCalls calls, MemberPort he
 
     @Override
     public List<NodeLife> candidates(ChannelId channel, List<String> allowedRegions) {
-        if (MoveObstacle.in(view).isPresent()
-                || here.service(StandbyPort.class).filter(StandbyPort::hasBacklog).isPresent()) {
+        if (MoveObstacle.in(view).isPresent() || here.hasTakeoverBacklog()) {
             return List.of();
         }
         List<MemberNode> able = calls.others().stream()

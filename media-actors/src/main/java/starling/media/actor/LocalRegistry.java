@@ -307,7 +307,7 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
 
     @Override
     public boolean hasTakeoverBacklog() {
-        return service(Standbys.class).filter(Standbys::hasBacklog).isPresent();
+        return MemberPort.super.hasTakeoverBacklog();
     }
 
     Optional<SessionTally> tally(ChannelId channel) {

@@ -9,6 +9,7 @@ import starling.core.id.ClientId;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
 import starling.media.move.MovePort;
+import starling.media.move.StandbyPort;
 import starling.media.port.RecorderPort;
 import starling.media.port.ResourceAnswer;
 import starling.media.port.ResourceRequest;
@@ -131,5 +132,10 @@ public interface MemberPort {
     /** Hands members here to other nodes, and takes theirs. */
     default MovePort moves() {
         return MovePort.NONE;
+    }
+
+    /** See {@link StandbyPort#hasBacklog}; false without standbys. */
+    default boolean hasTakeoverBacklog() {
+        return service(StandbyPort.class).filter(StandbyPort::hasBacklog).isPresent();
     }
 }

@@ -19,6 +19,10 @@ public interface StandbyNodes {
 
     Optional<NodeLife> memberNamed(String node);
 
+    default boolean isMember(NodeLife node) {
+        return memberNamed(node.node()).filter(node::equals).isPresent();
+    }
+
     /** The other nodes that can be standbys, of this region if it has room. Busy nodes come last; otherwise the order depends only on the channel, so that its connections fail over together. */
     List<NodeLife> candidates(ChannelId channel, List<String> allowedRegions);
 

@@ -200,7 +200,7 @@ final class BranchHearing {
     /** A listed member that has gone from here with so many moves is nowhere. */
     void vanished(ConnectionId id, int moves) {
         remote.moves().left(id, moves);
-        changed.accept(arrivals.remove(List.of(id), session.session(), branch.now()));
+        remove(List.of(id));
     }
 
     void heard(HubNews news) {

@@ -39,7 +39,7 @@ record Appointment(StandbyNodes nodes, NodeLife standby, ConnectionId connection
 
     /** Whether owner and standby both are still the members that they were. */
     boolean holds(StandbyNodes now) {
-        return now.self().equals(nodes.self()) && now.memberNamed(standby.node()).equals(Optional.of(standby));
+        return now.self().equals(nodes.self()) && now.isMember(standby);
     }
 
     /**
@@ -53,7 +53,7 @@ record Appointment(StandbyNodes nodes, NodeLife standby, ConnectionId connection
         // After a site cut, the standby has rejoined as a new member, too.
         Optional<NodeLife> there = now.memberNamed(standby.node()).filter(life -> wasRemoved || life.equals(standby));
         boolean present = there.isPresent();
-        if (!present && !(hasLease && now.memberNamed(now.self().node()).equals(Optional.of(now.self())))) {
+        if (!present && !(hasLease && now.isMember(now.self()))) {
             return CompletableFuture
                     .failedStage(new IllegalStateException("a node that is being removed sees all others leave"));
         }

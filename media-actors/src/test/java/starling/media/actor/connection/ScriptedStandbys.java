@@ -98,10 +98,6 @@ final class ScriptedStandbys {
             members.values().forEach(node -> node.registry.disconnect(MemberSelection.of(channel, connection), reason));
         }
 
-        private boolean isMember(NodeLife node) {
-            return members.containsKey(node);
-        }
-
         @Override
         public List<NodeLife> candidates(ChannelId channel, List<String> allowedRegions) {
             return members.keySet().stream().filter(node -> !node.equals(self) && !isDraining(node)).toList();
