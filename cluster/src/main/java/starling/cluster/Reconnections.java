@@ -129,6 +129,11 @@ final class Reconnections implements AuthPort, NodeEvents {
 
     @Override
     public Map<String, String> luggage(ConnectionId connection) {
+        return checkpointState(connection);
+    }
+
+    @Override
+    public Map<String, String> checkpointState(ConnectionId connection) {
         String digest = invitations.get(connection);
         return digest == null ? Map.of() : Map.of(MIGRATION_KEY, digest);
     }

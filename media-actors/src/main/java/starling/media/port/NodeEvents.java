@@ -45,6 +45,11 @@ public interface NodeEvents {
         return Map.of();
     }
 
+    /** The part of {@link #luggage} that a standby gets too. Every checkpoint has it, so it must be small and constant. */
+    default Map<String, String> checkpointState(ConnectionId connection) {
+        return Map.of();
+    }
+
     /** A member goes on on another node. Nothing more is told of it here, not its end either. */
     default void connectionMovedAway(MovedConnection moved) {}
 
@@ -93,6 +98,13 @@ public interface NodeEvents {
             @Override
             public void connectionFailed(Member member) {
                 all.forEach(each -> each.connectionFailed(member));
+            }
+
+            @Override
+            public Map<String, String> checkpointState(ConnectionId connection) {
+                Map<String, String> together = new HashMap<>();
+                all.forEach(each -> together.putAll(each.checkpointState(connection)));
+                return together;
             }
 
             @Override

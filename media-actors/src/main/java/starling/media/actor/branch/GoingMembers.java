@@ -76,7 +76,8 @@ final class GoingMembers {
 
     /** Describes a participant that stays, for its standby. */
     MemberMove.Described copy(ChannelMembers.Entry entry) {
-        MemberMove.Described copy = describe(entry, branch.tally().share(false), Optional.empty(), Map.of());
+        MemberMove.Described copy = describe(entry, branch.tally().share(false), Optional.empty(),
+                branch.node().events().checkpointState(entry.id()));
         parts.features().each(part -> part.stayed(entry.id()));
         return copy;
     }

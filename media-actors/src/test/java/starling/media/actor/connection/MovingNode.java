@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -15,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import starling.core.id.ChannelId;
+import starling.core.id.ConnectionId;
 import starling.core.id.NodeKey;
 import starling.core.id.SessionId;
 import starling.core.media.TransportKind;
@@ -60,6 +62,7 @@ final class MovingNode implements MoveTarget {
     final ActorRef<NodeActor.Command> actor;
     /** What became of connections here, as listeners hear it. */
     final List<String> events = new ArrayList<>();
+    Map<String, String> migrationState = Map.of();
     /** What its channel has told. */
     final List<ChannelReport> reports = new ArrayList<>();
     /** Steps that were meant for this node, in their order. */
@@ -232,6 +235,12 @@ final class MovingNode implements MoveTarget {
         @Override
         public void connectionMovedHere(MovedConnection moved) {
             events.add("here");
+            migrationState = moved.belonging().luggage();
+        }
+
+        @Override
+        public Map<String, String> checkpointState(ConnectionId connection) {
+            return migrationState;
         }
 
         @Override
