@@ -222,7 +222,6 @@ final class StandbyKeeper {
             copied = checkpoints.copied();
             parts.effects().execute(checkpoints.stop());
             checkpoints = null;
-            parts.effects().standbyReleased();
         }
         if (copied.isPresent()) {
             askForRelease(over, copied.get(), parts.now() + HARMLESS.toNanos());
@@ -270,6 +269,7 @@ final class StandbyKeeper {
     }
 
     private void onReleased() {
+        parts.effects().standbyReleased(); // not earlier: until now, the standby had to confirm disconnects
         appointment = null;
         phase = Phase.IDLE;
         endIfDoubted();
@@ -295,5 +295,8 @@ final class StandbyKeeper {
     void stop() {
         release();
         steps.cancel();
+        if (appointment != null) {
+            parts.effects().standbyReleased();
+        }
     }
 }

@@ -122,6 +122,7 @@ class StandbyConnectionTest extends TwoNodesAndACall {
 
     @Test
     void shouldSurviveTwoCrashesWithoutALeaveOrAJoin() throws InterruptedException {
+        a.migrationState = Map.of("ticket", "digest");
         callWithStandby();
         cluster.kill(a);
         run(9_000);
@@ -134,6 +135,7 @@ class StandbyConnectionTest extends TwoNodesAndACall {
         assertTrue(c.wasTold("take over"));
         assertEquals(Optional.of(2), c.registry.moves().epoch(id));
         assertEquals(List.of("here"), c.events);
+        assertEquals(a.migrationState, c.migrationState);
         assertEquals(List.of(), c.reports);
         assertEquals(List.of(), c.sent(Label.NOTIFY, "connection."));
     }
@@ -478,6 +480,20 @@ class StandbyConnectionTest extends TwoNodesAndACall {
         run(1_500);
 
         assertCallOn(b);
+    }
+
+    @Test
+    void shouldNeedTheStandbysConfirmationUntilItIsReleased() throws InterruptedException {
+        callWithStandby();
+        cluster.silent.add(b);
+        MemberSelection client = MemberSelection.of(MovingNode.ROOM, id);
+
+        a.registry.disconnect(client, "");
+        run(1_000);
+        assertEquals(Optional.of(List.of(b.node())), orders(a).otherNodes(client));
+
+        cluster.heal();
+        assertEquals(List.of(), orders(a).standbyNodes(MovingNode.ROOM));
     }
 
     @Test
