@@ -75,9 +75,10 @@ final class RecordingParts implements Function<RecordingId, CompletionStage<Othe
             return new NodeLife(node.ref().name(), node.ref().incarnation());
         }
 
-        /** Whether it has said everything. */
+        /** Whether it has said everything. A restarted node answers at the same address, but has forgotten its finished files. */
         private boolean isComplete() {
-            return !pages.isEmpty() && pages.get(pages.size() - 1).last();
+            return !pages.isEmpty() && pages.get(pages.size() - 1).last()
+                    && calls.others().stream().anyMatch(other -> other.ref().equals(node.ref()));
         }
 
         /** Completes when it has, or is not going to. */
