@@ -98,7 +98,9 @@ record ModerationCalls(ChannelOperations channels) {
                     }
                     // The coordinator has sent it too, but the caller must know that it is in force even if the coordinator dies now.
                     return channels.members()
-                            .moderate(new ModerationOrder(channel, decision.session(), decision.moderated(), removal),
+                            .moderate(
+                                    new ModerationOrder(channel, decision.session(), decision.moderated(), removal,
+                                            client),
                                     decision.nodes())
                             .thenApply(removed -> {
                                 if (removal.isPresent() && removed == 0 && !wanted.ruling().bars()) {

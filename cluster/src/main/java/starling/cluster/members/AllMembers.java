@@ -116,8 +116,12 @@ public final class AllMembers {
             Function<ActorRef<MembersActor.Reached>, MembersActor.ToSelected> order) {
         boolean removing = here.service(StandbyPort.class).isPresent()
                 && cluster.get().filter(calls -> calls.directory().isRemoving()).isPresent();
-        return endEverywhere(order).thenApply(reached -> {
-            if (removing && reached.members() == 0) {
+        return removing ? requireSomebody(endEverywhere(order)) : endEverywhere(order);
+    }
+
+    private static CompletionStage<MembersActor.Reached> requireSomebody(CompletionStage<MembersActor.Reached> ended) {
+        return ended.thenApply(reached -> {
+            if (reached.members() == 0) {
                 throw new ClusterException(ClusterError.NODE_UNREACHABLE,
                         "nobody was found, but a node is being removed (expected: standbys that have seen that; call again)");
             }
@@ -130,11 +134,12 @@ public final class AllMembers {
         if (order.apply(nobody.narrow()).selection().connection().isEmpty()) {
             return deliver(order).ended(Optional.empty());
         }
-        return TakeoverPendingException.recover(reach(order), () -> done(new MembersActor.Reached(false, 0)))
+        return TakeoverPendingException.recover(reach(order)
                 .thenCompose(owner -> owner.members() > 0 && here.service(StandbyPort.class).isEmpty()
                         ? done(owner)
                         : deliver(order).ended(Optional.of(owner.nodes().orElse(List.of())))
-                                .thenApply(all -> owner.members() == 0 && all.members() > 0 ? all : owner));
+                                .thenApply(all -> owner.members() == 0 && all.members() > 0 ? all : owner)),
+                () -> requireSomebody(deliver(order).ended(Optional.of(List.of()))));
     }
 
     private OrderDelivery deliver(

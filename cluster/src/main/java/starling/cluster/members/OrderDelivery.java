@@ -70,6 +70,7 @@ final class OrderDelivery {
         concerned.add(self);
         return await(concerned).thenCompose(owners -> {
             owners.forEach(answer -> answer.nodes().ifPresent(concerned::addAll));
+            owners.forEach(answer -> concerned.addAll(answer.removedNodes()));
             return await(concerned);
         }).thenApply(all -> {
             require(concerned, all);
@@ -92,7 +93,9 @@ final class OrderDelivery {
 
     private void require(Collection<String> nodes, List<Reached> all) {
         Set<String> silent = new TreeSet<>(silent(nodes));
-        all.stream().flatMap(answer -> answer.removedNodes().stream()).filter(node -> !answers.containsKey(node))
+        all.stream().flatMap(answer -> answer.removedNodes().stream())
+                .filter(node -> Optional.ofNullable(answers.get(node))
+                        .flatMap(answer -> answer.getNow(Optional.empty())).isEmpty())
                 .forEach(silent::add);
         if (!silent.isEmpty()) {
             LOG.warn("API-CALL-INCOMPLETE | silent={}", silent);

@@ -31,7 +31,7 @@ class OrderDeliveryTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"d,unknown", "a,1"})
+    @CsvSource({"d,unknown", "c,unknown", "a,1"})
     void shouldNotConfirmForARemovedNodeUntilItHasRejoined(String removed, String expected) {
         OrderDelivery delivery = delivery(Optional.of(List.of("b")), true, false);
         delivery.expect("b", CompletableFuture

@@ -30,11 +30,8 @@ record LocalOrders(NodeContext node, LocalRegistry registry, EndOrders log,
     public Recorded record(EndOrder order) {
         log.add(order, node.clocks().nanos(), node.cluster().serves());
         registry.tell(order.selection().channel(), new BranchCommand.Ordered(new EndOrder.Aged(order, 0)));
-        ChannelId channel = order.selection().channel();
-        List<String> removed = registry.branch(channel).flatMap(branch -> registry.tally(channel)
-                .map(tally -> tally.lost().nodesOf(member -> order.selects(member, branch.session()),
-                        node.clocks().nanos())))
-                .orElse(List.of());
+        List<String> removed = registry.lostParticipants().nodesOf(order.selection().channel(), order::selects,
+                node.clocks().nanos());
         return new Recorded(standbys.map(table -> table.end(order)).orElse(0), removed);
     }
 
@@ -43,7 +40,10 @@ record LocalOrders(NodeContext node, LocalRegistry registry, EndOrders log,
         standbys.ifPresent(table -> table.moderate(order));
         return order.removal().map(removal -> record(new EndOrder(MemberSelection.of(order.channel(), removal.client()),
                 Optional.empty(), new ConnectionCommand.Removed(removal.reason()).apiReason().toString(),
-                removal.sparesHidden()))).orElse(Recorded.NOBODY);
+                removal.sparesHidden())))
+                .orElseGet(() -> new Recorded(0, registry.lostParticipants().nodesOf(order.channel(),
+                        (member, session) -> order.client().equals(Optional.of(member.clientId())),
+                        node.clocks().nanos())));
     }
 
     @Override

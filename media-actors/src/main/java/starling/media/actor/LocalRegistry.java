@@ -29,6 +29,7 @@ import starling.core.member.CloseReason;
 import starling.core.member.Member;
 import starling.core.member.NotifyMetadata;
 import starling.media.actor.branch.BranchRegister;
+import starling.media.actor.branch.LostParticipants;
 import starling.media.actor.branch.SessionTally;
 import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.ConnectionCommand;
@@ -91,6 +92,7 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
             this::receive);
     private volatile MediaNode media;
     private final Map<Class<?>, Object> services = new ConcurrentHashMap<>();
+    private final LostParticipants lost = new LostParticipants();
     private volatile PastCalls past = PastCalls.NONE;
 
     private record Local(Branch branch, ActorRef<BranchCommand> actor, SessionTally tally) {}
@@ -308,6 +310,11 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
     @Override
     public boolean hasTakeoverBacklog() {
         return MemberPort.super.hasTakeoverBacklog();
+    }
+
+    @Override
+    public LostParticipants lostParticipants() {
+        return lost;
     }
 
     Optional<SessionTally> tally(ChannelId channel) {

@@ -1,5 +1,6 @@
 package starling.media.members;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Optional;
 import starling.core.id.ChannelId;
 import starling.core.id.ClientId;
@@ -12,8 +13,18 @@ import starling.media.channel.Moderated;
  *
  * @param session that it was decided in
  * @param removal empty: nobody is sent away
+ * @param client whose permissions change; empty for a lock, and from nodes of 091de297
  */
-public record ModerationOrder(ChannelId channel, SessionId session, Moderated moderated, Optional<Removal> removal) {
+public record ModerationOrder(ChannelId channel, SessionId session, Moderated moderated, Optional<Removal> removal,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<ClientId> client) {
+    public ModerationOrder {
+        client = client == null ? Optional.empty() : client;
+    }
+
+    public ModerationOrder(ChannelId channel, SessionId session, Moderated moderated, Optional<Removal> removal) {
+        this(channel, session, moderated, removal, Optional.empty());
+    }
+
     /**
      * @param reason for the client
      * @param sparesHidden whether it is by a moderator, who is not to find out by this who is hidden

@@ -15,7 +15,7 @@ import starling.media.channel.FeatureState;
  * What a standby needs to continue a session that had all its participants on the dead node. Crosses nodes as JSON.
  *
  * @param participants of that node, senders first; the list may be cut short
- * @param alone whether no other node had participants, so that a takeover need not wait for the coordinator
+ * @param alone whether no other node had participants or reported the session, so that a takeover need not wait for the coordinator
  */
 @NullMarked
 public record ChannelCopy(SessionId session, SessionTerms terms, List<FeatureState> states,

@@ -88,7 +88,7 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
         this.voice = new BranchVoice(branch, members, book, features, session, pending);
         this.places = new SenderPlaces(node);
         Onward onward = new Onward();
-        this.hearing = new BranchHearing(branch, session, voice, features, pending,
+        this.hearing = new BranchHearing(branch, session, voice, features, pending, register.lostParticipants(),
                 new UnlistedSenders(branch, members),
                 new RemoteArrivals(id, signaling.names(), members, events, reports, features, places, onward),
                 this::changed, this::announce);
@@ -249,7 +249,7 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
             voice.attach(); // a state that may keep a client out was lost
             return;
         }
-        if (features.replicate(news)) {
+        if (features.replicate(news) || news instanceof HubNews.Teller) { // checkpoints depend on both
             flushLater();
         }
         hearing.heard(news);

@@ -48,6 +48,7 @@ final class BranchHearing {
     private final BranchVoice voice;
     private final LocalFeatures features;
     private final PendingParticipants pending;
+    private final LostParticipants lostParticipants;
     private final UnlistedSenders unlisted;
     private final RemoteArrivals arrivals;
     private final Consumer<RemoteArrivals.Change> changed;
@@ -66,14 +67,15 @@ final class BranchHearing {
      * @param announce announces a member of this node
      */
     BranchHearing(BranchContext branch, BranchSession session, BranchVoice voice, LocalFeatures features,
-            PendingParticipants pending, UnlistedSenders unlisted, RemoteArrivals arrivals,
-            Consumer<RemoteArrivals.Change> changed,
+            PendingParticipants pending, LostParticipants lostParticipants, UnlistedSenders unlisted,
+            RemoteArrivals arrivals, Consumer<RemoteArrivals.Change> changed,
             Consumer<BranchCommand.Connected> announce) {
         this.branch = branch;
         this.session = session;
         this.voice = voice;
         this.features = features;
         this.pending = pending;
+        this.lostParticipants = lostParticipants;
         this.unlisted = unlisted;
         this.arrivals = arrivals;
         this.changed = changed;
@@ -123,7 +125,7 @@ final class BranchHearing {
 
     private void found(ConnectionId id) {
         missing.found(id);
-        branch.tally().lost().found(id);
+        lostParticipants.found(id);
         unlisted.listed(id);
         if (orphans.found(id)) {
             orphansUntilNanos = branch.now() + TAKEOVER.toNanos();
@@ -148,13 +150,12 @@ final class BranchHearing {
     }
 
     private void rememberLost(NodeLife node) {
-        LostParticipants lost = branch.tally().lost();
         List<Member> members = arrivals.membersOn(node);
         if (!members.isEmpty()) {
-            lost.add(members, node, branch.now());
+            lostParticipants.add(members, session.session(), node, branch.now());
             branch.node().cluster().hasExited(node).thenAccept(exited -> {
                 if (exited) {
-                    lost.exited(node);
+                    lostParticipants.exited(node);
                 }
             });
         }

@@ -29,4 +29,7 @@ public interface BranchRegister {
 
     /** Whether a large failover is under way on this node. */
     boolean hasTakeoverBacklog();
+
+    /** One table for the node, because its entries outlive their local channels. */
+    LostParticipants lostParticipants();
 }

@@ -60,7 +60,12 @@ final class ChannelCopies {
                 .complete(new BranchCommand.Copied(described.member(), described.belonging(),
                         new ChannelCopy(session.session(),
                                 session.gate().terms(), parts.features().states(), participants,
-                                session.reports().shortPast(), parts.hearing().isAlone())));
+                                session.reports().shortPast(), isAlone())));
+    }
+
+    /** A node without participants may still be the one that reports the session. */
+    private boolean isAlone() {
+        return parts.hearing().isAlone() && parts.session().reports().isTeller();
     }
 
     void released(BranchCommand.StandbyReleased message) {
@@ -77,7 +82,7 @@ final class ChannelCopies {
         }
         List<?> now = List.of(parts.features().revisions(), parts.session().gate().terms(),
                 parts.members().announcements(),
-                parts.members().announcedSize(), parts.hearing().isAlone());
+                parts.members().announcedSize(), isAlone());
         if (!now.equals(version)) {
             version = now;
             byStandby.values().forEach(connections -> connections.stream().limit(CARRIERS).forEach(this::changed));

@@ -4,25 +4,28 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.NullMarked;
+import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
+import starling.core.id.SessionId;
 import starling.core.member.Member;
 import starling.media.channel.NodeLife;
 
-/** The participants of removed nodes that may still run. An API call that ends one of them has an unknown outcome. Thread safe. */
+/** The participants of removed nodes that may still run. An API call that ends or restricts one of them has an unknown outcome. Thread safe. */
 @NullMarked
 public final class LostParticipants {
     /** The relay serves a removed node for this long. Afterwards its clients reach nobody here. */
     private static final long LIMIT_NANOS = Duration.ofSeconds(60).toNanos();
 
-    private record Lost(Member member, NodeLife node, long untilNanos) {}
+    private record Lost(Member member, SessionId session, NodeLife node, long untilNanos) {}
 
     private final Map<ConnectionId, Lost> lost = new HashMap<>(0);
 
-    synchronized void add(List<Member> members, NodeLife node, long nowNanos) {
+    synchronized void add(List<Member> members, SessionId session, NodeLife node, long nowNanos) {
         lost.values().removeIf(each -> nowNanos - each.untilNanos() >= 0);
-        members.forEach(member -> lost.put(member.connectionId(), new Lost(member, node, nowNanos + LIMIT_NANOS)));
+        members.forEach(
+                member -> lost.put(member.connectionId(), new Lost(member, session, node, nowNanos + LIMIT_NANOS)));
     }
 
     synchronized void found(ConnectionId id) {
@@ -33,8 +36,12 @@ public final class LostParticipants {
         lost.values().removeIf(each -> each.node().equals(node));
     }
 
-    public synchronized List<String> nodesOf(Predicate<Member> selected, long nowNanos) {
-        return lost.values().stream().filter(each -> nowNanos - each.untilNanos() < 0 && selected.test(each.member()))
+    public synchronized List<String> nodesOf(ChannelId channel, BiPredicate<Member, SessionId> selected,
+            long nowNanos) {
+        lost.values().removeIf(each -> nowNanos - each.untilNanos() >= 0);
+        return lost.values().stream()
+                .filter(each -> each.member().channelId().equals(channel)
+                        && selected.test(each.member(), each.session()))
                 .map(each -> each.node().node()).distinct().toList();
     }
 }

@@ -14,7 +14,6 @@ import starling.media.port.Branch;
 
 /** What other threads may read of a local channel: its counts, and the nodes that it involves. Thread safe. */
 public final class SessionTally {
-    private final LostParticipants lost = new LostParticipants();
     private Instant created;
     private int connections;
     private int total;
@@ -110,9 +109,5 @@ public final class SessionTally {
 
     void standbyNodes(Collection<String> names) {
         standbyNodes = List.copyOf(names);
-    }
-
-    public LostParticipants lost() {
-        return lost;
     }
 }

@@ -71,6 +71,7 @@ class StandbyConnectionTest extends TwoNodesAndACall {
 
     private void callWithStandby() throws InterruptedException {
         call("");
+        a.registry.tell(MovingNode.ROOM, new HubNews.Teller(a.branchLife, true));
         run(2_000);
         assertStandby(b);
     }
@@ -554,6 +555,19 @@ class StandbyConnectionTest extends TwoNodesAndACall {
     }
 
     @Test
+    void shouldAskTheCoordinatorFirstIfAnIdleNodeReportsTheSession() throws InterruptedException {
+        callWithStandby();
+        a.registry.tell(MovingNode.ROOM, new HubNews.Teller(a.branchLife, false));
+        run(1_000);
+        b.attaches = false;
+
+        cluster.kill(a);
+        run(500);
+
+        assertFalse(b.wasTold("take over"));
+    }
+
+    @Test
     void shouldKeepExactlyThePendingParticipants() throws InterruptedException {
         callWithStandby();
         ConnectionId pendingElsewhere = sender();
@@ -627,6 +641,7 @@ class StandbyConnectionTest extends TwoNodesAndACall {
                     ",\"data_channel_signaling\":true,\"ignore_disconnect_websocket\":true");
             owner.media.events(id).dataChannelsOpened();
         }
+        owner.registry.tell(MovingNode.ROOM, new HubNews.Teller(owner.branchLife, true));
         pass(1_100);
         owner.registry.joined().stream().flatMap(each -> Stream.ofNullable(standby.media.events(each)))
                 .forEach(MediaEvents::reached);
@@ -694,6 +709,14 @@ class StandbyConnectionTest extends TwoNodesAndACall {
         }
         run(1_500);
 
+        assertEquals(exited ? List.of() : List.of(a.node()), orders(b).record(order).removedNodes());
+        ModerationOrder mute = new ModerationOrder(MovingNode.ROOM, MovingNode.SESSION, Moderated.NONE,
+                Optional.empty(),
+                order.selection().connection().map(sender -> new ClientId(sender.value())));
+        assertEquals(exited ? List.of() : List.of(a.node()), orders(b).record(mute).removedNodes());
+        b.registry.endSession(MovingNode.ROOM, MovingNode.SESSION);
+        run(1_000);
+        assertEquals(Optional.empty(), b.registry.branch(MovingNode.ROOM));
         assertEquals(exited ? List.of() : List.of(a.node()), orders(b).record(order).removedNodes());
         run(60_000);
         assertEquals(List.of(), orders(b).record(order).removedNodes());
