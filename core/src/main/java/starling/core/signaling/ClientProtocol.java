@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import starling.core.agent.AgentFault;
 import starling.core.id.ConnectionId;
@@ -11,7 +12,6 @@ import starling.core.id.SessionId;
 import starling.core.json.Fields;
 import starling.core.json.JsonText;
 import starling.core.media.LocalTransport;
-import starling.core.media.ReceiveTrack;
 import starling.core.media.RtpLoss;
 import starling.core.media.Sparing;
 import starling.core.media.TransportKind;
@@ -140,37 +140,17 @@ public abstract class ClientProtocol {
                 : List.of();
     }
 
-    /** The client's path has died, and it has found no other. */
-    public List<Effect> onPathLost(long nowNanos) {
-        return List.of();
-    }
-
-    /** The media session ended by itself. */
-    public List<Effect> onMediaClosed(CloseReason reason, long nowNanos) {
-        return close(reason);
-    }
-
     /** The complete list of tracks this client should receive, oldest first; may come at any time, also repeatedly. */
     public abstract List<Effect> onPeersChanged(List<RemoteTrack> tracks, long nowNanos);
+
+    /**
+     * Changes the desired plan; {@link #onDeadline} makes the offer. Does nothing before the first answer, or if the client takes no re-offers.
+     */
+    public void editPlan(UnaryOperator<OfferPlan> edit, long nowNanos) {}
 
     /** What this client can be spared of a track that nobody takes; not to be asked before it is admitted. */
     public Sparing sparing() {
         return Sparing.THROTTLE;
-    }
-
-    /** With {@link Sparing#PAUSE}: all tracks of the client that nobody takes. */
-    public List<Effect> onUntaken(List<ReceiveTrack> tracks, long nowNanos) {
-        return List.of();
-    }
-
-    /** The client's audio needs redundancy, or no longer does. */
-    public List<Effect> onLossyUplink(boolean lossy, long nowNanos) {
-        return List.of();
-    }
-
-    /** The client seems to encrypt its RED payloads. */
-    public List<Effect> onEncryptedRed(long nowNanos) {
-        return List.of();
     }
 
     /** Who has the focus of the channel's spotlight; may come at any time. Most clients are told by {@link #onNotify} and choose themselves. */
@@ -212,14 +192,9 @@ public abstract class ClientProtocol {
         return pass(List.of(new Effect.Close(CloseReason.DISCONNECTED_API, code, CloseText.cut(reason))));
     }
 
-    /** The server ends the connection by itself, for example because {@link Effect.Open} could not be done. */
+    /** The server ends the connection by itself, for example because its media has ended or the node stops. */
     public List<Effect> onEnded(CloseReason reason, long nowNanos) {
         return close(reason);
-    }
-
-    /** The node stops. */
-    public List<Effect> onShutdown(long nowNanos) {
-        return close(CloseReason.SERVER_SHUTDOWN);
     }
 
     /** To be called when {@link #nextDeadlineNanos} has come; harmless at other times. */

@@ -79,6 +79,10 @@ final class Renegotiation implements StandbyOffers {
         return offer(negotiation.offer(), nowNanos);
     }
 
+    OfferPlan desired() {
+        return new OfferPlan(paused, lossyUplink, false, false);
+    }
+
     NegotiationState state() {
         return negotiation.state();
     }

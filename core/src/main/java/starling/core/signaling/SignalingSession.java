@@ -13,7 +13,6 @@ import starling.core.json.Fields;
 import starling.core.json.Json;
 import starling.core.json.JsonText;
 import starling.core.media.LocalTransport;
-import starling.core.media.ReceiveTrack;
 import starling.core.media.Sparing;
 import starling.core.member.Capabilities;
 import starling.core.member.CloseReason;
@@ -242,14 +241,6 @@ public final class SignalingSession extends ClientProtocol implements Movable {
     }
 
     @Override
-    public List<Effect> onPathLost(long nowNanos) {
-        if (isAnswered() && renegotiation.canRestartIce()) {
-            renegotiation.restartIce(IceCredentials.random(random), nowNanos);
-        }
-        return List.of();
-    }
-
-    @Override
     public List<Effect> onDataChannelsOpened(long nowNanos) {
         if (!isAnswered() || !way.open()) {
             return List.of();
@@ -298,32 +289,29 @@ public final class SignalingSession extends ClientProtocol implements Movable {
     }
 
     @Override
-    public List<Effect> onUntaken(List<ReceiveTrack> tracks, long nowNanos) {
-        if (isAnswered()) {
-            renegotiation.pause(tracks, nowNanos);
+    public void editPlan(UnaryOperator<OfferPlan> edit, long nowNanos) {
+        if (!isAnswered()) {
+            return;
         }
-        return List.of();
+        OfferPlan before = renegotiation.desired();
+        OfferPlan plan = edit.apply(before);
+        if (!plan.paused().equals(before.paused())) {
+            renegotiation.pause(plan.paused(), nowNanos);
+        }
+        if (plan.lossyUplink() != before.lossyUplink() && canSwitchRed()) {
+            renegotiation.onLossyUplink(plan.lossyUplink(), nowNanos);
+        }
+        if (plan.encryptedRed() && canSwitchRed()) {
+            renegotiation.onEncryptedRed(nowNanos);
+        }
+        if (plan.iceRestart() && renegotiation.canRestartIce()) {
+            renegotiation.restartIce(IceCredentials.random(random), nowNanos);
+        }
     }
 
     /** RED takes a re-offer, which a library that only sends may not know. */
     private boolean canSwitchRed() {
         return isAnswered() && (arrival.member().role().receives() || sparing() == Sparing.PAUSE);
-    }
-
-    @Override
-    public List<Effect> onEncryptedRed(long nowNanos) {
-        if (canSwitchRed()) {
-            renegotiation.onEncryptedRed(nowNanos);
-        }
-        return List.of();
-    }
-
-    @Override
-    public List<Effect> onLossyUplink(boolean lossy, long nowNanos) {
-        if (canSwitchRed()) {
-            renegotiation.onLossyUplink(lossy, nowNanos);
-        }
-        return List.of();
     }
 
     /** It stays behind a re-offer that is about to go out. */

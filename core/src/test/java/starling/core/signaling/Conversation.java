@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.UnaryOperator;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
 import starling.core.json.Json;
@@ -122,6 +123,11 @@ public final class Conversation {
 
     Conversation sees(RemoteTrack... tracks) {
         note(session.onPeersChanged(List.of(tracks), now));
+        return this;
+    }
+
+    Conversation plans(UnaryOperator<OfferPlan> edit) {
+        session.editPlan(edit, now);
         return this;
     }
 

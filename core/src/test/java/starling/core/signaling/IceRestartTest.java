@@ -19,7 +19,7 @@ class IceRestartTest {
     }
 
     private static Conversation stuck(Conversation client) {
-        client.note(client.session.onPathLost(client.now));
+        client.plans(OfferPlan::withIceRestart);
         return client.waits(20);
     }
 

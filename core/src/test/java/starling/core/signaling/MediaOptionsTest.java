@@ -146,9 +146,9 @@ class MediaOptionsTest {
     @Test
     void shouldReOfferWithoutRedThatTheClientEncrypts() {
         Conversation client = Conversation.answered(Conversation.CONNECT);
-        client.note(client.session.onLossyUplink(true, client.now));
+        client.plans(plan -> plan.withLossyUplink(true));
 
-        client.waits(20).note(client.session.onEncryptedRed(client.now)); // media may overtake the answer
+        client.waits(20).plans(OfferPlan::withEncryptedRed); // media may overtake the answer
 
         assertEquals("109", audioFormats(sdp(client.answers().waits(20))).get(0));
     }
@@ -160,12 +160,12 @@ class MediaOptionsTest {
         Conversation client = Conversation.answered(
                 Conversation.CONNECT.replace("sendrecv", role).replace("}", ",\"sora_client\":\"" + sdk + "\"}"));
 
-        client.note(client.session.onLossyUplink(true, client.now));
+        client.plans(plan -> plan.withLossyUplink(true));
         assertEquals(asked, client.waits(20).sentTypes().contains("re-offer"));
 
         if (asked) {
             assertEquals(List.of("63 109"), audioFormats(sdp(client)));
-            client.answers().note(client.session.onLossyUplink(false, client.now));
+            client.answers().plans(plan -> plan.withLossyUplink(false));
             assertEquals(List.of("109 63"), audioFormats(sdp(client.waits(20))));
         }
     }

@@ -28,7 +28,7 @@ class PauseTest {
     }
 
     private void untaken(List<ReceiveTrack> tracks) {
-        client.note(client.session.onUntaken(tracks, client.now));
+        client.plans(plan -> plan.withPaused(tracks));
         client.waits(20);
     }
 
@@ -87,11 +87,11 @@ class PauseTest {
     @ValueSource(booleans = {true, false})
     void shouldCloseASenderWhoseMissingAnswerKeepsATakerWaiting(boolean takenFirst) {
         Conversation sender = sender();
-        sender.note(sender.session.onUntaken(own, sender.now));
+        sender.plans(plan -> plan.withPaused(own));
         sender.waits(20).answers();
 
-        sender.note(sender.session.onPathLost(sender.now));
-        sender.note(sender.waits(takenFirst ? 0 : 20).session.onUntaken(List.of(), sender.now));
+        sender.plans(OfferPlan::withIceRestart);
+        sender.waits(takenFirst ? 0 : 20).plans(plan -> plan.withPaused(List.of()));
 
         assertEquals(CloseReason.SIGNALING_TIMEOUT, leavesUnanswered(sender).only(Effect.Close.class).cause());
     }
@@ -99,10 +99,10 @@ class PauseTest {
     @Test
     void shouldNotCloseASenderWhoWasNeverToldToPause() {
         Conversation sender = sender();
-        sender.note(sender.session.onPathLost(sender.now));
-        sender.note(sender.waits(20).session.onUntaken(own, sender.now));
+        sender.plans(OfferPlan::withIceRestart);
+        sender.waits(20).plans(plan -> plan.withPaused(own));
 
-        sender.note(sender.session.onUntaken(List.of(), sender.now));
+        sender.plans(plan -> plan.withPaused(List.of()));
 
         assertEquals(List.of(), leavesUnanswered(sender).all(Effect.Close.class));
     }

@@ -134,7 +134,7 @@ class RelocationTest {
         for (Conversation each : leavesWebSocket ? List.of(client, arrives(client)) : List.of(client)) {
             assertEquals(mobility, each.session.mobility());
             assertEquals(leavesWebSocket, each.session.mobility().allowsStandby());
-            each.note(each.session.onPathLost(each.now));
+            each.plans(OfferPlan::withIceRestart);
             assertEquals(restarts, offers(each.waits(20)));
         }
     }
@@ -161,7 +161,7 @@ class RelocationTest {
     @Test
     void shouldEndAPauseForTheMoveAndRenewItIfTheClientStays() {
         Conversation client = switched("");
-        client.note(client.session.onUntaken(client.only(Effect.Negotiate.class).media().receives(), client.now));
+        client.plans(plan -> plan.withPaused(client.only(Effect.Negotiate.class).media().receives()));
         client.waits(20).answers();
 
         assertEquals("a=recvonly a=recvonly", PauseTest.directions(led(client)));
@@ -174,7 +174,7 @@ class RelocationTest {
         assertEquals(Mobility.NOT_YET, client.session.mobility());
         client.note(client.session.onDataChannelsOpened(client.now));
 
-        client.note(client.session.onPathLost(client.now));
+        client.plans(OfferPlan::withIceRestart);
         assertFalse(client.session.leadTo(THERE, client.now));
         assertFalse(client.waits(20).session.leadTo(THERE, client.now));
 
@@ -307,7 +307,7 @@ class RelocationTest {
     @Test
     void shouldLookForAPathThatWasLostMeanwhileIfTheClientStays() {
         Conversation client = follows(led(switched("")));
-        client.note(client.session.onPathLost(client.now));
+        client.plans(OfferPlan::withIceRestart);
         assertEquals(1, offers(client.waits(1_000)));
 
         assertEquals(2, offers(stays(client).waits(20)));

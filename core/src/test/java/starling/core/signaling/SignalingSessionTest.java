@@ -542,9 +542,9 @@ class SignalingSessionTest {
     void shouldEndOnceWhateverComesAfterwards() {
         Conversation client = connected().says("{\"type\":\"disconnect\"}");
 
-        client.note(client.session.onShutdown(client.now));
+        client.note(client.session.onEnded(CloseReason.SERVER_SHUTDOWN, client.now));
         client.note(client.session.onSignalingClosed(client.now));
-        client.note(client.session.onMediaClosed(CloseReason.ICE_CONNECTION_STATE_FAILED, client.now));
+        client.note(client.session.onEnded(CloseReason.ICE_CONNECTION_STATE_FAILED, client.now));
         client.note(client.session.onProtocolError(client.now));
         client.note(client.session.onNotify("{}", client.now));
         client.note(client.session.onDisconnectRequested(1000, "x", client.now));
@@ -557,7 +557,7 @@ class SignalingSessionTest {
     @Test
     void shouldCloseOnShutdown() {
         Conversation client = connected();
-        client.note(client.session.onShutdown(client.now));
+        client.note(client.session.onEnded(CloseReason.SERVER_SHUTDOWN, client.now));
 
         assertEquals("1000 SERVER-SHUTDOWN", client.end());
     }
@@ -565,7 +565,7 @@ class SignalingSessionTest {
     @Test
     void shouldCloseWhenTheMediaPathDies() {
         Conversation client = connected();
-        client.note(client.session.onMediaClosed(CloseReason.ICE_CONNECTION_STATE_FAILED, client.now));
+        client.note(client.session.onEnded(CloseReason.ICE_CONNECTION_STATE_FAILED, client.now));
 
         assertEquals("4490 ICE-CONNECTION-STATE-FAILED", client.end());
     }

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import starling.core.id.ConnectionId;
 import starling.core.media.LocalTransport;
 import starling.core.member.CloseReason;
@@ -19,6 +20,7 @@ import starling.core.member.Notify;
 import starling.core.signaling.ClientProtocol;
 import starling.core.signaling.Effect;
 import starling.core.signaling.Label;
+import starling.core.signaling.OfferPlan;
 import starling.core.signaling.Placement;
 import starling.core.stream.ReceiveLimit;
 import starling.core.terms.AuthVerdict;
@@ -124,7 +126,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
                 .on(ConnectionMedia.Untaken.class, ConnectionActor::onUntaken)
                 .on(ConnectionMedia.LossyUplink.class, ConnectionActor::onLossyUplink)
                 .on(ConnectionMedia.EncryptedRed.class,
-                        (actor, unused) -> actor.run(actor.protocol.onEncryptedRed(actor.now())))
+                        (actor, unused) -> actor.editPlan(OfferPlan::withEncryptedRed))
                 .on(ConnectionMedia.AgentFailed.class,
                         (actor, failed) -> actor.run(actor.protocol.onAgentFailed(failed.fault())))
                 .on(ConnectionEffects.Called.class, ConnectionActor::onCalled)
@@ -232,7 +234,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
     }
 
     private Behavior<ConnectionCommand> onPathLost(ConnectionMedia.PathLost message) {
-        return run(protocol.onPathLost(now()));
+        return editPlan(OfferPlan::withIceRestart);
     }
 
     private Behavior<ConnectionCommand> onDataChannelsOpened(ConnectionMedia.DataChannelsOpened message) {
@@ -251,11 +253,16 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
     }
 
     private Behavior<ConnectionCommand> onLossyUplink(ConnectionMedia.LossyUplink message) {
-        return run(protocol.onLossyUplink(message.lossy(), now()));
+        return editPlan(plan -> plan.withLossyUplink(message.lossy()));
     }
 
     private Behavior<ConnectionCommand> onUntaken(ConnectionMedia.Untaken message) {
-        return run(protocol.onUntaken(message.tracks(), now()));
+        return editPlan(plan -> plan.withPaused(message.tracks()));
+    }
+
+    private Behavior<ConnectionCommand> editPlan(UnaryOperator<OfferPlan> edit) {
+        protocol.editPlan(edit, now());
+        return run(List.of());
     }
 
     private Behavior<ConnectionCommand> onCalled(ConnectionEffects.Called message) {
@@ -270,7 +277,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
             reporter.iceFailed();
         }
         media.ended();
-        return run(protocol.onMediaClosed(switch (message.reason()) {
+        return run(protocol.onEnded(switch (message.reason()) {
             case ICE_FAILED, DTLS_FAILED, DTLS_CLOSED -> CloseReason.ICE_CONNECTION_STATE_FAILED;
             case SETUP_TIMEOUT -> CloseReason.SIGNALING_TIMEOUT;
             case CLOSED, NODE_CLOSED -> CloseReason.SERVER_SHUTDOWN;
@@ -360,7 +367,7 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
 
     private Behavior<ConnectionCommand> onShutDown(ConnectionCommand.ShutDown message) {
         moves.standby().ifPresent(StandbyKeeper::endIfDoubted);
-        return run(protocol.onShutdown(now()));
+        return run(protocol.onEnded(CloseReason.SERVER_SHUTDOWN, now()));
     }
 
     private Behavior<ConnectionCommand> onDeadlineReached(DeadlineReached message) {
