@@ -10,7 +10,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import starling.core.agent.AgentFault;
 import starling.core.agent.Playout;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
@@ -137,13 +136,6 @@ public final class AgentSession extends ClientProtocol {
     @Override
     public List<Effect> onPush(String json, long nowNanos) {
         return calls == null ? List.of() : pass(List.of(new Effect.Send(Label.WEBSOCKET, json)));
-    }
-
-    /** The cause is one that older nodes know: a client that does not read, or breaks the rules. */
-    @Override
-    public List<Effect> onAgentFailed(AgentFault fault) {
-        CloseReason cause = CloseReason.DATA_CHANNEL_FAILED;
-        return pass(List.of(new Effect.Close(cause, cause.code(), fault.closeReason())));
     }
 
     @Override

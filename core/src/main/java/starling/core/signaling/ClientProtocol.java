@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
-import starling.core.agent.AgentFault;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
 import starling.core.json.Fields;
@@ -83,11 +82,6 @@ public abstract class ClientProtocol {
      * @param label that the client has declared
      */
     public List<Effect> onMessagesUnread(String label, long nowNanos) {
-        return List.of();
-    }
-
-    /** The agent of {@link Effect.AttachAgent} has broken a rule of its binary messages. */
-    public List<Effect> onAgentFailed(AgentFault fault) {
         return List.of();
     }
 
@@ -187,9 +181,9 @@ public abstract class ClientProtocol {
         return false;
     }
 
-    /** Somebody on the server's side ends the connection; {@code reason} is cut to 123 bytes. */
-    public List<Effect> onDisconnectRequested(int code, String reason, long nowNanos) {
-        return pass(List.of(new Effect.Close(CloseReason.DISCONNECTED_API, code, CloseText.cut(reason))));
+    /** The server ends the connection with a text of its own, which is cut to 123 bytes. */
+    public List<Effect> onEnded(CloseReason cause, String reason, long nowNanos) {
+        return pass(List.of(new Effect.Close(cause, cause.code(), CloseText.cut(reason))));
     }
 
     /** The server ends the connection by itself, for example because its media has ended or the node stops. */

@@ -18,7 +18,7 @@ public interface Movable {
     /** It does not move after all, however far it has got. */
     List<Effect> stay(long nowNanos);
 
-    StandbyOffers standby();
+    Renegotiation offers();
 
     /** After {@link Effect.Follows}, or for a standby. */
     SignalingState state(long nowNanos);

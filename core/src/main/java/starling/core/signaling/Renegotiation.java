@@ -4,11 +4,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.NullMarked;
 import starling.core.ice.IceCredentials;
 import starling.core.media.LocalTransport;
-import starling.core.media.ReceiveTrack;
-import starling.core.media.RemoteTransport;
 import starling.core.media.TrackKey;
 import starling.core.member.Member;
 import starling.core.member.RemoteTrack;
@@ -16,13 +16,15 @@ import starling.core.sdp.Answer;
 import starling.core.sdp.CodecFormat;
 import starling.core.sdp.Negotiation;
 import starling.core.sdp.NegotiationState;
+import starling.core.signaling.OfferPlan.Flag;
+import starling.core.signaling.OfferState.Awaiting;
+import starling.core.signaling.OfferState.Relocated;
+import starling.core.signaling.OfferState.Scheduled;
 import starling.core.terms.SignalingLimits;
 
-/**
- * When to offer: at most one offer is unanswered, and changes of the remote tracks are gathered for a moment before the next one
- * ({@code docs/signaling.md}, "Life of a connection").
- */
-final class Renegotiation implements StandbyOffers {
+/** Makes an offer when the desired plan differs from the agreed one, one offer at a time ({@code docs/architecture.md}, "Offers"). */
+@NullMarked
+public final class Renegotiation {
     /**
      * In large rooms offers are large, too, and each client spends tenths of a second on one. So the next one comes later the more sections the
      * last one had: when a hundred people come at once, those who are there hear of many at a time.
@@ -30,57 +32,37 @@ final class Renegotiation implements StandbyOffers {
     private static final int FREE_TRACKS = 10;
     private static final long REST_NANOS_PER_TRACK = 20_000_000L;
     private static final long MAX_REST_NANOS = 2_000_000_000L;
+    private static final long NEVER = Long.MAX_VALUE;
+    private static final OfferState STABLE = new OfferState.Stable();
+
+    /** An answer that has been read, and the ICE restart that it completes. */
+    record Accepted(Answer answer, Optional<Effect> restart) {}
 
     private final Negotiation negotiation;
+    private final AnswerMatcher answers;
     private final Member member;
     private final SignalingLimits limits;
-    private Map<TrackKey, CodecFormat> wanted = Map.of();
-    /** Of the client's own tracks: as it is wanted, as the last offer has it, and as the last one that was answered had. */
-    private List<ReceiveTrack> paused = List.of();
-    private List<ReceiveTrack> offeredPause = List.of();
-    private List<ReceiveTrack> answeredPause = List.of();
-    private boolean changed;
-    private boolean lossyUplink;
-    private boolean newStandby;
-    private boolean probing;
-    /** Answers to the former owner's offers may still arrive. */
-    private boolean takenOver;
-    private boolean takeoverOfferDue;
-    /** Of the server, which the client is to be told. */
-    private Optional<IceCredentials> next = Optional.empty();
-    /** Those of the outstanding offer, if they are others than before. */
-    private Optional<IceCredentials> offered = Optional.empty();
-    /** Those of an offer towards another node, until the client has answered with new ones of its own: however late, they count then. */
-    private Optional<IceCredentials> owed = Optional.empty();
-    private boolean outstanding;
-    private long offerAt = Long.MAX_VALUE;
-    private long restUntil = Long.MIN_VALUE;
-    private long answerBy = Long.MAX_VALUE;
-    private long repeatAt = Long.MAX_VALUE;
-    private boolean repeated;
-    /** Until then an answer may be one to an offer that is answered already. */
-    private long secondAnswerBy = Long.MIN_VALUE;
-    /** Null unless the client is about to move to another node. */
-    private @Nullable Relocation relocation;
+    private OfferPlan desired = OfferPlan.EMPTY;
+    private OfferPlan agreed = OfferPlan.EMPTY;
+    private OfferState state = STABLE;
+    private long restUntilNanos = Long.MIN_VALUE;
 
     Renegotiation(Negotiation negotiation, Member member, SignalingLimits limits) {
         this.negotiation = negotiation;
+        this.answers = new AnswerMatcher(negotiation);
         this.member = member;
         this.limits = limits;
     }
 
     /** The client has come from another node, whose last offer may have had other tracks than these. */
     void resume(List<RemoteTrack> tracks, long nowNanos) {
-        changed = true;
+        agreed = agreed.with(Flag.PROVISIONAL);
+        state = settle(nowNanos);
         want(tracks, nowNanos);
     }
 
     String firstOffer(long nowNanos) {
-        return offer(negotiation.offer(), nowNanos);
-    }
-
-    OfferPlan desired() {
-        return new OfferPlan(paused, lossyUplink, false, false);
+        return send(new Awaiting(desired, Optional.empty(), answerBy(true, nowNanos), NEVER), nowNanos);
     }
 
     NegotiationState state() {
@@ -91,13 +73,7 @@ final class Renegotiation implements StandbyOffers {
     void want(List<RemoteTrack> tracks, long nowNanos) {
         Map<TrackKey, CodecFormat> next = new LinkedHashMap<>();
         tracks.stream().filter(this::isWanted).forEach(track -> next.put(track.source(), track.format()));
-        boolean differs = !next.equals(wanted);
-        changed |= differs;
-        wanted = next;
-        if (differs) { // now it misses something
-            needAnswer(nowNanos);
-        }
-        schedule(nowNanos);
+        edit(plan -> plan.withTracks(next), nowNanos);
     }
 
     private boolean isWanted(RemoteTrack track) {
@@ -105,41 +81,44 @@ final class Renegotiation implements StandbyOffers {
         return !own && member.receives(track.source().kind());
     }
 
-    /** The client is to send none of these from now on, and all others. */
-    void pause(List<ReceiveTrack> tracks, long nowNanos) {
-        paused = tracks;
-        if (isResuming()) {
-            needAnswer(nowNanos);
-            restUntil = Long.MIN_VALUE;
-            offerAt = Long.MAX_VALUE;
+    void edit(UnaryOperator<OfferPlan> edit, long nowNanos) {
+        OfferPlan before = desired;
+        OfferPlan next = supported(edit.apply(before));
+        desired = next.equals(before) ? before : next; // keeps one copy of the tracks
+        if (desired.has(Flag.ENCRYPTED_RED)) {
+            negotiation.onEncryptedRed(); // a handover must have it even before the next offer
         }
-        changed = true;
-        schedule(nowNanos);
-    }
-
-    /** The client's audio needs redundancy, or no longer does. */
-    void onLossyUplink(boolean lossy, long nowNanos) {
-        lossyUplink = lossy;
-        changed = true;
-        schedule(nowNanos);
-    }
-
-    void onEncryptedRed(long nowNanos) {
-        negotiation.onEncryptedRed();
-        changed = true;
-        schedule(nowNanos);
-    }
-
-    /** An offer that could have stayed unanswered now holds up the next one. */
-    private void needAnswer(long nowNanos) {
-        if (outstanding) {
-            answerBy = Math.min(answerBy, nowNanos + limits.answered().toNanos());
+        boolean resumes = !desired.paused().equals(before.paused()) && isResuming();
+        if (resumes) {
+            restUntilNanos = Long.MIN_VALUE;
         }
+        boolean urgent = resumes || desired.has(Flag.PROBE) || !desired.tracks().equals(before.tracks());
+        state = switch (state.name()) {
+            case STABLE -> settle(nowNanos);
+            case SCHEDULED -> resumes ? settle(nowNanos) : state;
+            case AWAITING -> open().withDeadlines(answerBy(urgent, nowNanos), NEVER);
+            case RELOCATED -> state;
+        };
     }
 
-    /** Somebody waits for a track that the client may have paused: the offer comes at once, and none may stay unanswered before it. */
+    /** Drops what the client cannot follow. RED takes a re-offer, which a library that only sends may not know. */
+    private OfferPlan supported(OfferPlan plan) {
+        boolean switchesRed = member.role().receives() || member.quirks().isWebPage();
+        OfferPlan rest = switchesRed ? plan : plan.without(Flag.LOSSY_UPLINK, Flag.ENCRYPTED_RED);
+        return canRestartIce() ? rest : rest.without(Flag.ICE_RESTART);
+    }
+
+    /** The state when no offer is open. */
+    private OfferState settle(long nowNanos) {
+        long notBefore = Math.max(restUntilNanos, answers.duplicateUntilNanos());
+        long offerAt = Math.max(nowNanos + limits.coalescing().toNanos(), notBefore);
+        return desired.equals(agreed) ? STABLE : new Scheduled(offerAt);
+    }
+
+    /** Whether a receiver waits for a track that the client may have paused. */
     private boolean isResuming() {
-        return !paused.containsAll(offeredPause) || !paused.containsAll(answeredPause);
+        return !desired.paused().containsAll(agreed.paused())
+                || (state instanceof Awaiting offer && !desired.paused().containsAll(offer.plan().paused()));
     }
 
     /** Does not depend on whether the WebSocket is still open, because an offer can cross the client's closing it. */
@@ -150,228 +129,188 @@ final class Renegotiation implements StandbyOffers {
 
     /** The server's new credentials, if the outstanding offer restarts ICE. */
     Optional<IceCredentials> offeredIce() {
-        return offered;
-    }
-
-    /** The client is to begin ICE anew, with these credentials of the server. */
-    void restartIce(IceCredentials own, long nowNanos) {
-        next = Optional.of(own);
-        changed = true;
-        schedule(nowNanos);
+        return state instanceof Awaiting offer ? offer.restart() : Optional.empty();
     }
 
     /** Whether nothing is under way that a move would get in the way of; other offers it waits for. */
     boolean isCalm() {
-        return next.isEmpty() && offered.isEmpty() && relocation == null;
+        return !desired.has(Flag.ICE_RESTART) && offeredIce().isEmpty() && desired.target().isEmpty();
     }
 
-    /** The next offer leads the client to another node, and is the last one unless it is to {@link #stay}. */
-    void leadTo(LocalTransport there, long nowNanos) {
-        relocation = new Relocation(there);
-        changed = true;
-        schedule(nowNanos);
-    }
-
-    @Override
+    /** The server's ICE credentials, which a standby shares; empty if the client cannot get another standby. */
     public Optional<IceCredentials> standbyCredentials() {
         return negotiation.standbyCredentials();
     }
 
-    @Override
+    /** Offers the standby's candidates. Returns its generation, which no earlier standby of the connection had. */
     public int offerStandby(LocalTransport standby, long nowNanos) {
-        newStandby = true;
-        changed = true;
-        schedule(nowNanos);
+        edit(plan -> plan.with(Flag.NEW_STANDBY), nowNanos);
         return negotiation.offerStandby(standby);
     }
 
-    @Override
-    public void resumeIn(int generation) {
-        negotiation.resumeIn(generation);
-    }
-
-    @Override
+    /** False once the client has answered an ICE restart, which the standby does not follow. */
     public boolean offersStandby() {
-        return negotiation.offersStandby() || offered.isPresent(); // an owner that is cut off offers a restart, too
+        return negotiation.offersStandby() || offeredIce().isPresent(); // an owner that is cut off offers a restart, too
     }
 
-    @Override
     public void withdrawStandby() {
         negotiation.withdrawStandby();
     }
 
-    @Override
-    public void probe(long nowNanos) {
-        probing = true;
-        changed = true;
-        needAnswer(nowNanos);
-        schedule(nowNanos);
-    }
-
-    @Override
+    /** On the standby: repeats the former owner's last offer with new SSRCs. */
     public void takeOver(long nowNanos) {
         negotiation.takeOver();
-        takenOver = true;
-        takeoverOfferDue = true;
-        offerAt = nowNanos;
+        desired = desired.with(Flag.TAKEOVER);
+        state = new Scheduled(nowNanos);
     }
 
     /** The answer that {@link #takes} has put aside, if no other one has come. */
     Optional<String> doubted() {
-        return relocation == null ? Optional.empty() : relocation.doubted();
+        return answers.doubted();
     }
 
-    /** @return what lets a client that has answered find this node again; of one that answers later {@link #restart} tells it */
+    /** Aborts the migration. Returns what lets a client that has answered find this node again. */
     Optional<Effect> stay(long nowNanos) {
-        Optional<Effect> back = relocation == null ? Optional.empty() : relocation.callBack();
-        relocation = null;
-        changed |= !paused.isEmpty() || negotiation.wantsRed(lossyUplink); // the offer towards the other node has ended both
-        schedule(nowNanos);
+        Optional<Effect> back = state instanceof Relocated left ? Optional.of(left.fallback()) : Optional.empty();
+        desired = desired.withTarget(Optional.empty());
+        state = switch (state.name()) {
+            case RELOCATED -> settle(nowNanos);
+            case STABLE, SCHEDULED, AWAITING -> state;
+        };
         return back;
     }
 
-    /** Whether an answer is to be read now; not if none is awaited, or it does not seem to be meant for the offer towards another node. */
+    /** SDKs lose an answer that is ready while their data channels exist but are not open yet. */
+    void onDataChannelsOpened(long nowNanos) {
+        state = switch (state.name()) {
+            case AWAITING -> open().withDeadlines(NEVER, nowNanos + limits.repeated().toNanos());
+            case STABLE, SCHEDULED, RELOCATED -> state;
+        };
+    }
+
+    /** Whether this answer is to be read now. */
     boolean takes(String sdp) {
-        if (isOwed(sdp)) {
-            return true;
-        }
-        if (owed.isEmpty() || offered.isEmpty()) {
-            return outstanding && (!takenOver || negotiation.hasSections(sdp));
-        }
-        boolean fits = negotiation.hasSections(sdp); // those that it lacks would count as refused for good
-        if (fits && relocation != null) {
-            relocation.doubt(sdp);
-        }
-        return fits && relocation == null;
+        return answers.answersMigration(sdp) || switch (state.name()) {
+            case AWAITING -> answers.matches(sdp, open(), desired.target().isPresent());
+            case STABLE, SCHEDULED, RELOCATED -> false;
+        };
     }
 
-    private boolean isOwed(String sdp) {
-        return owed.isPresent() && !negotiation.keepsIce(sdp);
-    }
-
-    /** With what ICE begins anew by the answer that has just been read; empty if it does not. */
-    Optional<Effect> restart(RemoteTransport client) {
-        IceCredentials named = new IceCredentials(client.iceUfrag(), client.icePassword());
-        Optional<Effect> restart = relocation != null && relocation.isOffered()
-                ? Optional.of(relocation.answered(named))
-                : offered.map(own -> new Effect.Restart(own, named));
-        offered = Optional.empty();
-        return restart;
-    }
-
-    /**
-     * The client is spoken with by data channel from now on. SDKs lose an answer that is ready while their channels are there and not yet
-     * open.
-     */
-    void moved(long nowNanos) {
-        if (outstanding) {
-            repeatAt = nowNanos + limits.repeated().toNanos();
-        }
-    }
-
-    /** The answer to the outstanding offer; empty if it cannot be one. */
-    Optional<Answer> answer(String sdp, long nowNanos) {
-        if (isOwed(sdp)) {
-            offered = owed;
-            owed = Optional.empty();
-        }
-        Optional<Answer> answer = negotiation.answer(sdp);
-        if (answer.isPresent()) {
-            outstanding = false;
-            answeredPause = offeredPause;
-            answerBy = Long.MAX_VALUE;
-            repeatAt = Long.MAX_VALUE;
-            if (repeated) {
-                repeated = false;
-                secondAnswerBy = nowNanos + limits.secondAnswer().toNanos();
-            }
-            schedule(nowNanos);
-        }
-        return answer;
+    /** Empty if the SDP is no valid answer, which ends the connection. */
+    Optional<Accepted> answer(String sdp, long nowNanos) {
+        Optional<IceCredentials> own = answers.accept(sdp, nowNanos + limits.secondAnswer().toNanos())
+                .or(this::offeredIce);
+        return negotiation.answer(sdp).map(answer -> {
+            IceCredentials client = new IceCredentials(answer.transport().iceUfrag(), answer.transport().icePassword());
+            Optional<Effect.Restart> restart = own.map(server -> new Effect.Restart(server, client));
+            state = switch (state.name()) {
+                case AWAITING -> {
+                    agreed = open().plan().withTarget(Optional.empty());
+                    boolean follows = open().plan().target().isPresent() && desired.target().isPresent();
+                    yield follows ? new Relocated(restart.orElseThrow()) : settle(nowNanos);
+                }
+                case STABLE, SCHEDULED, RELOCATED -> state; // a late answer to a migration offer
+            };
+            return new Accepted(answer,
+                    restart.map(here -> state instanceof Relocated ? new Effect.Follows(client) : here));
+        });
     }
 
     /** The offer that is due, if it would tell the client anything. */
-    Optional<String> poll(long nowNanos) {
-        if (nowNanos >= repeatAt) {
-            repeatAt = Long.MAX_VALUE;
-            repeated = true;
-            return Optional.of(offer(negotiation.offer(), nowNanos));
-        }
-        if (nowNanos < offerAt) {
-            return Optional.empty();
-        }
-        offerAt = Long.MAX_VALUE;
-        if (takeoverOfferDue) {
-            takeoverOfferDue = false;
-            repeatAt = nowNanos + limits.repeated().toNanos(); // resynchronizing SCTP can lose the answer
-            secondAnswerBy = nowNanos + limits.secondAnswer().toNanos();
-            return Optional.of(offer(negotiation.offer(), nowNanos));
-        }
-        changed = false;
-        boolean due = negotiation.update(wanted) || probing;
-        offeredPause = relocation == null ? paused : List.of(); // the next node knows of no pause
-        due |= negotiation.pause(offeredPause);
-        if (relocation != null) {
-            return Optional.of(offerTowards(relocation.offer(), nowNanos));
-        }
-        due |= negotiation.protectAudio(lossyUplink);
-        boolean restarts = next.isPresent();
-        if (restarts) {
-            negotiation.restartIce(next.get());
-            offered = next;
-            owed = Optional.empty();
-            next = Optional.empty();
-        }
-        Optional<String> sdp = due || restarts || newStandby
-                ? Optional.of(offer(negotiation.offer(), nowNanos))
-                : Optional.empty();
-        if (probing) {
-            needAnswer(nowNanos);
-        } else if (!due) {
-            answerBy = Long.MAX_VALUE; // no call ends for the sake of a standby or a restart; ICE ends one whose path is dead
-        }
-        newStandby = false;
-        probing = false;
-        return sdp;
+    Optional<String> poll(RandomGenerator random, long nowNanos) {
+        Optional<Awaiting> offer = switch (state.name()) {
+            case SCHEDULED -> nowNanos < nextDeadlineNanos() ? Optional.empty() : prepare(random, nowNanos);
+            case AWAITING -> nowNanos < open().repeatAt() ? Optional.empty() : Optional.of(repeat(nowNanos));
+            case STABLE, RELOCATED -> Optional.empty();
+        };
+        return offer.map(next -> send(next, nowNanos));
     }
 
-    /** Who does not answer it stays where he is, for as long as there is nothing else to offer. */
-    private String offerTowards(LocalTransport there, long nowNanos) {
-        offered = Optional.of(there.ice());
-        owed = offered;
-        changed = next.isPresent();
-        String sdp = offer(negotiation.offerTowards(there), nowNanos);
-        answerBy = isResuming() ? answerBy : Long.MAX_VALUE;
-        return sdp;
+    /** Applies the desired plan to the SDP. A plan that changes nothing there is agreed without an offer. */
+    private Optional<Awaiting> prepare(RandomGenerator random, long nowNanos) {
+        OfferPlan plan = desired;
+        if (plan.has(Flag.TAKEOVER)) {
+            return Optional.of(prepareTakeover(nowNanos));
+        }
+        boolean changesMedia = negotiation.update(plan.tracks());
+        if (plan.target().isPresent()) {
+            return Optional.of(prepareMigration(plan.target().get().ice(), nowNanos));
+        }
+        changesMedia |= negotiation.pause(plan.paused());
+        changesMedia |= negotiation.protectAudio(plan.has(Flag.LOSSY_UPLINK));
+        desired = plan.without(Flag.ICE_RESTART, Flag.NEW_STANDBY, Flag.PROBE);
+        if (!changesMedia && desired.equals(plan)) {
+            agreed = desired;
+            state = STABLE;
+            return Optional.empty();
+        }
+        Optional<IceCredentials> restart = Optional.empty();
+        if (plan.has(Flag.ICE_RESTART)) {
+            restart = Optional.of(IceCredentials.random(random));
+            negotiation.restartIce(restart.get());
+            answers.onRestartOffered(restart.get(), false);
+        }
+        // No call ends for the sake of a standby or a restart; ICE ends one whose path is dead.
+        boolean required = plan.has(Flag.PROBE) || (changesMedia && mustAnswer(restart));
+        return Optional.of(new Awaiting(desired, restart, answerBy(required, nowNanos), NEVER));
+    }
+
+    private Awaiting prepareTakeover(long nowNanos) {
+        desired = desired.without(Flag.TAKEOVER);
+        answers.onTakeover(nowNanos + limits.secondAnswer().toNanos());
+        long repeatAt = nowNanos + limits.repeated().toNanos(); // resynchronizing SCTP can lose the answer
+        return new Awaiting(agreed, Optional.empty(), answerBy(true, nowNanos), repeatAt);
+    }
+
+    private Awaiting prepareMigration(IceCredentials own, long nowNanos) {
+        desired = desired.without(Flag.NEW_STANDBY, Flag.PROBE);
+        negotiation.pause(List.of()); // the next node knows of no pause
+        answers.onRestartOffered(own, true);
+        OfferPlan plan = desired.withPaused(List.of()).without(Flag.ICE_RESTART);
+        boolean endsRed = negotiation.wantsRed(plan.has(Flag.LOSSY_UPLINK));
+        return new Awaiting(endsRed ? plan.with(Flag.PROVISIONAL) : plan, Optional.of(own),
+                answerBy(isResuming(), nowNanos), NEVER);
+    }
+
+    private Awaiting repeat(long nowNanos) {
+        answers.onRepeated();
+        return new Awaiting(open().plan(), offeredIce(), answerBy(mustAnswer(offeredIce()), nowNanos), NEVER);
+    }
+
+    private String send(Awaiting offer, long nowNanos) {
+        state = offer;
+        restUntilNanos = nowNanos
+                + Math.min(MAX_REST_NANOS, REST_NANOS_PER_TRACK * Math.max(0, desired.tracks().size() - FREE_TRACKS));
+        return offer.plan().target().map(negotiation::offerTowards).orElseGet(negotiation::offer);
+    }
+
+    /** A client that only sends may not know re-offers, and misses nothing if its path recovers without the restart. */
+    private boolean mustAnswer(Optional<IceCredentials> restart) {
+        return restart.isEmpty() || member.role().receives() || isResuming();
+    }
+
+    private long answerBy(boolean required, long nowNanos) {
+        return required ? nowNanos + limits.answered().toNanos() : NEVER;
+    }
+
+    private Awaiting open() {
+        return (Awaiting) state;
     }
 
     /** An offer will go out within the next moments. */
     boolean isDue() {
-        return offerAt != Long.MAX_VALUE;
+        return state instanceof Scheduled;
     }
 
     boolean isLate(long nowNanos) {
-        return nowNanos >= answerBy;
+        return state instanceof Awaiting offer && nowNanos >= offer.answerBy();
     }
 
     long nextDeadlineNanos() {
-        return Math.min(Math.min(offerAt, repeatAt), answerBy);
-    }
-
-    private void schedule(long nowNanos) {
-        boolean leaves = relocation != null && relocation.isOffered();
-        if (changed && !outstanding && !leaves && offerAt == Long.MAX_VALUE) {
-            offerAt = Math.max(Math.max(nowNanos + limits.coalescing().toNanos(), restUntil), secondAnswerBy);
-        }
-    }
-
-    private String offer(String sdp, long nowNanos) {
-        outstanding = true;
-        // Who only sends may not know re-offers, and misses nothing if its path comes back by itself.
-        boolean optional = offered.isPresent() && !member.role().receives() && !isResuming();
-        answerBy = optional ? Long.MAX_VALUE : nowNanos + limits.answered().toNanos();
-        restUntil = nowNanos
-                + Math.min(MAX_REST_NANOS, REST_NANOS_PER_TRACK * Math.max(0, wanted.size() - FREE_TRACKS));
-        return sdp;
+        return switch (state.name()) {
+            case SCHEDULED -> ((Scheduled) state).offerAt();
+            case AWAITING -> Math.min(open().answerBy(), open().repeatAt());
+            case STABLE, RELOCATED -> NEVER;
+        };
     }
 }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
-import starling.core.ice.IceCredentials;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
 import starling.core.json.Fields;
@@ -54,9 +53,10 @@ public final class SignalingSession extends ClientProtocol implements Movable {
      * Goes on with a client that has come from another node, without its WebSocket.
      *
      * @param transport by which it has found this one
+     * @param generation of the latest standby that has taken it over
      */
     public static SignalingSession resume(SignalingSettings settings, Member member, SignalingState state,
-            LocalTransport transport, RandomGenerator random, long nowNanos) {
+            LocalTransport transport, int generation, RandomGenerator random, long nowNanos) {
         SignalingSession session = new SignalingSession(settings, member.connectionId(), random, nowNanos);
         session.resume(member, state.lifetimeNanos(), nowNanos);
         session.service = state.service();
@@ -65,9 +65,9 @@ public final class SignalingSession extends ClientProtocol implements Movable {
         session.way = new SignalingWay(member.capabilities(), settings.closeMessage(), Optional.empty());
         session.way.open();
         session.calls = new RpcCalls(state.rpcMethods(), nowNanos);
-        session.renegotiation = new Renegotiation(new Negotiation(transport, state.negotiation(), member.quirks()),
-                member,
-                settings.limits());
+        Negotiation negotiation = new Negotiation(transport, state.negotiation(), member.quirks());
+        negotiation.resumeIn(generation);
+        session.renegotiation = new Renegotiation(negotiation, member, settings.limits());
         session.peers = state.peers();
         session.renegotiation.resume(state.peers(), nowNanos);
         session.keepAlive.start(state.service().rtcStats().orElse(true), nowNanos);
@@ -97,7 +97,7 @@ public final class SignalingSession extends ClientProtocol implements Movable {
         if (mobility() != Mobility.READY) {
             return false;
         }
-        renegotiation.leadTo(there, nowNanos);
+        editPlan(plan -> plan.withTarget(Optional.of(there)), nowNanos);
         return true;
     }
 
@@ -109,7 +109,7 @@ public final class SignalingSession extends ClientProtocol implements Movable {
     }
 
     @Override
-    public StandbyOffers standby() {
+    public Renegotiation offers() {
         return renegotiation;
     }
 
@@ -209,16 +209,17 @@ public final class SignalingSession extends ClientProtocol implements Movable {
     }
 
     private List<Effect> take(String sdp, long nowNanos) {
-        Optional<Answer> answer = renegotiation.answer(sdp, nowNanos);
-        if (answer.isEmpty()) {
+        Optional<Renegotiation.Accepted> accepted = renegotiation.answer(sdp, nowNanos);
+        if (accepted.isEmpty()) {
             return close(CloseReason.INVALID_JSON, "sdp");
         }
+        Answer answer = accepted.get().answer();
         List<Effect> effects = isAnswered()
                 ? new ArrayList<>()
-                : answered(way.connect(answer.get().transport()), nowNanos);
-        renegotiation.restart(answer.get().transport()).ifPresent(effects::add);
-        effects.add(new Effect.Negotiate(answer.get().media()));
-        for (RefusedTrack track : answer.get().refused()) {
+                : answered(way.connect(answer.transport()), nowNanos);
+        accepted.get().restart().ifPresent(effects::add);
+        effects.add(new Effect.Negotiate(answer.media()));
+        for (RefusedTrack track : answer.refused()) {
             effects.add(new Effect.TellRefused(track.sender().orElse(arrival.member().connectionId()), track.codec()));
         }
         return effects;
@@ -246,7 +247,7 @@ public final class SignalingSession extends ClientProtocol implements Movable {
             return List.of();
         }
         keepAlive.switchOver(!way.ignoresWebSocket(), nowNanos);
-        renegotiation.moved(nowNanos);
+        renegotiation.onDataChannelsOpened(nowNanos);
         return List.of(new Effect.Send(Label.WEBSOCKET, ServerMessages.switched(way.ignoresWebSocket())));
     }
 
@@ -290,43 +291,20 @@ public final class SignalingSession extends ClientProtocol implements Movable {
 
     @Override
     public void editPlan(UnaryOperator<OfferPlan> edit, long nowNanos) {
-        if (!isAnswered()) {
-            return;
+        if (isAnswered()) {
+            renegotiation.edit(edit, nowNanos);
         }
-        OfferPlan before = renegotiation.desired();
-        OfferPlan plan = edit.apply(before);
-        if (!plan.paused().equals(before.paused())) {
-            renegotiation.pause(plan.paused(), nowNanos);
-        }
-        if (plan.lossyUplink() != before.lossyUplink() && canSwitchRed()) {
-            renegotiation.onLossyUplink(plan.lossyUplink(), nowNanos);
-        }
-        if (plan.encryptedRed() && canSwitchRed()) {
-            renegotiation.onEncryptedRed(nowNanos);
-        }
-        if (plan.iceRestart() && renegotiation.canRestartIce()) {
-            renegotiation.restartIce(IceCredentials.random(random), nowNanos);
-        }
-    }
-
-    /** RED takes a re-offer, which a library that only sends may not know. */
-    private boolean canSwitchRed() {
-        return isAnswered() && (arrival.member().role().receives() || sparing() == Sparing.PAUSE);
     }
 
     /** It stays behind a re-offer that is about to go out. */
     @Override
     public List<Effect> onNotify(String json, long nowNanos) {
-        boolean wanted = renegotiation != null
-                && service.notifies().orElse(settings.notifies());
-        return wanted ? tell(Label.NOTIFY, json) : List.of();
+        return service.notifies().orElse(settings.notifies()) ? tell(Label.NOTIFY, json) : List.of();
     }
 
     @Override
     public List<Effect> onIceStateNotify(String json, long nowNanos) {
-        boolean wanted = renegotiation != null
-                && service.notifiesIceState().orElse(false);
-        return wanted ? onNotify(json, nowNanos) : List.of();
+        return service.notifiesIceState().orElse(false) ? onNotify(json, nowNanos) : List.of();
     }
 
     @Override
@@ -361,7 +339,7 @@ public final class SignalingSession extends ClientProtocol implements Movable {
             return close(CloseReason.SIGNALING_TIMEOUT);
         }
         if (renegotiation != null) {
-            renegotiation.poll(nowNanos).ifPresent(sdp -> {
+            renegotiation.poll(random, nowNanos).ifPresent(sdp -> {
                 renegotiation.offeredIce().map(Effect.OfferRestart::new).ifPresent(effects::add);
                 effects.add(way.send(Label.SIGNALING, ServerMessages.reOffer(sdp)));
             });

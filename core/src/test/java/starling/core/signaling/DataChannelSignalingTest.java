@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import starling.core.media.Codec;
 import starling.core.media.TransportKind;
+import starling.core.member.CloseReason;
 import starling.core.sdp.Sdps;
 import starling.core.terms.AuthAnswerTest;
 
@@ -296,7 +297,7 @@ class DataChannelSignalingTest {
     void shouldSayWhyItEndsBeforeItDoes() {
         Conversation client = switched(IGNORING);
 
-        client.note(client.session.onDisconnectRequested(1000, "DISCONNECTED-API", client.now));
+        client.note(client.session.onEnded(CloseReason.DISCONNECTED_API, "DISCONNECTED-API", client.now));
 
         assertEquals("{\"type\":\"close\",\"code\":1000,\"reason\":\"DISCONNECTED-API\"}",
                 client.only(Effect.Send.class).json());

@@ -44,7 +44,7 @@ class RelocationTest {
     private static final RemoteTrack ALICE = track(Sdps.ALICE, Codec.VP8);
     private static final RemoteTrack BOB = track(Sdps.BOB, Codec.VP9);
 
-    private static SignalingSettings settings(boolean moves) {
+    static SignalingSettings settings(boolean moves) {
         return new SignalingSettings("2026.1.0", ClientDefaults.STANDARD, ConnectRules.STANDARD, true,
                 SignalingSettings.NOTIFY_AUDIENCE, false, true, true, moves, false, KeepAliveSettings.STANDARD,
                 SignalingLimits.STANDARD, MemberNames.USUAL);
@@ -61,7 +61,7 @@ class RelocationTest {
         return client;
     }
 
-    private static Conversation switched(String terms) {
+    static Conversation switched(String terms) {
         Conversation client = connected(settings(true), CONNECT, terms);
         client.note(client.session.onDataChannelsOpened(client.now));
         return client;
@@ -102,7 +102,7 @@ class RelocationTest {
     private static Conversation arrives(Conversation client) {
         long now = 777_000_000_000L;
         return new Conversation(SignalingSession.resume(settings(true), client.only(Effect.Open.class).member(),
-                client.session.state(client.now), THERE, new Random(2), now), now);
+                client.session.state(client.now), THERE, 0, new Random(2), now), now);
     }
 
     @ParameterizedTest
@@ -229,6 +229,13 @@ class RelocationTest {
 
         assertEquals(0, offers(stays(client).waits(1_000)));
         assertEquals(Mobility.READY, client.session.mobility());
+    }
+
+    @Test
+    void shouldNotKeepAProbeThatTheMigrationOfferHasServed() {
+        Conversation client = stays(follows(led(switched("").plans(OfferPlan::withProbe))));
+
+        assertEquals(1, offers(client.sees(ALICE).sees().waits(20)));
     }
 
     @Test

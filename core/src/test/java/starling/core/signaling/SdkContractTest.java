@@ -24,6 +24,7 @@ import starling.core.media.LocalTransport;
 import starling.core.media.MediaKind;
 import starling.core.media.TransportKind;
 import starling.core.member.ChannelCounts;
+import starling.core.member.CloseReason;
 import starling.core.member.ConnectRules;
 import starling.core.member.FocusedMember;
 import starling.core.member.Member;
@@ -169,7 +170,7 @@ class SdkContractTest {
         }
         client.note(session.onCalled(client.only(Effect.Call.class), new RpcResult.Done(forwarded.tree()), client.now));
         session.askForStats(client.now);
-        client.waits(5_000).note(session.onDisconnectRequested(1000, "DISCONNECTED-API", client.now));
+        client.waits(5_000).note(session.onEnded(CloseReason.DISCONNECTED_API, "DISCONNECTED-API", client.now));
         return client.all(Effect.Send.class);
     }
 

@@ -547,7 +547,7 @@ class SignalingSessionTest {
         client.note(client.session.onEnded(CloseReason.ICE_CONNECTION_STATE_FAILED, client.now));
         client.note(client.session.onProtocolError(client.now));
         client.note(client.session.onNotify("{}", client.now));
-        client.note(client.session.onDisconnectRequested(1000, "x", client.now));
+        client.note(client.session.onEnded(CloseReason.DISCONNECTED_API, "x", client.now));
         client.sees(track(Sdps.ALICE, Codec.VP8)).says(CONNECT).says("nonsense").waits(100_000);
 
         assertEquals("1000 TYPE-DISCONNECT", client.end());
@@ -573,7 +573,7 @@ class SignalingSessionTest {
     @Test
     void shouldTellTheReasonOfARequestedDisconnect() {
         Conversation client = connected();
-        client.note(client.session.onDisconnectRequested(1000, "x".repeat(200), client.now));
+        client.note(client.session.onEnded(CloseReason.DISCONNECTED_API, "x".repeat(200), client.now));
 
         assertEquals("1000 " + "x".repeat(123), client.end());
     }
@@ -581,7 +581,7 @@ class SignalingSessionTest {
     @Test
     void shouldCutAReasonBetweenCharacters() {
         Conversation client = connected();
-        client.note(client.session.onDisconnectRequested(1000, "\uD83D\uDE00".repeat(50), client.now));
+        client.note(client.session.onEnded(CloseReason.DISCONNECTED_API, "\uD83D\uDE00".repeat(50), client.now));
 
         assertEquals("1000 " + "\uD83D\uDE00".repeat(30), client.end());
     }

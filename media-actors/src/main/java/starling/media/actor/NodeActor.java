@@ -183,11 +183,9 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
     }
 
     private ClientProtocol resume(Handover handover, LocalTransport transport) {
-        SignalingSession session = SignalingSession.resume(node.settings().signaling(), handover.member(),
+        return SignalingSession.resume(node.settings().signaling(), handover.member(),
                 handover.signaling(), transport,
-                node.random(), node.clocks().nanos());
-        session.standby().resumeIn(handover.media().generation());
-        return session;
+                handover.media().generation(), node.random(), node.clocks().nanos());
     }
 
     private Behavior<NodeCommand> onStandBy(NodeCommand.StandBy asked) {

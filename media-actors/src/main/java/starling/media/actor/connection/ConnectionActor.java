@@ -127,8 +127,9 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
                 .on(ConnectionMedia.LossyUplink.class, ConnectionActor::onLossyUplink)
                 .on(ConnectionMedia.EncryptedRed.class,
                         (actor, unused) -> actor.editPlan(OfferPlan::withEncryptedRed))
-                .on(ConnectionMedia.AgentFailed.class,
-                        (actor, failed) -> actor.run(actor.protocol.onAgentFailed(failed.fault())))
+                .on(ConnectionMedia.AgentFailed.class, // with a cause that older nodes know
+                        (actor, failed) -> actor.run(actor.protocol.onEnded(CloseReason.DATA_CHANNEL_FAILED,
+                                failed.fault().closeReason(), actor.now())))
                 .on(ConnectionEffects.Called.class, ConnectionActor::onCalled)
                 .on(ConnectionCommand.PeersChanged.class, ConnectionActor::onPeersChanged)
                 .on(StreamChange.class, ConnectionActor::onStreamChange)
@@ -351,14 +352,12 @@ public final class ConnectionActor extends AbstractBehavior<ConnectionCommand> {
 
     private Behavior<ConnectionCommand> onDisconnect(ConnectionCommand.Disconnect message) {
         effects.disconnected(message.reason());
-        return run(protocol.onDisconnectRequested(CloseReason.DISCONNECTED_API.code(),
-                CloseReason.DISCONNECTED_API.text(), now()));
+        return run(protocol.onEnded(CloseReason.DISCONNECTED_API, now()));
     }
 
     private Behavior<ConnectionCommand> onRemoved(ConnectionCommand.Removed message) {
         effects.disconnected(message.apiReason());
-        return run(protocol.onDisconnectRequested(CloseReason.DISCONNECTED_API.code(),
-                message.closeReason(), now()));
+        return run(protocol.onEnded(CloseReason.DISCONNECTED_API, message.closeReason(), now()));
     }
 
     private Behavior<ConnectionCommand> onEnded(ConnectionCommand.Ended message) {

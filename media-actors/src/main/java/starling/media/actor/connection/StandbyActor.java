@@ -229,7 +229,7 @@ public final class StandbyActor extends AbstractBehavior<ConnectionCommand> {
         }
         Handover handover = checkpoint.read().connection().after(ageNanos);
         ClientProtocol protocol = protocols.resume(handover, transport.orElseThrow());
-        protocol.movable().orElseThrow().standby().takeOver(now);
+        protocol.movable().orElseThrow().offers().takeOver(now);
         expiry.cancel();
         return ConnectionActor.resume(node, turnstile, nodeActor, protocol,
                 new ArrivalPlace(0, opening.connection().client(), place.orElseThrow(), input, media,

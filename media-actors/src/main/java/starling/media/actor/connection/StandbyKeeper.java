@@ -15,7 +15,8 @@ import starling.core.media.LocalTransport;
 import starling.core.media.RemoteTransport;
 import starling.core.member.CloseReason;
 import starling.core.signaling.Effect;
-import starling.core.signaling.StandbyOffers;
+import starling.core.signaling.OfferPlan;
+import starling.core.signaling.Renegotiation;
 import starling.media.channel.NodeLife;
 import starling.media.engine.MediaCheckpoint;
 import starling.media.move.MoveForm;
@@ -102,8 +103,8 @@ final class StandbyKeeper {
                 || (how.cause() == CloseReason.CLUSTER_NO_MAJORITY && !parts.media().answers());
     }
 
-    private StandbyOffers offers() {
-        return parts.movable().standby();
+    private Renegotiation offers() {
+        return parts.movable().offers();
     }
 
     private boolean isReady() {
@@ -237,7 +238,7 @@ final class StandbyKeeper {
                 doubtUntilNanos = Math.min(parts.now() + REJOINED.toNanos(), harmlessNanos + DOUBT_LIMIT.toNanos());
             }
             if (parts.now() >= Math.max(harmlessNanos, doubtUntilNanos)) {
-                offers().probe(parts.now());
+                parts.protocol().editPlan(OfferPlan::withProbe, parts.now());
                 onReleased();
             } else {
                 steps.after(DELAY, () -> askForRelease(over, copied, harmlessNanos));
@@ -253,7 +254,7 @@ final class StandbyKeeper {
                     if (successor.isPresent()) {
                         leaveTo(successor.get().node(), copied);
                     } else if (mayBeReplaced()) { // a standby that has restarted may have forgotten its takeover
-                        offers().probe(parts.now());
+                        parts.protocol().editPlan(OfferPlan::withProbe, parts.now());
                     }
                     onReleased();
                 }, unknown);

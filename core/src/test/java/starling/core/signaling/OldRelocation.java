@@ -4,15 +4,15 @@ import java.util.Optional;
 import starling.core.ice.IceCredentials;
 import starling.core.media.LocalTransport;
 
-/** A client's way to another node, as far as offer and answer go. Part of {@link Renegotiation}. */
-final class Relocation {
+/** A client's way to another node, as far as offer and answer go. Part of {@link OldRenegotiation}. */
+final class OldRelocation {
     private final LocalTransport there;
     private boolean offered;
     /** With which ICE begins anew, once the client has answered. */
     private Optional<IceCredentials> client = Optional.empty();
     private Optional<String> doubted = Optional.empty();
 
-    Relocation(LocalTransport there) {
+    OldRelocation(LocalTransport there) {
         this.there = there;
     }
 
