@@ -352,7 +352,7 @@ final class ConnectionEffects {
             return;
         }
         placedNanos = now();
-        await(turnstile.enter(socket.client(), () -> node.cluster().find(find.channel(), find.redirected())));
+        await(turnstile.enter(socket, () -> node.cluster().find(find.channel(), find.redirected())));
     }
 
     private void await(CompletionStage<Placement> placed) {

@@ -1,6 +1,5 @@
 package starling.media.actor.connection;
 
-import java.net.InetAddress;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -11,6 +10,7 @@ import java.util.function.Supplier;
 import starling.core.member.CloseReason;
 import starling.core.signaling.Placement;
 import starling.media.port.JoinQueue;
+import starling.media.port.SignalingSocket;
 
 /**
  * Begins the set-ups that wait in the {@link JoinQueue}, and measures the CPU delay that paces them. At most one begins each time the
@@ -56,9 +56,9 @@ public final class Turnstile {
      * @param question where the client belongs; asked when it is its turn
      * @return to be cancelled if the client leaves
      */
-    CompletionStage<Placement> enter(InetAddress client, Supplier<CompletionStage<Placement>> question) {
+    CompletionStage<Placement> enter(SignalingSocket socket, Supplier<CompletionStage<Placement>> question) {
         CompletableFuture<Placement> answer = new CompletableFuture<>();
-        CompletableFuture<Boolean> queued = queue.add(client);
+        CompletableFuture<Boolean> queued = queue.add(socket.client());
         cancelWith(answer, queued);
         queued.thenCompose(begins -> begins
                 ? cancelWith(answer, question.get().toCompletableFuture())

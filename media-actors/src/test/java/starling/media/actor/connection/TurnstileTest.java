@@ -15,8 +15,10 @@ import starling.core.limit.JoinPacer;
 import starling.core.member.CloseReason;
 import starling.core.signaling.Placement;
 import starling.media.port.JoinQueue;
+import starling.media.port.SignalingSocket;
 
 class TurnstileTest {
+    private static final SignalingSocket SOCKET = new NoSocket(InetAddress.getLoopbackAddress());
     private static final Placement SOMEWHERE = new Placement.Refused(CloseReason.CONNECTION_LIMIT);
 
     private final Queue<Runnable> threads = new ArrayDeque<>();
@@ -29,7 +31,7 @@ class TurnstileTest {
     private final List<String> begun = new ArrayList<>();
 
     private CompletableFuture<Placement> comes(String who, CompletableFuture<Placement> answer) {
-        return turnstile.enter(InetAddress.getLoopbackAddress(), () -> {
+        return turnstile.enter(SOCKET, () -> {
             begun.add(who);
             return answer;
         }).toCompletableFuture();
@@ -132,7 +134,7 @@ class TurnstileTest {
 
     @Test
     void shouldGoOnAfterAQuestionThatThrows() {
-        assertTrue(turnstile.enter(InetAddress.getLoopbackAddress(), () -> {
+        assertTrue(turnstile.enter(SOCKET, () -> {
             throw new IllegalStateException();
         }).toCompletableFuture().isCompletedExceptionally());
         comes("b");
