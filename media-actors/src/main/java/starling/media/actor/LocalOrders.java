@@ -11,7 +11,7 @@ import starling.core.id.SessionId;
 import starling.media.actor.branch.SessionTally;
 import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.ConnectionCommand;
-import starling.media.actor.connection.Standbys;
+import starling.media.actor.connection.standby.Standbys;
 import starling.media.members.EndOrder;
 import starling.media.members.EndOrders;
 import starling.media.members.MemberSelection;

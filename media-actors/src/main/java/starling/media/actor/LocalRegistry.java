@@ -35,7 +35,7 @@ import starling.media.actor.command.ConnectionCommand;
 import starling.media.actor.command.MemberMove;
 import starling.media.actor.command.NodeCommand;
 import starling.media.actor.command.StreamChange;
-import starling.media.actor.connection.Standbys;
+import starling.media.actor.connection.standby.Standbys;
 import starling.media.channel.HubNews;
 import starling.media.channel.NodeLife;
 import starling.media.engine.MediaNode;

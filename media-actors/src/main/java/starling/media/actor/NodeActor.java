@@ -11,6 +11,7 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -31,12 +32,17 @@ import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.ConnectionCommand;
 import starling.media.actor.command.MemberMove;
 import starling.media.actor.command.NodeCommand;
-import starling.media.actor.connection.ArrivalActor;
+import starling.media.actor.connection.Connection;
 import starling.media.actor.connection.ConnectionActor;
+import starling.media.actor.connection.ConnectionHost;
 import starling.media.actor.connection.ConnectionInput;
-import starling.media.actor.connection.StandbyActor;
-import starling.media.actor.connection.Standbys;
+import starling.media.actor.connection.ConnectionPart;
 import starling.media.actor.connection.Turnstile;
+import starling.media.actor.connection.migration.ArrivalActor;
+import starling.media.actor.connection.migration.Migration;
+import starling.media.actor.connection.standby.StandbyActor;
+import starling.media.actor.connection.standby.StandbyKeeper;
+import starling.media.actor.connection.standby.Standbys;
 import starling.media.features.Features;
 import starling.media.members.EndOrders;
 import starling.media.members.MemberSelection;
@@ -81,15 +87,15 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
         }
     }
 
-    private record Connection(ConnectionId id, ActorRef<ConnectionCommand> actor) {}
+    private record Child(ConnectionId id, ActorRef<ConnectionCommand> actor) {}
 
     private final TimerScheduler<NodeCommand> timers;
     private final NodeContext node;
     private final LocalRegistry registry;
-    private final Turnstile turnstile;
+    private final ConnectionHost host;
     /** Empty unless {@code cluster_standby} is set. */
     private final Optional<Standbys> standbys;
-    private final Map<ActorRef<?>, Connection> connections = new HashMap<>();
+    private final Map<ActorRef<?>, Child> connections = new HashMap<>();
     private final Map<ChannelId, Channel> channels = new HashMap<>();
     private final Map<ActorRef<?>, ChannelId> channelsByActor = new HashMap<>();
     private final Set<ActorRef<Done>> shutDownRequests = new HashSet<>();
@@ -103,8 +109,9 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
         this.timers = timers;
         this.node = node;
         this.registry = registry;
-        this.turnstile = new Turnstile(node.limit().joins(), node.media()::handshakeDelayNanos,
+        Turnstile turnstile = new Turnstile(node.limit().joins(), node.media()::handshakeDelayNanos,
                 context.getExecutionContext());
+        this.host = new ConnectionHost(node, turnstile, context.getSelf(), this::resume, NodeActor::parts);
         EndOrders orders = new EndOrders();
         this.standbys = node.settings().signaling().standby()
                 ? Optional.of(new Standbys(node, context.getSelf(), orders))
@@ -166,8 +173,8 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
                 : message.socket().agent().isPresent()
                         ? new AgentSession(signaling, id, node.random(), node.clocks().nanos())
                         : new SignalingSession(signaling, id, node.random(), node.clocks().nanos());
-        ActorRef<ConnectionCommand> actor = startConnection(id, ConnectionActor.create(node, turnstile,
-                getContext().getSelf(), id, protocol, message.socket(), message.input()));
+        ActorRef<ConnectionCommand> actor = startConnection(id,
+                ConnectionActor.create(host, id, protocol, message.socket(), message.input()));
         registry.connectionStarted(id, actor, message.socket());
         return this;
     }
@@ -178,8 +185,15 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
     }
 
     private ActorRef<ConnectionCommand> startArrival(MoveRequest first) {
-        return startConnection(first.connection(), ArrivalActor.create(node, turnstile, getContext().getSelf(),
-                this::resume, first));
+        return startConnection(first.connection(), ArrivalActor.create(host, first));
+    }
+
+    private static List<ConnectionPart> parts(Connection connection) {
+        Optional<StandbyKeeper> standby = connection.node().settings().signaling().standby()
+                ? Optional.of(new StandbyKeeper(connection))
+                : Optional.empty();
+        Migration migration = new Migration(connection, standby);
+        return standby.isPresent() ? List.of(migration, standby.get()) : List.of(migration);
     }
 
     private ClientProtocol resume(Handover handover, LocalTransport transport) {
@@ -194,7 +208,7 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
             asked.reply().complete(MoveAnswer.refused(stopping ? "it stops" : "it still lists the connection itself"));
         } else {
             standbys.orElseThrow().open(asked, opening -> startConnection(id,
-                    StandbyActor.create(node, turnstile, getContext().getSelf(), this::resume, id, opening)));
+                    StandbyActor.create(host, id, opening)));
         }
         return this;
     }
@@ -203,7 +217,7 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
     private ActorRef<ConnectionCommand> startConnection(ConnectionId id, Behavior<ConnectionCommand> behavior) {
         ActorRef<ConnectionCommand> actor = getContext().spawn(behavior, "connection-" + id.value() + "-" + ++spawned);
         getContext().watch(actor);
-        connections.put(actor, new Connection(id, actor));
+        connections.put(actor, new Child(id, actor));
         return actor;
     }
 
@@ -325,7 +339,7 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
     }
 
     private Behavior<NodeCommand> onTerminated(Terminated signal) {
-        Connection connection = connections.remove(signal.getRef());
+        Child connection = connections.remove(signal.getRef());
         if (connection != null) {
             registry.connectionGone(connection.id(), connection.actor()).ifPresent(this::endWithoutMembers);
             arrivals.ended(connection.id(), connection.actor());

@@ -12,9 +12,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import starling.media.actor.branch.BranchActor;
-import starling.media.actor.connection.ArrivalActor;
 import starling.media.actor.connection.ConnectionActor;
-import starling.media.actor.connection.StandbyActor;
+import starling.media.actor.connection.ConnectionPart;
+import starling.media.actor.connection.migration.ArrivalActor;
+import starling.media.actor.connection.standby.StandbyActor;
 
 /** Java does not check that a receive builder is complete: this does, from the class files. */
 class HandlersTest {
@@ -35,8 +36,13 @@ class HandlersTest {
                 .flatMap(method -> method.getReferencedClassObjects().stream())
                 .filter(literal -> !literal.getValue().isEquivalentTo(command)) // a catch-all proves nothing
                 .map(literal -> literal.getValue().getName()).toList();
+        List<String> ofParts = ACTORS.stream()
+                .filter(type -> actor == ConnectionActor.class && type.isAssignableTo(ConnectionPart.class))
+                .flatMap(part -> part.getMethod("onMessage", command).getInstanceofChecks().stream())
+                .map(check -> check.getRawType().getName()).toList();
 
         assertEquals(List.of(), ACTORS.stream().filter(type -> type.isAssignableTo(command) && !type.isInterface())
-                .filter(message -> handled.stream().noneMatch(message::isAssignableTo)).toList());
+                .filter(message -> Stream.concat(handled.stream(), ofParts.stream()).noneMatch(message::isAssignableTo))
+                .toList());
     }
 }

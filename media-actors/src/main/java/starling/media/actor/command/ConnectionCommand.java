@@ -19,27 +19,59 @@ import starling.media.move.MoveTarget;
 /** What a connection's actor hears of the other actors, as far as it is no {@link StreamChange}; local. */
 public interface ConnectionCommand {
 
+    /** If false, the message is {@linkplain #refuse refused}. */
+    boolean isHandledIn(ConnectionState state);
+
+    /** Answers a sender that waits; by default the message is dropped. */
+    default void refuse() {}
+
+    /** Must be answered or accounted for in every state. */
+    interface Always extends ConnectionCommand {
+        @Override
+        default boolean isHandledIn(ConnectionState state) {
+            return true;
+        }
+    }
+
+    interface UntilClosing extends ConnectionCommand {
+        @Override
+        default boolean isHandledIn(ConnectionState state) {
+            return switch (state) {
+                case JOINING, CONNECTING, LIVE, DEPARTING, HANDING_OVER, HANDED_OVER -> true;
+                case CLOSING -> false;
+            };
+        }
+    }
+
+    /** For an arrival or a standby, and obsolete once that has become the connection. */
+    interface BeforeArrival extends ConnectionCommand {
+        @Override
+        default boolean isHandledIn(ConnectionState state) {
+            return false;
+        }
+    }
+
     /** The channel has taken the member in. */
-    record Joined(ActorRef<BranchCommand> channel, SessionId session) implements ConnectionCommand {}
+    record Joined(ActorRef<BranchCommand> channel, SessionId session) implements UntilClosing {}
 
     /** The complete list of tracks this client should receive, oldest first. */
-    record PeersChanged(List<RemoteTrack> wanted) implements ConnectionCommand {}
+    record PeersChanged(List<RemoteTrack> wanted) implements UntilClosing {}
 
     /** Notify events, oldest first, each written once for all who get it. */
-    record Notified(List<String> events) implements ConnectionCommand {
+    record Notified(List<String> events) implements UntilClosing {
         public Notified(String event) {
             this(List.of(event));
         }
     }
 
     /** A push, written once for all who get it. */
-    record Pushed(String json) implements ConnectionCommand {}
+    record Pushed(String json) implements UntilClosing {}
 
     /** An API call ends the connection; {@code reason} is the call's, {@link JsonText#NONE} if it gave none. */
-    record Disconnect(JsonText reason) implements ConnectionCommand {}
+    record Disconnect(JsonText reason) implements UntilClosing {}
 
     /** The application or a moderator sends the client away, or has done so before; {@code reason} is for it, and may be empty. */
-    record Removed(String reason) implements ConnectionCommand {
+    record Removed(String reason) implements UntilClosing {
         private static final String KEY = "removed";
 
         /** The close reason that the client gets. */
@@ -62,25 +94,25 @@ public interface ConnectionCommand {
     }
 
     /** The server ends the connection by itself, for example because the channel does not take the member in. */
-    record Ended(CloseReason reason) implements ConnectionCommand {}
+    record Ended(CloseReason reason) implements UntilClosing {}
 
     /** Somebody wants what the client's {@code getStats()} says now; empty: it is not asked such things. */
-    record AskStats(CompletableFuture<Optional<String>> reply) implements ConnectionCommand {}
+    record AskStats(CompletableFuture<Optional<String>> reply) implements Always {}
 
     /** The connection is to go on on another node. */
-    record Move(MoveTarget to, CompletableFuture<MoveOutcome> reply) implements ConnectionCommand {}
+    record Move(MoveTarget to, CompletableFuture<MoveOutcome> reply) implements Always {}
 
     /** The node that it comes from says something. */
-    record MoveStep(MoveRequest request, CompletableFuture<MoveAnswer> reply) implements ConnectionCommand {}
+    record MoveStep(MoveRequest request, CompletableFuture<MoveAnswer> reply) implements Always {}
 
     /** State that the connection's standby needs has changed. */
-    record CheckpointDue() implements ConnectionCommand {}
+    record CheckpointDue() implements UntilClosing {}
 
     /** A node has left the cluster, or this one has joined it again. */
-    record MembershipChanged() implements ConnectionCommand {}
+    record MembershipChanged() implements UntilClosing {}
 
     /** The node stops. */
-    record ShutDown() implements ConnectionCommand {}
+    record ShutDown() implements UntilClosing {}
 
     /** The {@link Disconnect} or {@link Removed} that the connection has missed. */
     static ConnectionCommand of(EndOrder order) {

@@ -72,15 +72,15 @@ public sealed interface MemberMove extends NodeCommand, BranchCommand {
     }
 
     /** The answer to {@link Expect}. */
-    record Expected() implements ConnectionCommand {}
+    record Expected() implements ConnectionCommand.BeforeArrival {}
 
     /**
      * The answer to {@link Describe}.
      *
      * @param member with the metadata and the filters that it has now
      */
-    record Described(Member member, Belonging belonging) implements ConnectionCommand {}
+    record Described(Member member, Belonging belonging) implements ConnectionCommand.UntilClosing {}
 
     /** The answer to {@link Depart}, after 20 s at the latest. */
-    record Released() implements ConnectionCommand {}
+    record Released() implements ConnectionCommand.UntilClosing {}
 }

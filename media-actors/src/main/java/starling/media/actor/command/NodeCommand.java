@@ -38,5 +38,5 @@ public interface NodeCommand {
 
     /** Another node asks this one to be a connection's standby. */
     record StandBy(StandbyRequest request,
-            CompletableFuture<MoveAnswer> reply) implements NodeCommand, ConnectionCommand {}
+            CompletableFuture<MoveAnswer> reply) implements NodeCommand, ConnectionCommand.BeforeArrival {}
 }

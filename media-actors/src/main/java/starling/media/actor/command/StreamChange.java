@@ -13,7 +13,7 @@ import starling.media.members.EncodingWish;
 import starling.media.members.PictureWish;
 
 /** Something changes in what a client gets or sends, while its tracks stay; local. */
-public sealed interface StreamChange extends ConnectionCommand {
+public sealed interface StreamChange extends ConnectionCommand.UntilClosing {
 
     /** The client gets nothing of these sources from now on, and of all others again. */
     record Blocked(Set<TrackKey> sources) implements StreamChange {}
@@ -27,10 +27,30 @@ public sealed interface StreamChange extends ConnectionCommand {
     /** These have the focus from now on. */
     record Focused(Set<ConnectionId> speakers) implements StreamChange {}
 
-    record Wished(PictureWish wish, CompletableFuture<EncodingWish.Outcome> reply) implements StreamChange {}
+    record Wished(PictureWish wish, CompletableFuture<EncodingWish.Outcome> reply) implements StreamChange {
+        @Override
+        public boolean isHandledIn(ConnectionState state) {
+            return !state.isFrozen();
+        }
+
+        @Override
+        public void refuse() {
+            reply.complete(EncodingWish.Outcome.NO_RECEIVER);
+        }
+    }
 
     /** See {@link ChoiceCall}. */
-    record Chosen(Optional<Choice> choice, CompletableFuture<ChoiceCall.Outcome> reply) implements StreamChange {}
+    record Chosen(Optional<Choice> choice, CompletableFuture<ChoiceCall.Outcome> reply) implements StreamChange {
+        @Override
+        public boolean isHandledIn(ConnectionState state) {
+            return !state.isFrozen();
+        }
+
+        @Override
+        public void refuse() {
+            reply.complete(ChoiceCall.Outcome.NO_RECEIVER);
+        }
+    }
 
     /** Whether members of the channel leave tracks out: then the client need not send one that nobody takes. */
     record Spared(boolean spared) implements StreamChange {}

@@ -10,5 +10,5 @@ import starling.media.port.FairPlaces;
  * @param move by which it comes
  * @param path by which its client has got through
  */
-record ArrivalPlace(long move, InetAddress client, FairPlaces.Place inLimit, ConnectionInput input,
+public record ArrivalPlace(long move, InetAddress client, FairPlaces.Place inLimit, ConnectionInput input,
         ConnectionMedia media, TransportKind path) {}

@@ -11,6 +11,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.id.NodeKey;
@@ -18,6 +19,7 @@ import starling.core.id.SessionId;
 import starling.core.json.JsonText;
 import starling.core.media.Choice;
 import starling.core.media.LocalTransport;
+import starling.core.media.TransportKind;
 import starling.core.member.CloseReason;
 import starling.core.member.Member;
 import starling.core.member.Notify;
@@ -31,6 +33,7 @@ import starling.core.signaling.RpcResult;
 import starling.core.terms.AuthVerdict;
 import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.ConnectionCommand;
+import starling.media.actor.command.ConnectionState;
 import starling.media.actor.command.MemberMove;
 import starling.media.actor.command.NodeCommand;
 import starling.media.actor.command.StreamChange;
@@ -49,16 +52,7 @@ import starling.media.port.SignalingSocket;
  * limit, its channel, its media. All of it is given back in one way, {@link #end}. Part of {@link ConnectionActor}, whose context it
  * uses.
  */
-final class ConnectionEffects {
-    /** The answer to a placement. */
-    record Placed(Placement placement) implements ConnectionCommand {}
-
-    /** Whether the client may enter. */
-    record Authorized(AuthVerdict verdict) implements ConnectionCommand {}
-
-    /** The answer to a client's call. */
-    record Called(Effect.Call call, RpcResult result) implements ConnectionCommand {}
-
+public final class ConnectionEffects {
     private static final int MAX_AWAITING = 16;
     /** The C++ SDK ends with its last data channel, and ignores a Close frame that comes later. This leaves time for one TCP retransmission. */
     private static final Duration CLOSE_FRAME_LEAD = Duration.ofMillis(500);
@@ -86,8 +80,7 @@ final class ConnectionEffects {
     private long connectedNanos;
     /** In the node's limit. */
     private Optional<FairPlaces.Place> place = Optional.empty();
-    private boolean connected;
-    private boolean ended;
+    private ConnectionState state = ConnectionState.JOINING;
     private JsonText apiReason = JsonText.NONE;
 
     ConnectionEffects(ActorContext<ConnectionCommand> context, NodeContext node, Turnstile turnstile,
@@ -105,48 +98,63 @@ final class ConnectionEffects {
         this.reporter = reporter;
     }
 
-    /** Everything is given back; no effect is executed any more. */
-    boolean hasEnded() {
-        return ended;
+    public ConnectionState state() {
+        return state;
     }
 
-    /** The channel's session, as the placement knows it. */
-    void placed(Optional<SessionId> session) {
-        channelSession = session;
+    /** A connection that has ended can only go on to {@code CLOSING}. */
+    public void enter(ConnectionState next) {
+        state = state.hasEnded() ? ConnectionState.CLOSING : next;
     }
 
-    /** The client may enter; false if it was refused or has ended meanwhile: the place is gone, and another message says so. */
-    boolean admit() {
-        if (!place.orElseThrow().admit()) {
-            return false;
+    private List<Effect> onPlaced(Placement placement) {
+        if (placement instanceof Placement.Here here) {
+            channelSession = here.session();
         }
-        socket.authorize();
-        reporter.admitted();
-        return true;
+        return protocol.onPlaced(placement, now());
     }
 
-    /** The client's media is up, so its place is its own; false as for {@link #admit}. */
-    boolean keepPlace() {
-        return place.orElseThrow().keep();
+    private List<Effect> onAuthorized(AuthVerdict verdict) {
+        if (verdict instanceof AuthVerdict.Allowed) {
+            if (!place.orElseThrow().admit()) {
+                return List.of(); // the place is gone, and another message says so
+            }
+            socket.authorize();
+            reporter.admitted();
+        }
+        return protocol.onAuthorized(verdict, now());
     }
 
-    /** The channel has taken the member in; empty if the media's loop does not keep up with its commands. */
-    Optional<LocalTransport> join(ConnectionCommand.Joined answer) {
-        joined = Optional.of(answer);
-        tellChoice(Choice.ALL);
+    List<Effect> onMediaConnected(TransportKind transport) {
+        return place.orElseThrow().keep() ? protocol.onMediaConnected(transport, now()) : List.of();
+    }
+
+    List<Effect> onJoined(ConnectionCommand.Joined answer) {
+        if (!state.hasEnded()) {
+            joined = Optional.of(answer);
+            tellChoice(Choice.ALL);
+        }
+        return state == ConnectionState.JOINING ? openMedia(answer.session()) : List.of();
+    }
+
+    private List<Effect> openMedia(SessionId session) {
+        enter(ConnectionState.CONNECTING);
+        LocalTransport transport;
         try {
-            return Optional.of(media.open(member.orElseThrow().channelId()));
-        } catch (IllegalStateException e) {
-            return Optional.empty();
+            transport = media.open(channel());
+        } catch (IllegalStateException e) { // the loop does not keep up with its commands
+            return protocol.onEnded(CloseReason.CHANNEL_UNAVAILABLE, now());
         }
+        return protocol.onOpened(transport, session, now());
     }
 
     /** @param reason what the API call that ends the connection gave as {@code reason} */
-    void disconnected(JsonText reason) {
+    List<Effect> onDisconnect(JsonText reason, String closeReason) {
         apiReason = reason;
+        return protocol.onEnded(CloseReason.DISCONNECTED_API, closeReason, now());
     }
 
-    JsonText apiReason() {
+    public JsonText apiReason() {
         return apiReason;
     }
 
@@ -159,7 +167,7 @@ final class ConnectionEffects {
         joined = Optional
                 .of(new ConnectionCommand.Joined(context.getSystem().ignoreRef(), moved.belonging().session()));
         place = Optional.of(here.inLimit());
-        connected = true;
+        enter(ConnectionState.LIVE);
         connectedNanos = now() - TimeUnit.MILLISECONDS.toNanos(moved.belonging().ageMillis());
         reporter.in(moved.member().channelId());
         reporter.admitted();
@@ -169,17 +177,6 @@ final class ConnectionEffects {
         node.events().connectionMovedHere(moved);
     }
 
-    /** Whether its media is up, and its channel knows. */
-    boolean isConnected() {
-        return connected;
-    }
-
-    /** The channel has taken in one that has come from another node. */
-    void rejoin(ConnectionCommand.Joined answer) {
-        joined = Optional.of(answer);
-        tellChoice(Choice.ALL);
-    }
-
     /** @param told what the branch knows */
     private void tellChoice(Choice told) {
         if (!streams.choice().equals(told)) {
@@ -187,43 +184,30 @@ final class ConnectionEffects {
         }
     }
 
-    ConnectionId id() {
+    public ConnectionId id() {
         return id;
     }
 
-    ChannelId channel() {
+    public ChannelId channel() {
         return member.orElseThrow().channelId();
     }
 
     /** Those that may serve the connection; empty if all. */
-    List<String> regions() {
+    public List<String> regions() {
         return member.map(known -> known.capabilities().regions()).orElse(List.of());
     }
 
-    Preparation preparation(ExpectedMedia expected) {
+    public Preparation preparation(ExpectedMedia expected) {
         return new Preparation(member.orElseThrow().channelId(), joined.orElseThrow().session(), socket.client(),
                 expected);
     }
 
-    /** Asks the channel what the member is there. */
-    void describe() {
-        nodeActor.tell(new MemberMove.Describe(member.orElseThrow().channelId(), id()));
+    public void tellNode(NodeCommand command) {
+        nodeActor.tell(command);
     }
 
-    /** Asks the channel for its part of a checkpoint. */
-    CompletionStage<BranchCommand.Copied> checkpoint(String standby) {
-        CompletableFuture<BranchCommand.Copied> reply = new CompletableFuture<>();
-        joined.orElseThrow().channel().tell(new BranchCommand.Checkpoint(id(), standby, reply));
-        return reply;
-    }
-
-    void standbyReleased() {
-        joined.orElseThrow().channel().tell(new BranchCommand.StandbyReleased(id()));
-    }
-
-    /** After {@link #describe}: it does not move. */
-    void stay() {
-        nodeActor.tell(new MemberMove.Stay(member.orElseThrow().channelId(), id()));
+    public void tellChannel(BranchCommand command) {
+        joined.orElseThrow().channel().tell(command);
     }
 
     Handover.Wishes wishes() {
@@ -231,8 +215,8 @@ final class ConnectionEffects {
     }
 
     /** The other way out: the connection goes on on another node, and nobody is told of an end. */
-    void depart(MovedConnection moved) {
-        ended = true;
+    public void depart(MovedConnection moved) {
+        enter(ConnectionState.HANDED_OVER);
         media.leave(NodeKey.of(moved.to()));
         nodeActor.tell(new MemberMove.Depart(moved));
         node.events().connectionMovedAway(moved);
@@ -240,8 +224,9 @@ final class ConnectionEffects {
         socket.close(CloseReason.TYPE_DISCONNECT.code(), "MOVED"); // some SDKs keep one that they do not need
     }
 
-    void peersChanged(List<RemoteTrack> wanted) {
+    List<Effect> onPeersChanged(List<RemoteTrack> wanted) {
         streams.peersChanged(wanted);
+        return protocol.onPeersChanged(wanted, now());
     }
 
     /** The client may have to be told of it. */
@@ -258,9 +243,9 @@ final class ConnectionEffects {
         return event.map(json -> protocol.onNotify(json, now())).orElse(List.of());
     }
 
-    void execute(List<Effect> next) {
+    public void execute(List<Effect> next) {
         waiting.addAll(next);
-        while (!waiting.isEmpty() && !ended) {
+        while (!waiting.isEmpty() && !state.hasEnded()) {
             execute(waiting.remove());
         }
     }
@@ -339,10 +324,14 @@ final class ConnectionEffects {
     }
 
     private void call(Effect.Call call) {
-        context.pipeToSelf(node.rpc().call(member.orElseThrow(), call.method(), call.params()),
-                (result, failure) -> new Called(call, failure == null
-                        ? result
-                        : new RpcResult.Failed(RpcError.INTERNAL_ERROR, "the call has failed")));
+        pipe(node.rpc().call(member.orElseThrow(), call.method(), call.params()),
+                new RpcResult.Failed(RpcError.INTERNAL_ERROR, "the call has failed"),
+                result -> protocol.onCalled(call, result, now()));
+    }
+
+    private <T> void pipe(CompletionStage<T> awaited, T ifFailed, Function<T, List<Effect>> next) {
+        context.pipeToSelf(awaited,
+                (value, failure) -> (ConnectionEvent) (unused, now) -> next.apply(failure == null ? value : ifFailed));
     }
 
     private void find(Effect.Find find) {
@@ -357,8 +346,7 @@ final class ConnectionEffects {
 
     private void await(CompletionStage<Placement> placed) {
         placing = placed.toCompletableFuture();
-        context.pipeToSelf(placed, (placement, failure) -> new Placed(
-                failure == null ? placement : new Placement.Refused(CloseReason.CHANNEL_UNAVAILABLE)));
+        pipe(placed, new Placement.Refused(CloseReason.CHANNEL_UNAVAILABLE), this::onPlaced);
     }
 
     /** Who waits for an answer holds a place, which is his for good once his media is up. */
@@ -371,9 +359,8 @@ final class ConnectionEffects {
             return;
         }
         socket.forwardedFor().ifPresent(way -> authorize.question().fields().put("x_forwarded_for", way));
-        context.pipeToSelf(node.approval().auth().authorize(authorize.question(), socket.client()),
-                (verdict, failure) -> new Authorized(
-                        failure == null ? verdict : new AuthVerdict.Failed()));
+        pipe(node.approval().auth().authorize(authorize.question(), socket.client()), new AuthVerdict.Failed(),
+                this::onAuthorized);
     }
 
     private void open(Effect.Open open) {
@@ -387,11 +374,16 @@ final class ConnectionEffects {
     }
 
     /** Has the client's next statistics told there, too; who asks too many times at once hears nothing. */
-    void awaitStats(CompletableFuture<Optional<String>> reply) {
+    List<Effect> onAskStats(CompletableFuture<Optional<String>> reply) {
+        if (!protocol.askForStats(now())) {
+            reply.complete(Optional.empty());
+            return List.of();
+        }
         statsAwaited.removeIf(CompletableFuture::isDone);
         if (statsAwaited.size() < MAX_AWAITING) {
             statsAwaited.add(reply);
         }
+        return protocol.onDeadline(now());
     }
 
     private void report(Effect.Stats stats) {
@@ -408,8 +400,8 @@ final class ConnectionEffects {
     }
 
     private void connected(Effect.Connected up) {
-        joined.orElseThrow().channel().tell(new BranchCommand.Connected(up.member().connectionId(), up.transport()));
-        connected = true;
+        tellChannel(new BranchCommand.Connected(up.member().connectionId(), up.transport()));
+        enter(ConnectionState.LIVE);
         connectedNanos = now();
         node.limit().joins().onFinished();
         node.events().connectionCreated(member.orElseThrow(), joined.orElseThrow().session(), up.transport(),
@@ -417,11 +409,12 @@ final class ConnectionEffects {
     }
 
     /** The one way out, taken once: from the channel, the media node, the node's count, the WebSocket. */
-    void end(Effect.Close how) {
-        if (ended) {
+    public void end(Effect.Close how) {
+        if (state.hasEnded()) {
             return;
         }
-        ended = true;
+        ConnectionState last = state;
+        enter(ConnectionState.CLOSING);
         waiting.clear();
         boolean byClient = how.cause() == CloseReason.TYPE_DISCONNECT || how.cause() == CloseReason.DATA_CHANNEL_CLOSED;
         if (!byClient && member.filter(each -> !each.capabilities().ignoreDisconnectWebSocket()).isPresent()) {
@@ -429,7 +422,7 @@ final class ConnectionEffects {
         }
         media.close();
         media.flush(now());
-        member.ifPresent(gone -> leave(gone, how));
+        member.ifPresent(gone -> leave(gone, how, last));
         place.ifPresent(FairPlaces.Place::release);
         placing.cancel(false);
         node.events().connectionEnded(how.cause());
@@ -438,13 +431,13 @@ final class ConnectionEffects {
         socket.close(how.code(), how.reason());
     }
 
-    private void leave(Member gone, Effect.Close how) {
+    private void leave(Member gone, Effect.Close how, ConnectionState last) {
         nodeActor.tell(new NodeCommand.LeaveChannel(gone.channelId(), gone.connectionId(),
                 new ConnectionEnd(how.cause(), how.reason(), apiReason, protocol.disconnectReason())));
-        if (connected) {
-            node.events().connectionDestroyed(gone, joined.orElseThrow().session(), now() - connectedNanos);
-        } else if (joined.isPresent()) {
+        if (last == ConnectionState.CONNECTING) {
             node.events().connectionFailed(gone);
+        } else if (last != ConnectionState.JOINING) {
+            node.events().connectionDestroyed(gone, joined.orElseThrow().session(), now() - connectedNanos);
         }
     }
 

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import starling.core.signaling.ClientProtocol;
 import starling.core.signaling.Label;
 import starling.media.actor.command.ConnectionCommand;
 import starling.media.port.SignalingInput;
@@ -18,14 +19,12 @@ public final class ConnectionInput implements SignalingInput {
     /** Of data channels, beside the last one. The memory for WebSockets' frames has a bound of its own. */
     static final int MAX_WAITING_BYTES = 1 << 18;
 
-    record TextReceived(String frame) implements ConnectionCommand {}
+    record TextReceived(String frame) implements ConnectionCommand.Always {}
 
     /** By a data channel; perhaps compressed. */
-    record MessageReceived(Label label, byte[] message) implements ConnectionCommand {}
+    record MessageReceived(Label label, byte[] message) implements ConnectionCommand.Always {}
 
-    record ProtocolViolated() implements ConnectionCommand {}
-
-    record SocketClosed() implements ConnectionCommand {}
+    record ProtocolViolated() implements ConnectionCommand.UntilClosing {}
 
     private final List<ConnectionCommand> early = new ArrayList<>();
     private @Nullable ActorRef<ConnectionCommand> actor;
@@ -77,7 +76,7 @@ public final class ConnectionInput implements SignalingInput {
     @Override
     public synchronized void closed() {
         socketEnded = true;
-        pass(new SocketClosed());
+        pass((ConnectionEvent) ClientProtocol::onSignalingClosed);
     }
 
     /** The actor exists: from now on everything goes straight to it. */

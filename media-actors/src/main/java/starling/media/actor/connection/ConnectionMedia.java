@@ -12,6 +12,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import starling.core.agent.AgentFault;
 import starling.core.agent.AgentLink;
@@ -29,12 +30,18 @@ import starling.core.media.Sparing;
 import starling.core.media.TrackKey;
 import starling.core.media.TransportKind;
 import starling.core.media.WantedEncodings;
+import starling.core.member.CloseReason;
 import starling.core.messaging.MessagingTerms;
 import starling.core.rights.Sending;
+import starling.core.signaling.ClientProtocol;
 import starling.core.signaling.Effect;
 import starling.core.signaling.Label;
+import starling.core.signaling.OfferPlan;
 import starling.media.actor.command.ConnectionCommand;
 import starling.media.actor.command.StreamChange;
+import starling.media.actor.connection.audio.AudioRepair;
+import starling.media.actor.connection.path.IceClock;
+import starling.media.actor.connection.path.PathRecovery;
 import starling.media.engine.EncodingSwitch;
 import starling.media.engine.ExpectedMedia;
 import starling.media.engine.MediaCheckpoint;
@@ -42,7 +49,6 @@ import starling.media.engine.MediaCloseReason;
 import starling.media.engine.MediaEvents;
 import starling.media.engine.MediaMoves;
 import starling.media.engine.MediaNode;
-import starling.media.engine.MediaState;
 import starling.media.engine.MediaStats;
 import starling.media.move.Handover;
 import starling.media.move.StandbyRequest;
@@ -52,7 +58,7 @@ import starling.media.port.MediaMeter;
  * One connection's commands to the media node: keeps those that found the loop's queue full, in their order, the latest
  * tracks only. Commands come from the connection's actor alone; what the loop reports becomes messages to it.
  */
-final class ConnectionMedia implements MediaEvents, MediaMeter {
+public final class ConnectionMedia implements MediaEvents, MediaMeter, AudioRepair, PathRecovery {
     /** A loop that takes no command for so long is not going to serve this connection. */
     static final long BLOCKED_LIMIT_NANOS = Duration.ofSeconds(5).toNanos();
 
@@ -62,36 +68,19 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
     /** For a data channel. */
     private record Message(Label label, byte[] bytes) {}
 
-    record Reached() implements ConnectionCommand {}
+    public record Reached() implements ConnectionCommand.UntilClosing {}
 
     /** See {@link MediaEvents#clientTurned}. */
-    record ClientTurned() implements ConnectionCommand {}
+    public record ClientTurned() implements ConnectionCommand.BeforeArrival {}
 
-    record Connected(TransportKind transport) implements ConnectionCommand {}
+    record Connected(TransportKind transport) implements ConnectionCommand.UntilClosing {}
 
-    record IceStateChanged(String previous, String current) implements ConnectionCommand {}
-
-    /** The client's path has died, and it has found no other. */
-    record PathLost() implements ConnectionCommand {}
-
-    /** All of them. */
-    record DataChannelsOpened() implements ConnectionCommand {}
-
-    /** @param byClient false: it does not read, or breaks the rules */
-    record DataChannelsClosed(boolean byClient) implements ConnectionCommand {}
+    record IceStateChanged(String previous, String current) implements ConnectionCommand.UntilClosing {}
 
     /** What others say there comes faster than the client reads it. */
-    record MessagesUnread(String label) implements ConnectionCommand {}
+    record MessagesUnread(String label) implements ConnectionCommand.UntilClosing {}
 
-    record Untaken(List<ReceiveTrack> tracks) implements ConnectionCommand {}
-
-    record AgentFailed(AgentFault fault) implements ConnectionCommand {}
-
-    record LossyUplink(boolean lossy) implements ConnectionCommand {}
-
-    record EncryptedRed() implements ConnectionCommand {}
-
-    record Ended(MediaCloseReason reason) implements ConnectionCommand {}
+    public record Ended(MediaCloseReason reason) implements ConnectionCommand.Always {}
 
     private final MediaNode media;
     private final ConnectionId id;
@@ -124,7 +113,7 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
     private Duration channelDelay = Duration.ZERO;
     private long blockedSinceNanos = Long.MAX_VALUE;
 
-    ConnectionMedia(MediaNode media, ConnectionId id, ActorRef<ConnectionCommand> owner, ConnectionInput input,
+    public ConnectionMedia(MediaNode media, ConnectionId id, ActorRef<ConnectionCommand> owner, ConnectionInput input,
             LongSupplier nanoClock) {
         this.media = media;
         this.id = id;
@@ -153,7 +142,7 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
     }
 
     /** In place of {@link #open} and {@link #connect}, for a client that is about to come from another node. */
-    LocalTransport expect(ChannelId channel, ExpectedMedia expected) {
+    public LocalTransport expect(ChannelId channel, ExpectedMedia expected) {
         LocalTransport transport = moves().expect(id, channel, expected, this);
         open = true;
         takes(expected.remote());
@@ -161,7 +150,7 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
     }
 
     /** The same for a standby; {@link #resume} then takes the connection over. */
-    LocalTransport standBy(StandbyRequest.Opening opening) {
+    public LocalTransport standBy(StandbyRequest.Opening opening) {
         ExpectedMedia expected = opening.connection().media();
         LocalTransport transport = moves().standBy(id, opening.connection().channel(), expected.turnPort(),
                 expected.network(),
@@ -173,37 +162,19 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
     }
 
     /** The standby is not needed. */
-    void dismiss() {
+    public void dismiss() {
         if (open) {
             moves().dismiss(id);
         }
     }
 
     /** Only where clients can move. */
-    MediaMoves moves() {
+    public MediaMoves moves() {
         return media.moves().orElseThrow(() -> new IllegalStateException("it exchanges no media with other nodes"));
     }
 
-    CompletionStage<Optional<ExpectedMedia>> announce() {
-        return moves().announce(id);
-    }
-
-    CompletionStage<MediaState> freeze() {
-        return moves().freeze(id);
-    }
-
-    void thaw() {
-        moves().thaw(id);
-    }
-
-    /** Whether the client answers ICE checks. */
-    boolean answers() {
-        return ice.isConnected();
-    }
-
-    Handover.IceTimes iceTimes() {
-        IceTroubles troubles = iceTroubles();
-        return new Handover.IceTimes(troubles.checkingMillis(), troubles.disconnectedMillis());
+    public IceClock ice() {
+        return ice;
     }
 
     /** The client that was expected has come. */
@@ -293,7 +264,7 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
         spare = sparing;
     }
 
-    void close() {
+    public void close() {
         if (open && last.isEmpty()) {
             last = Optional.of(now());
             lastFlows = Optional.of(flowsNow());
@@ -326,7 +297,7 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
     }
 
     /** Hands over what waits; false if some of it still does. */
-    boolean flush(long nowNanos) {
+    public boolean flush(long nowNanos) {
         if (open) {
             requireTurn = requireTurn && !media.requireTurn(id);
             restrict = restrict != null && media.restrict(id, restrict) ? null : restrict;
@@ -372,6 +343,18 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
         return blockedSinceNanos != Long.MAX_VALUE && nowNanos - blockedSinceNanos > BLOCKED_LIMIT_NANOS;
     }
 
+    private void tell(ConnectionEvent event) {
+        owner.tell(event);
+    }
+
+    @Override
+    public void editPlan(UnaryOperator<OfferPlan> edit) {
+        tell((protocol, now) -> {
+            protocol.editPlan(edit, now);
+            return List.of();
+        });
+    }
+
     @Override
     public void reached() {
         owner.tell(new Reached());
@@ -399,13 +382,8 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
     }
 
     @Override
-    public void pathLost() {
-        owner.tell(new PathLost());
-    }
-
-    @Override
     public void dataChannelsOpened() {
-        owner.tell(new DataChannelsOpened());
+        tell(ClientProtocol::onDataChannelsOpened);
     }
 
     @Override
@@ -415,7 +393,7 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
 
     @Override
     public void dataChannelsClosed(boolean byClient) {
-        owner.tell(new DataChannelsClosed(byClient));
+        tell((protocol, now) -> protocol.onDataChannelsClosed(byClient, now));
     }
 
     @Override
@@ -430,22 +408,13 @@ final class ConnectionMedia implements MediaEvents, MediaMeter {
 
     @Override
     public void untaken(List<ReceiveTrack> tracks) {
-        owner.tell(new Untaken(tracks));
+        editPlan(plan -> plan.withPaused(tracks));
     }
 
     @Override
     public void agentFailed(AgentFault fault) {
-        owner.tell(new AgentFailed(fault));
-    }
-
-    @Override
-    public void lossyUplink(boolean lossy) {
-        owner.tell(new LossyUplink(lossy));
-    }
-
-    @Override
-    public void encryptedRed() {
-        owner.tell(new EncryptedRed());
+        // With a cause that older nodes know.
+        tell((protocol, now) -> protocol.onEnded(CloseReason.DATA_CHANNEL_FAILED, fault.closeReason(), now));
     }
 
     @Override

@@ -6,49 +6,62 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import starling.core.signaling.Effect;
 import starling.media.actor.command.ConnectionCommand;
 
 /** Continues on the connection's actor when an answer has come or a time has passed, unless everything was cancelled meanwhile. */
 @NullMarked
-final class Continuations {
+public final class Continuations {
     private final ActorContext<ConnectionCommand> context;
     private @Nullable Cancellable timer;
     private int round;
 
-    Continuations(ActorContext<ConnectionCommand> context) {
+    public Continuations(ActorContext<ConnectionCommand> context) {
         this.context = context;
     }
 
-    <T> void await(CompletionStage<T> awaited, Consumer<T> next, Consumer<String> failed) {
+    public <T> void await(CompletionStage<T> awaited, Consumer<T> next, Consumer<String> failed) {
+        awaitEffects(awaited, value -> run(() -> next.accept(value)), failure -> run(() -> failed.accept(
+                String.valueOf((failure.getCause() == null ? failure : failure.getCause()).getMessage()))));
+    }
+
+    /** Returns the effects for the meantime: none. */
+    public <T> List<Effect> awaitEffects(CompletionStage<T> awaited, Function<T, List<Effect>> next,
+            Function<Throwable, List<Effect>> failed) {
         int asked = round;
         context.pipeToSelf(awaited, (value, failure) -> in(asked,
-                failure == null
-                        ? () -> next.accept(value)
-                        : () -> failed.accept(String
-                                .valueOf((failure.getCause() == null ? failure : failure.getCause()).getMessage()))));
+                () -> failure == null ? next.apply(value) : failed.apply(failure)));
+        return List.of();
     }
 
     /** Cancels all that is awaited, and waits for this instead. */
-    void after(Duration delay, Runnable next) {
-        cancel();
-        timer = context.scheduleOnce(delay, context.getSelf(), in(round, next));
+    public void after(Duration delay, Runnable next) {
+        effectsAfter(delay, () -> run(next));
     }
 
-    void cancel() {
+    public List<Effect> effectsAfter(Duration delay, Supplier<List<Effect>> next) {
+        cancel();
+        timer = context.scheduleOnce(delay, context.getSelf(), in(round, next));
+        return List.of();
+    }
+
+    public void cancel() {
         round++;
         if (timer != null) {
             timer.cancel();
         }
     }
 
-    private ConnectionCommand in(int asked, Runnable next) {
-        return new DepartureProgress.Continued(() -> {
-            if (asked == round) {
-                next.run();
-            }
-            return List.of();
-        });
+    private ConnectionEvent in(int asked, Supplier<List<Effect>> next) {
+        return (protocol, now) -> asked == round ? next.get() : List.of();
+    }
+
+    private static List<Effect> run(Runnable action) {
+        action.run();
+        return List.of();
     }
 }

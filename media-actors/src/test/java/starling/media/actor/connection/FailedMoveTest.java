@@ -41,6 +41,8 @@ import starling.core.member.CloseReason;
 import starling.core.member.MemberNames;
 import starling.core.signaling.Label;
 import starling.media.actor.NodeActor;
+import starling.media.actor.connection.migration.ArrivalActor;
+import starling.media.actor.connection.migration.Departure;
 import starling.media.engine.MediaCloseReason;
 import starling.media.engine.MediaEvents;
 import starling.media.engine.MediaStats;

@@ -35,6 +35,7 @@ import starling.core.member.RecordingTerms;
 import starling.core.member.SessionTerms;
 import starling.core.rights.Moderation;
 import starling.core.signaling.Label;
+import starling.media.actor.connection.standby.TakeoverQueue;
 import starling.media.channel.Audience;
 import starling.media.channel.BranchNews;
 import starling.media.channel.FeatureState;
@@ -480,6 +481,22 @@ class StandbyConnectionTest extends TwoNodesAndACall {
         run(1_500);
 
         assertCallOn(b);
+    }
+
+    @Test
+    void shouldHoldAnEndBackWhileTheMediaLoopIsBlocked() throws InterruptedException {
+        callWithStandby();
+        cluster.silent.add(b);
+        a.media.full(true);
+
+        a.registry.disconnect(MemberSelection.of(MovingNode.ROOM, id), "");
+        run(7_000);
+        assertFalse(a.events.contains("destroyed"));
+
+        a.media.full(false);
+        cluster.heal();
+        run(7_000);
+        assertNothingOn(a);
     }
 
     @Test

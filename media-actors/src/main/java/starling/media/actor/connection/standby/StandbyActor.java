@@ -1,10 +1,9 @@
-package starling.media.actor.connection;
+package starling.media.actor.connection.standby;
 
 import akka.actor.Cancellable;
-import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
-import akka.actor.typed.javadsl.AbstractBehavior;
+import akka.actor.typed.Signal;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
@@ -24,6 +23,12 @@ import starling.core.signaling.ClientProtocol;
 import starling.media.actor.command.ConnectionCommand;
 import starling.media.actor.command.MemberMove;
 import starling.media.actor.command.NodeCommand;
+import starling.media.actor.connection.ArrivalPlace;
+import starling.media.actor.connection.ConnectionActor;
+import starling.media.actor.connection.ConnectionHost;
+import starling.media.actor.connection.ConnectionInput;
+import starling.media.actor.connection.ConnectionMedia;
+import starling.media.actor.connection.Handlers;
 import starling.media.members.EndOrder;
 import starling.media.move.Handover;
 import starling.media.move.Late;
@@ -38,15 +43,14 @@ import starling.media.port.NodeContext;
  * call is broken: the owner's process has exited, or the client sends here. An owner that has only lost the majority keeps its calls.
  */
 @NullMarked
-public final class StandbyActor extends AbstractBehavior<ConnectionCommand> {
+public final class StandbyActor extends Receive<ConnectionCommand> {
 
     private static final Logger LOG = LoggerFactory.getLogger(StandbyActor.class);
     /** From the owner's removal until the call is known to be broken. A broken call waits for as long as its checkpoint is valid. */
     private static final Duration WINDOW = Duration.ofSeconds(20);
     /** A client that only listens sends RTCP at least this often. */
     private static final Duration TURNED = Duration.ofMillis(7500);
-    private static final Handlers<StandbyActor, ConnectionCommand> HANDLERS = Handlers
-            .<StandbyActor, ConnectionCommand>atTheEnd(StandbyActor::onPostStop)
+    private static final Handlers<StandbyActor, Behavior<ConnectionCommand>> HANDLERS = new Handlers<StandbyActor, Behavior<ConnectionCommand>>()
             .on(NodeCommand.StandBy.class, StandbyActor::onRequest)
             .on(ConnectionMedia.Reached.class, StandbyActor::onReached)
             .on(Orphaned.class, StandbyActor::onOrphaned)
@@ -59,8 +63,7 @@ public final class StandbyActor extends AbstractBehavior<ConnectionCommand> {
             .on(ConnectionCommand.Ended.class, (actor, ended) -> actor.giveUp(ended.reason().text()))
             .on(ConnectionMedia.Ended.class, (actor, ended) -> Behaviors.stopped())
             .on(ConnectionCommand.ShutDown.class, (actor, stop) -> Behaviors.stopped())
-            .on(Dismissed.class, StandbyActor::onDismissed)
-            .on(ConnectionCommand.class, (actor, other) -> actor);
+            .on(Dismissed.class, StandbyActor::onDismissed);
 
     /**
      * The cluster has removed the owner.
@@ -69,19 +72,18 @@ public final class StandbyActor extends AbstractBehavior<ConnectionCommand> {
      * @param enqueue asks for {@link Begin}
      */
     record Orphaned(StoredCheckpoint checkpoint, Supplier<MemberMove.Takeover> channel, List<EndOrder> missed,
-            Runnable enqueue) implements ConnectionCommand {}
+            Runnable enqueue) implements ConnectionCommand.BeforeArrival {}
 
-    record OwnerExited() implements ConnectionCommand {}
+    record OwnerExited() implements ConnectionCommand.BeforeArrival {}
 
-    record Dismissed() implements ConnectionCommand {}
+    record Dismissed() implements ConnectionCommand.BeforeArrival {}
 
     /** The call is broken, and it is its turn. */
-    record Begin() implements ConnectionCommand {}
+    record Begin() implements ConnectionCommand.BeforeArrival {}
 
+    private final ActorContext<ConnectionCommand> context;
     private final NodeContext node;
-    private final Turnstile turnstile;
-    private final ActorRef<NodeCommand> nodeActor;
-    private final ArrivalActor.Protocols protocols;
+    private final ConnectionHost host;
     private final ConnectionId id;
     private final StandbyRequest.Opening opening;
     private final ConnectionInput input = new ConnectionInput();
@@ -96,30 +98,26 @@ public final class StandbyActor extends AbstractBehavior<ConnectionCommand> {
     private boolean broken;
     private boolean channelReady;
 
-    private StandbyActor(ActorContext<ConnectionCommand> context, NodeContext node, Turnstile turnstile,
-            ActorRef<NodeCommand> nodeActor, ArrivalActor.Protocols protocols, ConnectionId id,
+    private StandbyActor(ActorContext<ConnectionCommand> context, ConnectionHost host, ConnectionId id,
             StandbyRequest.Opening opening) {
-        super(context);
-        this.node = node;
-        this.turnstile = turnstile;
-        this.nodeActor = nodeActor;
-        this.protocols = protocols;
+        this.context = context;
+        this.node = host.node();
+        this.host = host;
         this.id = id;
         this.opening = opening;
         this.media = new ConnectionMedia(node.media(), id, context.getSelf(), input, node.clocks().monotonic());
         this.expiry = context.scheduleOnce(WINDOW, context.getSelf(), new Dismissed());
     }
 
-    public static Behavior<ConnectionCommand> create(NodeContext node, Turnstile turnstile,
-            ActorRef<NodeCommand> nodeActor,
-            ArrivalActor.Protocols protocols, ConnectionId id, StandbyRequest.Opening opening) {
+    public static Behavior<ConnectionCommand> create(ConnectionHost host, ConnectionId id,
+            StandbyRequest.Opening opening) {
         return Behaviors
-                .setup(context -> new StandbyActor(context, node, turnstile, nodeActor, protocols, id, opening));
+                .setup(context -> new StandbyActor(context, host, id, opening));
     }
 
     @Override
-    public Receive<ConnectionCommand> createReceive() {
-        return HANDLERS.of(this);
+    public Behavior<ConnectionCommand> receiveMessage(ConnectionCommand message) {
+        return HANDLERS.handle(this, message, this);
     }
 
     private Behavior<ConnectionCommand> onRequest(NodeCommand.StandBy asked) {
@@ -151,7 +149,7 @@ public final class StandbyActor extends AbstractBehavior<ConnectionCommand> {
 
     private void expireIn(Duration delay) {
         expiry.cancel();
-        expiry = getContext().scheduleOnce(delay, getContext().getSelf(), new Dismissed());
+        expiry = context.scheduleOnce(delay, context.getSelf(), new Dismissed());
     }
 
     private Behavior<ConnectionCommand> onReached(ConnectionMedia.Reached message) {
@@ -166,8 +164,8 @@ public final class StandbyActor extends AbstractBehavior<ConnectionCommand> {
             return onOrdered(ConnectionCommand.of(order.get()));
         }
         MemberMove.Takeover takeover = message.channel().get();
-        nodeActor.tell(new MemberMove.Expect(opening.connection().channel(), id, takeover.channel().session(),
-                getContext().getSelf(), Optional.of(takeover)));
+        host.nodeActor().tell(new MemberMove.Expect(opening.connection().channel(), id, takeover.channel().session(),
+                context.getSelf(), Optional.of(takeover)));
         expireIn(WINDOW);
         return node.clocks().nanos() < turnedUntilNanos ? onBroken() : this;
     }
@@ -228,10 +226,10 @@ public final class StandbyActor extends AbstractBehavior<ConnectionCommand> {
             return giveUp("its checkpoint is too old");
         }
         Handover handover = checkpoint.read().connection().after(ageNanos);
-        ClientProtocol protocol = protocols.resume(handover, transport.orElseThrow());
+        ClientProtocol protocol = host.protocols().apply(handover, transport.orElseThrow());
         protocol.movable().orElseThrow().offers().takeOver(now);
         expiry.cancel();
-        return ConnectionActor.resume(node, turnstile, nodeActor, protocol,
+        return ConnectionActor.resume(host, protocol,
                 new ArrivalPlace(0, opening.connection().client(), place.orElseThrow(), input, media,
                         TransportKind.DIRECT_UDP),
                 handover, new Late(List.of(), Optional.empty()));
@@ -242,11 +240,14 @@ public final class StandbyActor extends AbstractBehavior<ConnectionCommand> {
         return Behaviors.stopped();
     }
 
-    private Behavior<ConnectionCommand> onPostStop(PostStop signal) {
-        expiry.cancel();
-        media.dismiss();
-        place.ifPresent(FairPlaces.Place::release);
-        orphaned.ifPresent(any -> nodeActor.tell(new MemberMove.Forget(opening.connection().channel(), id)));
+    @Override
+    public Behavior<ConnectionCommand> receiveSignal(Signal signal) {
+        if (signal instanceof PostStop) {
+            expiry.cancel();
+            media.dismiss();
+            place.ifPresent(FairPlaces.Place::release);
+            orphaned.ifPresent(any -> host.nodeActor().tell(new MemberMove.Forget(opening.connection().channel(), id)));
+        }
         return this;
     }
 }

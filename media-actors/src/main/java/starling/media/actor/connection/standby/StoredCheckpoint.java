@@ -1,4 +1,4 @@
-package starling.media.actor.connection;
+package starling.media.actor.connection.standby;
 
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;

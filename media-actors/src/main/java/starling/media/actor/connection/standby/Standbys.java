@@ -1,4 +1,4 @@
-package starling.media.actor.connection;
+package starling.media.actor.connection.standby;
 
 import akka.actor.typed.ActorRef;
 import java.time.Duration;
@@ -20,7 +20,7 @@ import starling.core.id.ConnectionId;
 import starling.media.actor.command.ConnectionCommand;
 import starling.media.actor.command.MemberMove;
 import starling.media.actor.command.NodeCommand;
-import starling.media.actor.connection.StandbyChannel.Entry;
+import starling.media.actor.connection.standby.StandbyChannel.Entry;
 import starling.media.channel.NodeLife;
 import starling.media.members.EndOrder;
 import starling.media.members.EndOrders;

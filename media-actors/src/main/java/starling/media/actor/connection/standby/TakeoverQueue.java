@@ -1,4 +1,4 @@
-package starling.media.actor.connection;
+package starling.media.actor.connection.standby;
 
 import akka.actor.typed.ActorRef;
 import java.util.HashSet;
@@ -9,8 +9,8 @@ import starling.media.actor.command.ConnectionCommand;
 
 /** Limits the takeovers that run at once. If a thousand began together, all would finish late. Not thread safe. */
 @NullMarked
-final class TakeoverQueue {
-    static final int MAX_RUNNING = 32;
+public final class TakeoverQueue {
+    public static final int MAX_RUNNING = 32;
 
     private final Set<ActorRef<ConnectionCommand>> queued = new LinkedHashSet<>();
     private final Set<ActorRef<ConnectionCommand>> running = new HashSet<>();

@@ -1,7 +1,6 @@
-package starling.media.actor.connection;
+package starling.media.actor.connection.migration;
 
 import akka.actor.Cancellable;
-import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
 import akka.actor.typed.javadsl.AbstractBehavior;
@@ -20,7 +19,11 @@ import starling.core.signaling.ClientProtocol;
 import starling.core.signaling.Mobility;
 import starling.media.actor.command.ConnectionCommand;
 import starling.media.actor.command.MemberMove;
-import starling.media.actor.command.NodeCommand;
+import starling.media.actor.connection.ArrivalPlace;
+import starling.media.actor.connection.ConnectionActor;
+import starling.media.actor.connection.ConnectionHost;
+import starling.media.actor.connection.ConnectionInput;
+import starling.media.actor.connection.ConnectionMedia;
 import starling.media.move.Handover;
 import starling.media.move.Late;
 import starling.media.move.MoveAnswer;
@@ -38,25 +41,18 @@ import starling.media.port.NodeContext;
  */
 public final class ArrivalActor extends AbstractBehavior<ConnectionCommand> {
     /** Longer than the other node waits for all steps together. */
-    static final Duration PATIENCE = Duration.ofSeconds(30);
+    public static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    /** Makes what goes on speaking with the client. */
-    public interface Protocols {
-        ClientProtocol resume(Handover handover, LocalTransport transport);
-    }
+    private record Vacated() implements ConnectionCommand.BeforeArrival {}
 
-    private record Vacated() implements ConnectionCommand {}
+    private record Reached(TransportKind path) implements ConnectionCommand.BeforeArrival {}
 
-    private record Reached(TransportKind path) implements ConnectionCommand {}
+    private record NotReached() implements ConnectionCommand.BeforeArrival {}
 
-    private record NotReached() implements ConnectionCommand {}
-
-    private record Overdue() implements ConnectionCommand {}
+    private record Overdue() implements ConnectionCommand.BeforeArrival {}
 
     private final NodeContext node;
-    private final Turnstile turnstile;
-    private final ActorRef<NodeCommand> nodeActor;
-    private final Protocols protocols;
+    private final ConnectionHost host;
     private final ConnectionId id;
     private final long move;
     private final ConnectionInput input = new ConnectionInput();
@@ -72,13 +68,10 @@ public final class ArrivalActor extends AbstractBehavior<ConnectionCommand> {
     private Optional<Handover> handover = Optional.empty();
     private Optional<ClientProtocol> protocol = Optional.empty();
 
-    private ArrivalActor(ActorContext<ConnectionCommand> context, NodeContext node, Turnstile turnstile,
-            ActorRef<NodeCommand> nodeActor, Protocols protocols, MoveRequest first) {
+    private ArrivalActor(ActorContext<ConnectionCommand> context, ConnectionHost host, MoveRequest first) {
         super(context);
-        this.node = node;
-        this.turnstile = turnstile;
-        this.nodeActor = nodeActor;
-        this.protocols = protocols;
+        this.node = host.node();
+        this.host = host;
         this.id = first.connection();
         this.move = first.move();
         this.media = new ConnectionMedia(node.media(), id, context.getSelf(), input, node.clocks().monotonic());
@@ -86,9 +79,8 @@ public final class ArrivalActor extends AbstractBehavior<ConnectionCommand> {
     }
 
     /** @param first the step {@link MoveRequest.Step#PREPARE}, which has to be its first message, too */
-    public static Behavior<ConnectionCommand> create(NodeContext node, Turnstile turnstile,
-            ActorRef<NodeCommand> nodeActor, Protocols protocols, MoveRequest first) {
-        return Behaviors.setup(context -> new ArrivalActor(context, node, turnstile, nodeActor, protocols, first));
+    public static Behavior<ConnectionCommand> create(ConnectionHost host, MoveRequest first) {
+        return Behaviors.setup(context -> new ArrivalActor(context, host, first));
     }
 
     @Override
@@ -155,7 +147,7 @@ public final class ArrivalActor extends AbstractBehavior<ConnectionCommand> {
 
     private Behavior<ConnectionCommand> onVacated(Vacated message) {
         Preparation wanted = preparation.orElseThrow();
-        nodeActor.tell(new MemberMove.Expect(wanted.channel(), id, wanted.session(), getContext().getSelf()));
+        host.nodeActor().tell(new MemberMove.Expect(wanted.channel(), id, wanted.session(), getContext().getSelf()));
         return this;
     }
 
@@ -190,7 +182,7 @@ public final class ArrivalActor extends AbstractBehavior<ConnectionCommand> {
         if (refusal.isPresent()) {
             return refuse(refusal.get());
         }
-        protocol = Optional.of(protocols.resume(all, transport.orElseThrow()));
+        protocol = Optional.of(host.protocols().apply(all, transport.orElseThrow()));
         handover = Optional.of(all);
         return answer(new byte[0]);
     }
@@ -198,7 +190,7 @@ public final class ArrivalActor extends AbstractBehavior<ConnectionCommand> {
     private Behavior<ConnectionCommand> go(Late late) {
         ArrivalPlace here = new ArrivalPlace(move, preparation.orElseThrow().client(), place.orElseThrow(), input,
                 media, path.orElseThrow());
-        Behavior<ConnectionCommand> connection = ConnectionActor.resume(node, turnstile, nodeActor,
+        Behavior<ConnectionCommand> connection = ConnectionActor.resume(host,
                 protocol.orElseThrow(), here, handover.orElseThrow(), late);
         overdue.cancel();
         reply.complete(MoveAnswer.DONE);
@@ -236,7 +228,7 @@ public final class ArrivalActor extends AbstractBehavior<ConnectionCommand> {
         media.close();
         media.flush(node.clocks().nanos());
         place.ifPresent(FairPlaces.Place::release);
-        preparation.ifPresent(wanted -> nodeActor.tell(new MemberMove.Forget(wanted.channel(), id)));
+        preparation.ifPresent(wanted -> host.nodeActor().tell(new MemberMove.Forget(wanted.channel(), id)));
         preparation = Optional.empty();
     }
 }

@@ -1,4 +1,4 @@
-package starling.media.actor.connection;
+package starling.media.actor.connection.standby;
 
 import akka.actor.typed.ActorRef;
 import java.util.Comparator;

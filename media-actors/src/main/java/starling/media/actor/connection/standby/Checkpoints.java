@@ -1,15 +1,18 @@
-package starling.media.actor.connection;
+package starling.media.actor.connection.standby;
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import starling.core.media.TransportKind;
 import starling.core.signaling.Effect;
 import starling.core.signaling.Label;
 import starling.media.actor.command.BranchCommand;
+import starling.media.actor.connection.Connection;
+import starling.media.actor.connection.Continuations;
 import starling.media.engine.MediaCheckpoint;
 import starling.media.move.Handover;
 import starling.media.move.MoveForm;
@@ -29,7 +32,7 @@ final class Checkpoints {
     private static final Duration HOLD_LIMIT = Duration.ofMillis(500);
     private static final int MAX_HELD = 500;
 
-    private final ConnectionParts parts;
+    private final Connection connection;
     private final Appointment appointment;
     private final int generation;
     /** The only network of the client on which the standby answers; 0: it answers on all. */
@@ -45,14 +48,14 @@ final class Checkpoints {
     private boolean pausing;
     private boolean outdated;
 
-    Checkpoints(ConnectionParts parts, Appointment appointment, int generation, int network, Consumer<String> failed) {
-        this.parts = parts;
+    Checkpoints(Connection connection, Appointment appointment, int generation, int network, Consumer<String> failed) {
+        this.connection = connection;
         this.appointment = appointment;
         this.generation = generation;
         this.network = network;
         this.failed = failed;
-        this.steps = new Continuations(parts.context());
-        this.holdLimit = new Continuations(parts.context());
+        this.steps = new Continuations(connection.context());
+        this.holdLimit = new Continuations(connection.context());
     }
 
     /** The connection as the standby would have it; empty if no checkpoint was sent. */
@@ -71,8 +74,12 @@ final class Checkpoints {
         copying = true;
         outdated = false;
         steps.after(INTERVAL, () -> failed.accept("its channel or media loop does not answer"));
-        steps.await(parts.effects().checkpoint(appointment.standby().node()), channel -> steps.await(
-                parts.media().moves().checkpoint(appointment.connection(), generation), media -> send(channel, media),
+        CompletableFuture<BranchCommand.Copied> reply = new CompletableFuture<>();
+        connection.effects().tellChannel(
+                new BranchCommand.Checkpoint(appointment.connection(), appointment.standby().node(), reply));
+        steps.await(reply, channel -> steps.await(
+                connection.media().moves().checkpoint(appointment.connection(), generation),
+                media -> send(channel, media),
                 failed), failed);
     }
 
@@ -85,11 +92,9 @@ final class Checkpoints {
         long covered = offers;
         String to = appointment.standby().node();
         copied = Optional.of(new MovedConnection(channel.member(), channel.belonging(), to, TransportKind.DIRECT_UDP));
-        Handover connection = new Handover(channel.member(), channel.belonging(), to,
-                parts.movable().state(parts.now()),
-                media.state(), parts.effects().wishes(), List.of(), parts.media().iceTimes());
+        Handover handover = connection.handover(copied.get(), media.state(), List.of());
         steps.await(appointment.ask(StandbyRequest.Step.COPY,
-                MoveForm.CHECKPOINT.compress(new StandbyRequest.Checkpoint(connection, channel.channel()))),
+                MoveForm.CHECKPOINT.compress(new StandbyRequest.Checkpoint(handover, channel.channel()))),
                 done -> onConfirmed(covered), failed);
     }
 

@@ -1,4 +1,4 @@
-package starling.media.actor.connection;
+package starling.media.actor.connection.standby;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

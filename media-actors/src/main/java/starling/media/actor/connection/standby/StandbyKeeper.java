@@ -1,4 +1,4 @@
-package starling.media.actor.connection;
+package starling.media.actor.connection.standby;
 
 import java.time.Duration;
 import java.util.List;
@@ -17,6 +17,14 @@ import starling.core.member.CloseReason;
 import starling.core.signaling.Effect;
 import starling.core.signaling.OfferPlan;
 import starling.core.signaling.Renegotiation;
+import starling.media.actor.command.BranchCommand;
+import starling.media.actor.command.ConnectionCommand;
+import starling.media.actor.command.ConnectionState;
+import starling.media.actor.command.StreamChange;
+import starling.media.actor.connection.Connection;
+import starling.media.actor.connection.ConnectionEffects;
+import starling.media.actor.connection.ConnectionPart;
+import starling.media.actor.connection.Continuations;
 import starling.media.channel.NodeLife;
 import starling.media.engine.MediaCheckpoint;
 import starling.media.move.MoveForm;
@@ -30,7 +38,7 @@ import starling.media.port.MovedConnection;
  * take over. The call itself never waits for that.
  */
 @NullMarked
-final class StandbyKeeper {
+public final class StandbyKeeper implements ConnectionPart {
     private static final Logger LOG = LoggerFactory.getLogger(StandbyKeeper.class);
     /** Before an appointment, so that the joins and moves of a burst go first. Doubles with each failure, up to 17 minutes. */
     private static final Duration DELAY = Duration.ofSeconds(1);
@@ -55,7 +63,7 @@ final class StandbyKeeper {
         IDLE, WAITING, OPENING, OFFERED, RELEASING
     }
 
-    private final ConnectionParts parts;
+    private final Connection connection;
     private final Continuations steps;
     private Phase phase = Phase.IDLE;
     private @Nullable Appointment appointment;
@@ -65,13 +73,27 @@ final class StandbyKeeper {
     private int failures;
     private long doubtUntilNanos = Long.MIN_VALUE;
 
-    StandbyKeeper(ConnectionParts parts) {
-        this.parts = parts;
-        this.steps = new Continuations(parts.context());
+    public StandbyKeeper(Connection connection) {
+        this.connection = connection;
+        this.steps = new Continuations(connection.context());
     }
 
-    /** To be called after everything that the actor hears, unless the connection is migrating. Returns what is to be done now. */
-    List<Effect> filter(List<Effect> wanted) {
+    @Override
+    public List<Effect> onMessage(ConnectionCommand message) {
+        if (message instanceof ConnectionCommand.MembershipChanged) {
+            onMembershipChanged();
+        } else if (message instanceof ConnectionCommand.ShutDown) {
+            endIfDoubted();
+        } else if (checkpoints != null && (message instanceof ConnectionCommand.CheckpointDue
+                || message instanceof StreamChange.Wished || message instanceof StreamChange.Chosen
+                || message instanceof StreamChange.Blocked || message instanceof StreamChange.Restricted)) {
+            checkpoints.changed();
+        }
+        return List.of();
+    }
+
+    @Override
+    public List<Effect> filter(List<Effect> wanted) {
         Optional<Effect.Close> close = wanted.stream().filter(Effect.Close.class::isInstance)
                 .map(Effect.Close.class::cast).findAny();
         if (close.isPresent() || (phase == Phase.OFFERED && !offers().offersStandby())) {
@@ -83,8 +105,8 @@ final class StandbyKeeper {
         List<Effect> now = checkpoints == null ? wanted : checkpoints.filter(wanted);
         if (phase == Phase.RELEASING && close.filter(this::isDoubtful).isPresent()) {
             doubted = close.get();
-            parts.effects().execute(now.stream().filter(effect -> !(effect instanceof Effect.Close)).toList());
-            parts.media().close();
+            connection.effects().execute(now.stream().filter(effect -> !(effect instanceof Effect.Close)).toList());
+            connection.media().close();
             return List.of();
         }
         return now;
@@ -92,7 +114,7 @@ final class StandbyKeeper {
 
     /** Whether the cluster may have removed this node since the appointment. */
     private boolean mayBeReplaced() {
-        ClusterPort cluster = parts.node().cluster();
+        ClusterPort cluster = connection.node().cluster();
         return appointment != null && (!cluster.serves()
                 || !cluster.standbys().map(StandbyNodes::self).equals(Optional.of(appointment.nodes().self())));
     }
@@ -100,33 +122,35 @@ final class StandbyKeeper {
     private boolean isDoubtful(Effect.Close how) {
         return DOUBTFUL.contains(how.cause())
                 || DECIDED_HERE.contains(how.cause())
-                || (how.cause() == CloseReason.CLUSTER_NO_MAJORITY && !parts.media().answers());
+                || (how.cause() == CloseReason.CLUSTER_NO_MAJORITY && !connection.media().ice().isConnected());
     }
 
     private Renegotiation offers() {
-        return parts.movable().offers();
+        return connection.movable().offers();
     }
 
     private boolean isReady() {
-        return parts.effects().isConnected() && !parts.effects().hasEnded()
-                && parts.protocol().mobility().allowsStandby()
+        return connection.effects().state() == ConnectionState.LIVE
+                && connection.protocol().mobility().allowsStandby()
                 && offers().standbyCredentials().isPresent();
     }
 
     private void appoint() {
-        Optional<StandbyNodes> nodes = parts.node().cluster().standbys();
+        Optional<StandbyNodes> nodes = connection.node().cluster().standbys();
         List<NodeLife> candidates = nodes
-                .map(all -> all.candidates(parts.effects().channel(), parts.effects().regions())).orElse(List.of());
+                .map(all -> all.candidates(connection.effects().channel(), connection.effects().regions()))
+                .orElse(List.of());
         if (candidates.isEmpty()) {
             // Spread out, because all connections of the node may be waiting for the same candidate.
-            int turn = parts.node().random().nextInt(1 + Math.min(parts.node().limit().count(), MAX_SPREAD));
+            int turn = connection.node().random().nextInt(1 + Math.min(connection.node().limit().count(), MAX_SPREAD));
             steps.after(DELAY.plus(SPREAD.multipliedBy(turn)), () -> phase = Phase.IDLE);
             return;
         }
         Appointment next = new Appointment(nodes.orElseThrow(), candidates.get(failures % candidates.size()),
-                parts.effects().id(),
-                parts.node().random().nextLong());
-        steps.await(parts.media().moves().checkpoint(next.connection(), 0), media -> open(next, media), this::fail);
+                connection.effects().id(),
+                connection.node().random().nextLong());
+        steps.await(connection.media().moves().checkpoint(next.connection(), 0), media -> open(next, media),
+                this::fail);
     }
 
     private void open(Appointment next, MediaCheckpoint media) {
@@ -134,9 +158,9 @@ final class StandbyKeeper {
             release();
             return;
         }
-        RemoteTransport client = parts.movable().state(parts.now()).negotiation().established();
+        RemoteTransport client = connection.movable().state(connection.now()).negotiation().established();
         StandbyRequest.Opening opening = new StandbyRequest.Opening(next.nodes().self(),
-                parts.effects().preparation(media.expected()),
+                connection.effects().preparation(media.expected()),
                 offers().standbyCredentials().orElseThrow(),
                 new IceCredentials(client.iceUfrag(), client.icePassword()));
         appointment = next;
@@ -151,10 +175,10 @@ final class StandbyKeeper {
             release();
             return;
         }
-        int generation = offers().offerStandby(there, parts.now());
+        int generation = offers().offerStandby(there, connection.now());
         phase = Phase.OFFERED;
         steps.await(next.ask(StandbyRequest.Step.REACH, new byte[0]), reached -> {
-            checkpoints = new Checkpoints(parts, next, generation, network, this::fail);
+            checkpoints = new Checkpoints(connection, next, generation, network, this::fail);
             checkpoints.changed();
             steps.after(Appointment.EXPIRY, () -> failures = 0);
         }, why -> fail("the client has not reached it over UDP"));
@@ -170,14 +194,8 @@ final class StandbyKeeper {
         release();
     }
 
-    void changed() {
-        if (checkpoints != null) {
-            checkpoints.changed();
-        }
-    }
-
-    void onMembershipChanged() {
-        if (appointment == null || parts.node().cluster().standbys().filter(appointment::holds)
+    private void onMembershipChanged() {
+        if (appointment == null || connection.node().cluster().standbys().filter(appointment::holds)
                 .filter(nodes -> !shouldReplace(nodes)).isEmpty()) {
             failures = 0;
             release();
@@ -187,16 +205,16 @@ final class StandbyKeeper {
     /** A standby on a draining node is better than none. */
     private boolean shouldReplace(StandbyNodes nodes) {
         return appointment != null && nodes.isDraining(appointment.standby())
-                && !nodes.candidates(parts.effects().channel(), parts.effects().regions()).isEmpty();
+                && !nodes.candidates(connection.effects().channel(), connection.effects().regions()).isEmpty();
     }
 
     /** Whether a standby may be able to take over. */
-    boolean hasStandby() {
+    public boolean hasStandby() {
         return appointment != null;
     }
 
     /** Gives the standby up, and then runs {@code next}; also if it did not answer, which {@link #hasStandby} shows. */
-    void release(Runnable next) {
+    public void release(Runnable next) {
         boolean stuck = phase == Phase.RELEASING;
         release();
         if (stuck || appointment == null) {
@@ -221,11 +239,11 @@ final class StandbyKeeper {
         Optional<MovedConnection> copied = Optional.empty();
         if (checkpoints != null) {
             copied = checkpoints.copied();
-            parts.effects().execute(checkpoints.stop());
+            connection.effects().execute(checkpoints.stop());
             checkpoints = null;
         }
         if (copied.isPresent()) {
-            askForRelease(over, copied.get(), parts.now() + HARMLESS.toNanos());
+            askForRelease(over, copied.get(), connection.now() + HARMLESS.toNanos());
         } else { // it has no keys
             steps.await(over.ask(StandbyRequest.Step.RELEASE, new byte[0]), done -> onReleased(), why -> onReleased());
         }
@@ -234,11 +252,13 @@ final class StandbyKeeper {
     private void askForRelease(Appointment over, MovedConnection copied, long harmlessNanos) {
         Consumer<String> unknown = why -> {
             if (doubted != null
-                    && parts.node().cluster().standbys().filter(any -> parts.node().cluster().serves()).isEmpty()) {
-                doubtUntilNanos = Math.min(parts.now() + REJOINED.toNanos(), harmlessNanos + DOUBT_LIMIT.toNanos());
+                    && connection.node().cluster().standbys().filter(any -> connection.node().cluster().serves())
+                            .isEmpty()) {
+                doubtUntilNanos = Math.min(connection.now() + REJOINED.toNanos(),
+                        harmlessNanos + DOUBT_LIMIT.toNanos());
             }
-            if (parts.now() >= Math.max(harmlessNanos, doubtUntilNanos)) {
-                parts.protocol().editPlan(OfferPlan::withProbe, parts.now());
+            if (connection.now() >= Math.max(harmlessNanos, doubtUntilNanos)) {
+                connection.protocol().editPlan(OfferPlan::withProbe, connection.now());
                 onReleased();
             } else {
                 steps.after(DELAY, () -> askForRelease(over, copied, harmlessNanos));
@@ -246,31 +266,34 @@ final class StandbyKeeper {
             }
         };
         steps.await(
-                parts.node().cluster().standbys()
-                        .map(nodes -> over.release(nodes, copied.belonging().moves(), parts.node().cluster().serves()))
+                connection.node().cluster().standbys()
+                        .map(nodes -> over.release(nodes, copied.belonging().moves(),
+                                connection.node().cluster().serves()))
                         .orElseGet(() -> CompletableFuture
                                 .failedStage(new IllegalStateException("this node is no member"))),
                 successor -> {
                     if (successor.isPresent()) {
                         leaveTo(successor.get().node(), copied);
                     } else if (mayBeReplaced()) { // a standby that has restarted may have forgotten its takeover
-                        parts.protocol().editPlan(OfferPlan::withProbe, parts.now());
+                        connection.protocol().editPlan(OfferPlan::withProbe, connection.now());
                     }
                     onReleased();
                 }, unknown);
     }
 
     private void leaveTo(String successor, MovedConnection copied) {
-        ConnectionEffects effects = parts.effects();
+        ConnectionEffects effects = connection.effects();
         if (doubted != null && doubted.cause() == CloseReason.DISCONNECTED_API) {
-            parts.node().cluster().standbys().ifPresent(nodes -> nodes.disconnect(effects.channel(), effects.id(),
+            connection.node().cluster().standbys().ifPresent(nodes -> nodes.disconnect(effects.channel(), effects.id(),
                     effects.apiReason().toString()));
         }
         effects.depart(new MovedConnection(copied.member(), copied.belonging(), successor, copied.transport()));
+        effects.enter(ConnectionState.CLOSING); // there is nothing to forward
     }
 
     private void onReleased() {
-        parts.effects().standbyReleased(); // not earlier: until now, the standby had to confirm disconnects
+        // Not earlier: until now, the standby had to confirm disconnects.
+        connection.effects().tellChannel(new BranchCommand.StandbyReleased(connection.effects().id()));
         appointment = null;
         phase = Phase.IDLE;
         endIfDoubted();
@@ -286,18 +309,18 @@ final class StandbyKeeper {
     }
 
     /** Reports an end that was held back; does nothing if a standby has continued the connection. */
-    void endIfDoubted() {
+    private void endIfDoubted() {
         if (doubted != null) {
-            parts.effects().end(doubted);
+            connection.effects().end(doubted);
         }
     }
 
-    /** The actor stops. */
-    void stop() {
+    @Override
+    public void stop() {
         release();
         steps.cancel();
         if (appointment != null) {
-            parts.effects().standbyReleased();
+            connection.effects().tellChannel(new BranchCommand.StandbyReleased(connection.effects().id()));
         }
     }
 }

@@ -1,4 +1,4 @@
-package starling.media.actor.connection;
+package starling.media.actor.connection.standby;
 
 import java.time.Duration;
 import java.util.List;

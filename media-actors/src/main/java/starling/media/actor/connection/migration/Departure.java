@@ -1,13 +1,13 @@
-package starling.media.actor.connection;
+package starling.media.actor.connection.migration;
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,9 +17,12 @@ import starling.core.media.TransportKind;
 import starling.core.member.CloseReason;
 import starling.core.signaling.Effect;
 import starling.core.signaling.Mobility;
-import starling.core.signaling.Movable;
+import starling.media.actor.command.ConnectionCommand;
+import starling.media.actor.command.ConnectionState;
 import starling.media.actor.command.MemberMove;
-import starling.media.actor.connection.DepartureProgress.Step;
+import starling.media.actor.connection.Connection;
+import starling.media.actor.connection.ConnectionEffects;
+import starling.media.actor.connection.Continuations;
 import starling.media.engine.ExpectedMedia;
 import starling.media.engine.MediaState;
 import starling.media.move.Handover;
@@ -32,9 +35,9 @@ import starling.media.port.MovedConnection;
 
 /**
  * Takes a connection to another node, step by step (ADR 52). Until {@link MoveRequest.Step#GO} is sent it is this node's, whatever goes wrong;
- * from then on it is the other one's, unless that says no. Part of {@link ConnectionMoves}.
+ * from then on it is the other one's, unless that says no. Part of {@link Migration}.
  */
-final class Departure {
+public final class Departure {
     private static final Logger LOG = LoggerFactory.getLogger(Departure.class);
     /** The other node may have to begin the channel's branch. */
     private static final Duration PREPARED = Duration.ofSeconds(5);
@@ -43,102 +46,111 @@ final class Departure {
     private static final Duration REACHED = Duration.ofSeconds(3);
     /** The client hears nothing meanwhile. */
     private static final Duration TAKEN = Duration.ofSeconds(2);
-    static final int GO_ATTEMPTS = 3;
+    public static final int GO_ATTEMPTS = 3;
     private static final Duration RELEASED = Duration.ofSeconds(25);
 
-    private final DepartureProgress progress;
+    /** In their order. */
+    private enum Step {
+        ANNOUNCING, PREPARING, OFFERED, REACHING, DESCRIBING, HANDING_OVER, GOING, LEFT, OVER
+    }
+
+    private final Connection connection;
     private final ConnectionEffects effects;
-    private final ConnectionMedia media;
-    private final Movable protocol;
-    private final LongSupplier nanoClock;
+    private final Continuations pending;
     private final MoveSteps steps;
     private final CompletableFuture<MoveOutcome> outcome;
     private final LateMessages late = new LateMessages();
+    private Step step = Step.ANNOUNCING;
     private TransportKind path = TransportKind.DIRECT_UDP;
     /** Whether late messages are under way; the next ones wait for that, and keep their order. */
     private boolean passing;
     private boolean released;
 
-    Departure(DepartureProgress progress, ConnectionEffects effects, ConnectionMedia media, Movable protocol,
-            LongSupplier nanoClock, MoveSteps steps, CompletableFuture<MoveOutcome> outcome) {
-        this.progress = progress;
-        this.effects = effects;
-        this.media = media;
-        this.protocol = protocol;
-        this.nanoClock = nanoClock;
-        this.steps = steps;
-        this.outcome = outcome;
+    Departure(Connection connection, ConnectionCommand.Move wish) {
+        this.connection = connection;
+        this.effects = connection.effects();
+        this.pending = new Continuations(connection.context());
+        this.steps = new MoveSteps(wish.to(), effects.id(), connection.node().random().nextLong());
+        this.outcome = wish.reply();
     }
 
     void begin() {
-        await(media.announce(), MoveOutcome.Kind.BUSY, expected -> expected.map(this::prepare)
+        effects.enter(ConnectionState.DEPARTING);
+        await(connection.media().moves().announce(effects.id()), MoveOutcome.Kind.BUSY, expected -> expected
+                .map(this::prepare)
                 .orElseGet(() -> stay(MoveOutcome.Kind.BUSY, "its path or its data channels have only just changed")));
     }
 
     boolean isOver() {
-        return progress.isAt(Step.OVER);
+        return step == Step.OVER;
     }
 
-    /** Whether its state is with the other node already, so that nothing can be changed in it. */
-    boolean isHandedOver() {
-        return progress.hasReached(Step.HANDING_OVER);
+    /** Cancels what the previous step waits for. */
+    private void enter(Step next) {
+        step = next;
+        pending.cancel();
+    }
+
+    private boolean hasReached(Step asked) {
+        return step.compareTo(asked) >= 0;
     }
 
     private List<Effect> prepare(ExpectedMedia expected) {
-        progress.enter(Step.PREPARING);
+        enter(Step.PREPARING);
         return await(steps
                 .take(MoveRequest.Step.PREPARE, MoveForm.PREPARATION.write(effects.preparation(expected)), PREPARED)
                 .thenApply(MoveForm.TRANSPORT::read), MoveOutcome.Kind.UNANSWERED, this::offer);
     }
 
     private List<Effect> offer(LocalTransport there) {
-        if (!protocol.leadTo(there, nanoClock.getAsLong())) {
+        if (!connection.movable().leadTo(there, connection.now())) {
             return stay(MoveOutcome.Kind.BUSY, Mobility.NOT_YET.why());
         }
-        progress.enter(Step.OFFERED);
-        return progress.after(ANSWERED, () -> stay(MoveOutcome.Kind.NOT_FOLLOWED,
+        enter(Step.OFFERED);
+        return pending.effectsAfter(ANSWERED, () -> stay(MoveOutcome.Kind.NOT_FOLLOWED,
                 "the client has not answered within " + ANSWERED.toSeconds() + " s"));
     }
 
     private void reach(IceCredentials client) {
-        progress.enter(Step.REACHING);
+        enter(Step.REACHING);
         await(steps.take(MoveRequest.Step.REACH, MoveForm.CLIENT.write(client), REACHED).thenApply(MoveForm.PATH::read),
                 MoveOutcome.Kind.NOT_FOLLOWED, this::describe);
     }
 
     private List<Effect> describe(TransportKind found) {
         path = found;
-        progress.enter(Step.DESCRIBING);
-        effects.describe();
-        return progress.after(TAKEN, () -> stay(MoveOutcome.Kind.BUSY, "its channel does not answer"));
+        enter(Step.DESCRIBING);
+        effects.tellNode(new MemberMove.Describe(effects.channel(), effects.id()));
+        return pending.effectsAfter(TAKEN, () -> stay(MoveOutcome.Kind.BUSY, "its channel does not answer"));
     }
 
     List<Effect> onDescribed(MemberMove.Described described) {
-        if (!progress.isAt(Step.DESCRIBING)) {
+        if (step != Step.DESCRIBING) {
             return List.of();
         }
-        if (!media.flush(nanoClock.getAsLong())) {
+        if (!connection.media().flush(connection.now())) {
             return stay(MoveOutcome.Kind.BUSY, "its media loop does not keep up");
         }
-        progress.enter(Step.HANDING_OVER);
+        enter(Step.HANDING_OVER);
+        effects.enter(ConnectionState.HANDING_OVER);
         MovedConnection moved = new MovedConnection(described.member(), described.belonging(), steps.node(), path);
-        return await(media.freeze(), MoveOutcome.Kind.BUSY, frozen -> hold(moved, frozen));
+        return await(connection.media().moves().freeze(effects.id()), MoveOutcome.Kind.BUSY,
+                frozen -> hold(moved, frozen));
     }
 
     private List<Effect> hold(MovedConnection moved, MediaState frozen) {
-        Handover all = new Handover(moved.member(), moved.belonging(), moved.to(),
-                protocol.state(nanoClock.getAsLong()), frozen, effects.wishes(), late.heard(), media.iceTimes());
+        Handover all = connection.handover(moved, frozen, late.heard());
         return await(steps.take(MoveRequest.Step.HOLD, MoveForm.HANDOVER.write(all), TAKEN),
                 MoveOutcome.Kind.UNANSWERED, held -> {
-                    progress.enter(Step.GOING);
+                    enter(Step.GOING);
                     List<Effect> waited = late.take();
                     return go(moved, waited, MoveForm.LATE.write(LateMessages.late(waited, effects.apiReason())), 1);
                 });
     }
 
     private List<Effect> go(MovedConnection moved, List<Effect> waited, byte[] body, int attempt) {
-        return progress.await(steps.take(MoveRequest.Step.GO, body, TAKEN), done -> left(moved), failure -> {
-            if (failure instanceof MoveSteps.RefusedException) {
+        return pending.awaitEffects(steps.take(MoveRequest.Step.GO, body, TAKEN), done -> left(moved), failure -> {
+            if (cause(failure) instanceof MoveSteps.RefusedException) {
                 // Later it may have taken the connection, and seen it end.
                 return attempt == 1
                         ? Stream.concat(waited.stream(), stay(MoveOutcome.Kind.REFUSED, why(failure)).stream()).toList()
@@ -149,14 +161,14 @@ final class Departure {
     }
 
     private List<Effect> left(MovedConnection moved) {
-        progress.enter(Step.LEFT);
+        enter(Step.LEFT);
         effects.depart(moved);
-        return progress.after(RELEASED, this::onReleased);
+        return pending.effectsAfter(RELEASED, this::onReleased);
     }
 
     /** The channel has nothing more to tell the client by this node. */
     List<Effect> onReleased() {
-        released = progress.isAt(Step.LEFT);
+        released = step == Step.LEFT;
         return List.of();
     }
 
@@ -170,15 +182,15 @@ final class Departure {
     }
 
     private List<Effect> stay(MoveOutcome.Kind kind, String why) {
-        if (progress.hasReached(Step.PREPARING)) {
+        if (hasReached(Step.PREPARING)) {
             cancel();
         }
-        media.thaw();
-        if (progress.hasReached(Step.DESCRIBING)) {
-            effects.stay();
+        connection.media().moves().thaw(effects.id());
+        if (hasReached(Step.DESCRIBING)) {
+            effects.tellNode(new MemberMove.Stay(effects.channel(), effects.id()));
         }
         over(new MoveOutcome(kind, why));
-        return Stream.concat(protocol.stay(nanoClock.getAsLong()).stream(), late.take().stream()).toList();
+        return Stream.concat(connection.movable().stay(connection.now()).stream(), late.take().stream()).toList();
     }
 
     private void cancel() {
@@ -187,27 +199,31 @@ final class Departure {
 
     /** The connection has ended here. */
     void onEnded() {
-        if (!progress.hasReached(Step.GOING)) {
+        if (!hasReached(Step.GOING)) {
             stay(MoveOutcome.Kind.GONE, "it has ended");
         }
-        over(progress.isAt(Step.LEFT) ? MoveOutcome.MOVED : new MoveOutcome(MoveOutcome.Kind.GONE, "it has ended"));
+        over(step == Step.LEFT ? MoveOutcome.MOVED : new MoveOutcome(MoveOutcome.Kind.GONE, "it has ended"));
     }
 
     private void over(MoveOutcome how) {
-        progress.enter(Step.OVER);
+        enter(Step.OVER);
+        effects.enter(ConnectionState.LIVE); // or CLOSING, if it has left or ended
         outcome.complete(how);
     }
 
     /** What the protocol wants done: returns what is done here and now. To be called after everything that its actor hears. */
     List<Effect> filter(List<Effect> wanted) {
+        if (effects.state() == ConnectionState.CLOSING) {
+            onEnded(); // a blocked media loop delays the actor's stop
+        }
         List<Effect> now = new ArrayList<>();
         for (Effect effect : wanted) {
             if (effect instanceof Effect.Follows follows) {
                 reach(follows.client());
-            } else if (progress.isAt(Step.HANDING_OVER) && effect instanceof Effect.Close) {
+            } else if (step == Step.HANDING_OVER && effect instanceof Effect.Close) {
                 now.addAll(stay(MoveOutcome.Kind.GONE, "it has ended"));
                 now.add(effect);
-            } else if (isHandedOver() && !isOver()
+            } else if (effects.state().isFrozen()
                     && (effect instanceof Effect.Send || effect instanceof Effect.Close)) {
                 late.add(effect);
             } else {
@@ -215,7 +231,7 @@ final class Departure {
                 now.add(effect);
             }
         }
-        if (progress.isAt(Step.LEFT) && !passing) {
+        if (step == Step.LEFT && !passing) {
             passOn();
         }
         return now;
@@ -226,7 +242,7 @@ final class Departure {
         Late more = LateMessages.late(late.take(), effects.apiReason());
         passing = !more.messages().isEmpty() || more.disconnect().isPresent();
         if (passing) {
-            progress.await(steps.take(MoveRequest.Step.LATE, MoveForm.LATE.write(more), TAKEN), done -> passed(),
+            pending.awaitEffects(steps.take(MoveRequest.Step.LATE, MoveForm.LATE.write(more), TAKEN), done -> passed(),
                     failure -> passed());
         } else if (released) {
             over(MoveOutcome.MOVED);
@@ -241,20 +257,27 @@ final class Departure {
     /** @param failed what it means if it does not come */
     private <T> List<Effect> await(CompletionStage<T> awaited, MoveOutcome.Kind failed,
             Function<T, List<Effect>> next) {
-        return progress.await(awaited, next, failure -> stay(
-                failure instanceof MoveSteps.RefusedException ? MoveOutcome.Kind.REFUSED : failed, why(failure)));
+        return pending.awaitEffects(awaited, next, failure -> stay(
+                cause(failure) instanceof MoveSteps.RefusedException ? MoveOutcome.Kind.REFUSED : failed,
+                why(failure)));
     }
 
-    private String why(Throwable cause) {
+    private static Throwable cause(Throwable failure) {
+        Throwable inside = failure.getCause();
+        return failure instanceof CompletionException && inside != null ? inside : failure;
+    }
+
+    private String why(Throwable failure) {
+        Throwable cause = cause(failure);
         if (cause instanceof MoveSteps.RefusedException) {
             return steps.node() + " does not take it: " + cause.getMessage();
         }
-        if (progress.isAt(Step.REACHING)) {
+        if (step == Step.REACHING) {
             return "the client has not got through to " + steps.node() + " within " + REACHED.toSeconds()
                     + " s, or that has not said so";
         }
         return cause instanceof IllegalArgumentException || cause instanceof NoSuchElementException
                 ? String.valueOf(cause.getMessage())
-                : steps.node() + " does not answer" + (isHandedOver() ? " the handover" : "");
+                : steps.node() + " does not answer" + (hasReached(Step.HANDING_OVER) ? " the handover" : "");
     }
 }

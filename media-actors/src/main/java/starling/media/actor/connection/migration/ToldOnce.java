@@ -1,4 +1,4 @@
-package starling.media.actor.connection;
+package starling.media.actor.connection.migration;
 
 import java.util.ArrayList;
 import java.util.List;
