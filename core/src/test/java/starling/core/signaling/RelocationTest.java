@@ -44,7 +44,7 @@ class RelocationTest {
     private static final RemoteTrack ALICE = track(Sdps.ALICE, Codec.VP8);
     private static final RemoteTrack BOB = track(Sdps.BOB, Codec.VP9);
 
-    private static SignalingSettings settings(boolean moves) {
+    static SignalingSettings settings(boolean moves) {
         return new SignalingSettings("2026.1.0", ClientDefaults.STANDARD, ConnectRules.STANDARD, true,
                 SignalingSettings.NOTIFY_AUDIENCE, false, true, true, moves, false, KeepAliveSettings.STANDARD,
                 SignalingLimits.STANDARD, MemberNames.USUAL);
@@ -61,7 +61,7 @@ class RelocationTest {
         return client;
     }
 
-    private static Conversation switched(String terms) {
+    static Conversation switched(String terms) {
         Conversation client = connected(settings(true), CONNECT, terms);
         client.note(client.session.onDataChannelsOpened(client.now));
         return client;
@@ -102,7 +102,7 @@ class RelocationTest {
     private static Conversation arrives(Conversation client) {
         long now = 777_000_000_000L;
         return new Conversation(SignalingSession.resume(settings(true), client.only(Effect.Open.class).member(),
-                client.session.state(client.now), THERE, new Random(2), now), now);
+                client.session.state(client.now), THERE, 0, new Random(2), now), now);
     }
 
     @ParameterizedTest
@@ -134,7 +134,7 @@ class RelocationTest {
         for (Conversation each : leavesWebSocket ? List.of(client, arrives(client)) : List.of(client)) {
             assertEquals(mobility, each.session.mobility());
             assertEquals(leavesWebSocket, each.session.mobility().allowsStandby());
-            each.note(each.session.onPathLost(each.now));
+            each.plans(OfferPlan::withIceRestart);
             assertEquals(restarts, offers(each.waits(20)));
         }
     }
@@ -161,7 +161,7 @@ class RelocationTest {
     @Test
     void shouldEndAPauseForTheMoveAndRenewItIfTheClientStays() {
         Conversation client = switched("");
-        client.note(client.session.onUntaken(client.only(Effect.Negotiate.class).media().receives(), client.now));
+        client.plans(plan -> plan.withPaused(client.only(Effect.Negotiate.class).media().receives()));
         client.waits(20).answers();
 
         assertEquals("a=recvonly a=recvonly", PauseTest.directions(led(client)));
@@ -174,7 +174,7 @@ class RelocationTest {
         assertEquals(Mobility.NOT_YET, client.session.mobility());
         client.note(client.session.onDataChannelsOpened(client.now));
 
-        client.note(client.session.onPathLost(client.now));
+        client.plans(OfferPlan::withIceRestart);
         assertFalse(client.session.leadTo(THERE, client.now));
         assertFalse(client.waits(20).session.leadTo(THERE, client.now));
 
@@ -229,6 +229,13 @@ class RelocationTest {
 
         assertEquals(0, offers(stays(client).waits(1_000)));
         assertEquals(Mobility.READY, client.session.mobility());
+    }
+
+    @Test
+    void shouldNotKeepAProbeThatTheMigrationOfferHasServed() {
+        Conversation client = stays(follows(led(switched("").plans(OfferPlan::withProbe))));
+
+        assertEquals(1, offers(client.sees(ALICE).sees().waits(20)));
     }
 
     @Test
@@ -307,7 +314,7 @@ class RelocationTest {
     @Test
     void shouldLookForAPathThatWasLostMeanwhileIfTheClientStays() {
         Conversation client = follows(led(switched("")));
-        client.note(client.session.onPathLost(client.now));
+        client.plans(OfferPlan::withIceRestart);
         assertEquals(1, offers(client.waits(1_000)));
 
         assertEquals(2, offers(stays(client).waits(20)));
