@@ -108,25 +108,29 @@ public final class AllMembers {
      * @return how many connections it has sent away; a {@link ClusterException} unless all have answered
      */
     public CompletionStage<Integer> moderate(ModerationOrder order, List<String> nodes) {
-        return nodes.isEmpty() ? done(0) : deliver(to -> new MembersActor.Moderate(order, to)).enforced(nodes);
+        boolean doubtful = order.removal().isPresent() && isRemoving();
+        return nodes.isEmpty() ? done(0) : deliver(to -> new MembersActor.Moderate(order, to)).enforced(nodes)
+                .thenApply(reached -> (doubtful ? requireSomebody(reached) : reached).members());
     }
 
     /** Ends the selected connections, also those whose takeover is pending. Fails with a {@link ClusterException} if the outcome is unknown. */
     public CompletionStage<MembersActor.Reached> end(
             Function<ActorRef<MembersActor.Reached>, MembersActor.ToSelected> order) {
-        boolean removing = here.service(StandbyPort.class).isPresent()
-                && cluster.get().filter(calls -> calls.directory().isRemoving()).isPresent();
-        return removing ? requireSomebody(endEverywhere(order)) : endEverywhere(order);
+        return isRemoving() ? endEverywhere(order).thenApply(AllMembers::requireSomebody) : endEverywhere(order);
     }
 
-    private static CompletionStage<MembersActor.Reached> requireSomebody(CompletionStage<MembersActor.Reached> ended) {
-        return ended.thenApply(reached -> {
-            if (reached.members() == 0) {
-                throw new ClusterException(ClusterError.NODE_UNREACHABLE,
-                        "nobody was found, but a node is being removed (expected: standbys that have seen that; call again)");
-            }
-            return reached;
-        });
+    /** Whether a standby may not know yet that its connections are pending. */
+    private boolean isRemoving() {
+        return here.service(StandbyPort.class).isPresent()
+                && cluster.get().filter(calls -> calls.directory().isRemoving()).isPresent();
+    }
+
+    private static MembersActor.Reached requireSomebody(MembersActor.Reached reached) {
+        if (reached.members() == 0) {
+            throw new ClusterException(ClusterError.NODE_UNREACHABLE,
+                    "nobody was found, but a node is being removed (expected: standbys that have seen that; call again)");
+        }
+        return reached;
     }
 
     private CompletionStage<MembersActor.Reached> endEverywhere(
@@ -139,7 +143,7 @@ public final class AllMembers {
                         ? done(owner)
                         : deliver(order).ended(Optional.of(owner.nodes().orElse(List.of())))
                                 .thenApply(all -> owner.members() == 0 && all.members() > 0 ? all : owner)),
-                () -> requireSomebody(deliver(order).ended(Optional.of(List.of()))));
+                () -> deliver(order).ended(Optional.of(List.of())).thenApply(AllMembers::requireSomebody));
     }
 
     private OrderDelivery deliver(

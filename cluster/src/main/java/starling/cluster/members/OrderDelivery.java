@@ -64,8 +64,8 @@ final class OrderDelivery {
         });
     }
 
-    /** For moderation: these nodes and their standby nodes must confirm. Returns the number of removed connections. */
-    CompletionStage<Integer> enforced(List<String> nodes) {
+    /** For moderation: these nodes and their standby nodes must confirm. */
+    CompletionStage<Reached> enforced(List<String> nodes) {
         Set<String> concerned = new HashSet<>(nodes);
         concerned.add(self);
         return await(concerned).thenCompose(owners -> {
@@ -74,7 +74,7 @@ final class OrderDelivery {
             return await(concerned);
         }).thenApply(all -> {
             require(concerned, all);
-            return all.stream().mapToInt(Reached::members).sum();
+            return all.stream().reduce(NOBODY, Reached::plus);
         });
     }
 

@@ -22,7 +22,7 @@ class OrderDeliveryTest {
         OrderDelivery delivery = delivery(Optional.of(List.of(named)), member, replaced);
 
         assertEquals(expected, ended(delivery));
-        assertEquals(expected, outcome(delivery.enforced(List.of("a"))));
+        assertEquals(expected, outcome(delivery.enforced(List.of("a")).thenApply(MembersActor.Reached::members)));
     }
 
     @Test
@@ -38,7 +38,7 @@ class OrderDeliveryTest {
                 .completedStage(new MembersActor.Reached(true, 0, Optional.empty(), List.of(removed))));
 
         assertEquals(expected, ended(delivery));
-        assertEquals(expected, outcome(delivery.enforced(List.of("a"))));
+        assertEquals(expected, outcome(delivery.enforced(List.of("a")).thenApply(MembersActor.Reached::members)));
     }
 
     private static OrderDelivery delivery(Optional<List<String>> named, boolean member, boolean replaced) {

@@ -263,13 +263,14 @@ public final class Renegotiation {
     }
 
     private Awaiting prepareMigration(IceCredentials own, long nowNanos) {
+        boolean probes = desired.has(Flag.PROBE);
         desired = desired.without(Flag.NEW_STANDBY, Flag.PROBE);
         negotiation.pause(List.of()); // the next node knows of no pause
         answers.onRestartOffered(own, true);
         OfferPlan plan = desired.withPaused(List.of()).without(Flag.ICE_RESTART);
         boolean endsRed = negotiation.wantsRed(plan.has(Flag.LOSSY_UPLINK));
         return new Awaiting(endsRed ? plan.with(Flag.PROVISIONAL) : plan, Optional.of(own),
-                answerBy(isResuming(), nowNanos), NEVER);
+                answerBy(probes || isResuming(), nowNanos), NEVER);
     }
 
     private Awaiting repeat(long nowNanos) {

@@ -239,6 +239,13 @@ class RelocationTest {
     }
 
     @Test
+    void shouldEndAProbedClientThatDoesNotAnswerTheMigrationOffer() {
+        Conversation client = stays(led(switched("").plans(OfferPlan::withProbe)).waits(5_000)).waits(30_000);
+
+        assertEquals(1, client.all(Effect.Close.class).size());
+    }
+
+    @Test
     void shouldTakeTheChecksOfAClientThatAnswersLate() {
         Conversation client = stays(led(switched("")).waits(5_000)).waits(60_000);
         assertEquals(List.of(), client.all(Effect.Close.class));

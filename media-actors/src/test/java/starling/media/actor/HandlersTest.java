@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import starling.media.actor.branch.BranchActor;
+import starling.media.actor.command.ConnectionCommand;
 import starling.media.actor.connection.ConnectionActor;
 import starling.media.actor.connection.ConnectionPart;
 import starling.media.actor.connection.migration.ArrivalActor;
@@ -27,22 +28,24 @@ class HandlersTest {
     @ValueSource(classes = {ConnectionActor.class, BranchActor.class, NodeActor.class})
     void shouldHandleEveryMessage(Class<?> actor) {
         Class<?> command = (Class<?>) ((ParameterizedType) actor.getGenericSuperclass()).getActualTypeArguments()[0];
+        List<String> own = handledBy(Stream.of(actor), command);
         // A connection that comes from another node begins as an arrival or a standby.
-        Stream<Class<?>> lives = actor == ConnectionActor.class
-                ? Stream.of(ArrivalActor.class, StandbyActor.class, actor)
-                : Stream.of(actor);
-        List<String> handled = lives.flatMap(life -> ACTORS.get(life).getCodeUnits().stream())
-                .filter(method -> Set.of("createReceive", "handlers", "<clinit>").contains(method.getName()))
-                .flatMap(method -> method.getReferencedClassObjects().stream())
-                .filter(literal -> !literal.getValue().isEquivalentTo(command)) // a catch-all proves nothing
-                .map(literal -> literal.getValue().getName()).toList();
+        List<String> early = actor == ConnectionActor.class ? handledBy(Stream.of(ArrivalActor.class, StandbyActor.class), command) : own;
         List<String> ofParts = ACTORS.stream()
                 .filter(type -> actor == ConnectionActor.class && type.isAssignableTo(ConnectionPart.class))
                 .flatMap(part -> part.getMethod("onMessage", command).getInstanceofChecks().stream())
                 .map(check -> check.getRawType().getName()).toList();
 
         assertEquals(List.of(), ACTORS.stream().filter(type -> type.isAssignableTo(command) && !type.isInterface())
-                .filter(message -> Stream.concat(handled.stream(), ofParts.stream()).noneMatch(message::isAssignableTo))
+                .filter(message -> Stream.concat((message.isAssignableTo(ConnectionCommand.BeforeArrival.class) ? early : own).stream(), ofParts.stream()).noneMatch(message::isAssignableTo))
                 .toList());
+    }
+
+    private static List<String> handledBy(Stream<Class<?>> actors, Class<?> command) {
+        return actors.flatMap(actor -> ACTORS.get(actor).getCodeUnits().stream())
+                .filter(method -> Set.of("createReceive", "handlers", "<clinit>").contains(method.getName()))
+                .flatMap(method -> method.getReferencedClassObjects().stream())
+                .filter(literal -> !literal.getValue().isEquivalentTo(command)) // a catch-all proves nothing
+                .map(literal -> literal.getValue().getName()).toList();
     }
 }

@@ -38,5 +38,10 @@ public interface NodeCommand {
 
     /** Another node asks this one to be a connection's standby. */
     record StandBy(StandbyRequest request,
-            CompletableFuture<MoveAnswer> reply) implements NodeCommand, ConnectionCommand.BeforeArrival {}
+            CompletableFuture<MoveAnswer> reply) implements NodeCommand, ConnectionCommand.BeforeArrival {
+        @Override
+        public void refuse() {
+            reply.complete(MoveAnswer.refused("it has taken this connection over"));
+        }
+    }
 }

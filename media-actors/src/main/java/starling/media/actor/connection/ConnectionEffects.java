@@ -150,8 +150,11 @@ public final class ConnectionEffects {
 
     /** @param reason what the API call that ends the connection gave as {@code reason} */
     List<Effect> onDisconnect(JsonText reason, String closeReason) {
-        apiReason = reason;
-        return protocol.onEnded(CloseReason.DISCONNECTED_API, closeReason, now());
+        List<Effect> close = protocol.onEnded(CloseReason.DISCONNECTED_API, closeReason, now());
+        if (!close.isEmpty()) { // otherwise an earlier end is waiting for its standby
+            apiReason = reason;
+        }
+        return close;
     }
 
     public JsonText apiReason() {

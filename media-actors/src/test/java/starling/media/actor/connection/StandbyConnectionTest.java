@@ -515,6 +515,20 @@ class StandbyConnectionTest extends TwoNodesAndACall {
     }
 
     @Test
+    void shouldKeepTheReasonOfAnEndThatWaitsForItsStandby() throws InterruptedException {
+        callWithStandby();
+        cluster.silent.add(b);
+
+        a.registry.disconnect(MemberSelection.all(MovingNode.ROOM), "{\"first\":1}");
+        a.registry.disconnect(MemberSelection.all(MovingNode.ROOM), "{\"second\":2}");
+        cluster.heal();
+
+        String end = a.reports.stream().filter(ChannelReport.ConnectionDestroyed.class::isInstance)
+                .map(ChannelReport.ConnectionDestroyed.class::cast).findAny().orElseThrow().end().toString();
+        assertTrue(end.contains("first"), end);
+    }
+
+    @Test
     void shouldReplayAMissedOrderOnlyToOlderConnections() throws InterruptedException {
         callWithStandby();
         EndOrder order = disconnect(MemberSelection.all(MovingNode.ROOM));

@@ -48,16 +48,17 @@ final class Arrived {
             step.reply().complete(MoveAnswer.refused("the connection is here already"));
             return List.of();
         }
+        Optional<Late> late;
         try {
             // GO comes again if its answer got lost.
-            Optional<Late> late = bodies.add(request).filter(body -> request.step() == MoveRequest.Step.LATE)
+            late = bodies.add(request).filter(body -> request.step() == MoveRequest.Step.LATE)
                     .map(MoveForm.LATE::read);
-            step.reply().complete(MoveAnswer.DONE);
-            return late.map(this::tell).orElse(List.of());
         } catch (IllegalArgumentException e) {
             step.reply().complete(MoveAnswer.refused(String.valueOf(e.getMessage())));
             return List.of();
         }
+        step.reply().complete(MoveAnswer.DONE);
+        return late.map(this::tell).orElse(List.of());
     }
 
     /** What of it the client is to get. */

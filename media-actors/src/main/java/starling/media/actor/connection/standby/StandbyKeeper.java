@@ -317,6 +317,7 @@ public final class StandbyKeeper implements ConnectionPart {
 
     @Override
     public void stop() {
+        endIfDoubted();
         release();
         steps.cancel();
         if (appointment != null) {
