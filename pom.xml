@@ -23,12 +23,13 @@
     <module>cluster</module>
     <module>api</module>
     <module>api/load</module>
-    <module>api/partition-test</module>
     <module>core/bench</module>
     <module>core/lint</module>
     <module>api/fuzz</module>
     <!-- Last: scripts/test starts the linter once this is compiled. -->
     <module>api/browser-test</module>
+    <!-- Last, so that its nodes use the start cache that the browser tests train. -->
+    <module>api/partition-test</module>
   </modules>
 
   <properties>

@@ -28,6 +28,8 @@ import starling.api.webhook.EventReceiver;
 
 /** A node's process that is killed while events wait, and the one that comes after it. */
 @Tag("slow")
+@Tag("trial")
+@Tag("signaling")
 class OutboxCrashTest {
     private static final int CLIENTS = 20;
 

@@ -16,6 +16,8 @@ import starling.testing.Timing;
 /** How long the channels of a node that died are served nowhere, in the times of production. */
 @Tag("slow")
 @Tag("cluster")
+@Tag("trial")
+@Tag("cluster")
 class DeadNodeTest {
     /** By timers 6 s, until the lease of the dead node is over: nobody says here that its process has ended. The rest is for a busy machine. */
     private static final Duration TAKEOVER = Duration.ofSeconds(25);

@@ -88,6 +88,8 @@ class RejoinTest {
     }
 
     @Test
+    @Tag("trial")
+    @Tag("cluster")
     void shouldLetANodeThatStoppedComeBackByItself() throws Exception {
         cluster();
         assertInstanceOf(Placement.Here.class, nodes.placeWhenSettled(2, "room"));

@@ -96,6 +96,8 @@ class StarlingNodeTest {
     }
 
     @Test
+    @Tag("trial")
+    @Tag("cluster")
     void shouldRedirectBetweenTheNodesOfACluster() throws Exception {
         int port = ThreeNodes.freePort(2);
         StarlingNode one = StarlingNode.start(ThreeNodes.settings(1, port, true, 10), new ScriptedMediaNode());
@@ -137,6 +139,8 @@ class StarlingNodeTest {
     }
 
     @Test
+    @Tag("trial")
+    @Tag("cluster")
     void shouldFormAClusterOfItselfAlone() throws Exception {
         StarlingNode node = StarlingNode.start(ThreeNodes.settings(1, ThreeNodes.freePort(1), true, 1),
                 new ScriptedMediaNode());

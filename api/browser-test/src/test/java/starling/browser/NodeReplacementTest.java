@@ -18,6 +18,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 @Order(3)
 @ExtendWith(Stage.Extension.class)
+@Tag("trial")
+@Tag("cluster")
 class NodeReplacementTest {
     @Test
     void shouldMoveACallDrainANodeAndReplaceOneThatDied(Stage stage) throws Exception {

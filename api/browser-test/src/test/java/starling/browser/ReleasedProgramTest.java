@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -25,6 +26,8 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  * the release: {@code -Dupgrade.from=COMMIT}.
  */
 @EnabledIfSystemProperty(named = "upgrade.from", matches = ".+")
+@Tag("trial")
+@Tag("cluster")
 class ReleasedProgramTest {
     private static final Path TODAY = Directories.root();
     private static final Pattern KEY = Pattern.compile("(?m)^(?:# )?([a-z]\\w+) =");

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -22,18 +24,59 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  * people who know all URLs are in calls. Builds the version before: {@code -Dupgrade.from=COMMIT}.
  */
 @Tag("slow")
-@EnabledIfSystemProperty(named = "upgrade.from", matches = ".+")
+@Order(1)
+@EnabledIfSystemProperty(named = "upgrade.from", matches = ".+", disabledReason = "needs the last release in the git history")
 class UpgradeTest {
     private static final int CHANNELS = 6;
     private static final int PEOPLE = 3;
     private static final int NODES = 3;
+    private static final String LIST = "Sora_20201013.ListConnections";
     private static final String PUSH = "Sora_20160711.PushConnection";
     private static final int DRAIN_SECONDS = 20;
     /** The stop that follows closes the rest. */
     private static final int LEFT_AT_DEADLINE = 3;
     private static final long LONGEST_AWAY_MILLIS = 5_000;
 
+    /** The short form for CI: one node is upgraded, and a call migrates to it and back. It judges no time. */
     @Test
+    void shouldShareACallBetweenReleasedNodesAndAnUpgradedOne() throws Exception {
+        Path before = ReleaseBefore.build(System.getProperty("upgrade.from"));
+        String name = "upgrade-one";
+        try (Cluster cluster = Cluster.start(name, "127.0.43.", "cluster_affinity = false\n", before)) {
+            Instant began = Instant.now();
+            replace(cluster, 2, Directories.root());
+            NodeProcess released = cluster.node(1);
+            NodeProcess upgraded = cluster.node(2);
+            Process people = LoadProcess.start(name,
+                    List.of("stay", "--movable", "--url=" + cluster.signalingUrl(1), "--channels=1", "--people=2"));
+            try {
+                released.await("list both clients", () -> released.operation(LIST, "").size() == 2);
+                JsonNode connections = released.operation(LIST, "");
+                ObjectNode first = connections.get(0).<ObjectNode>deepCopy().retain("channel_id", "connection_id");
+                assertFoundFromEveryNode(cluster, connections);
+
+                upgraded.takeOver(first);
+                assertFoundFromEveryNode(cluster, connections);
+                awaitRelayedMedia(released);
+                awaitRelayedMedia(upgraded);
+
+                released.takeOver(first);
+                assertFoundFromEveryNode(cluster, connections);
+
+                // On a busy machine a drain closes clients that are too slow to migrate, so it comes last.
+                upgraded.takeOver(first);
+                assertEquals(0, upgraded.drain("--move", 120));
+                assertUnderstood(cluster, began);
+            } finally {
+                people.destroy();
+                assertTrue(people.waitFor(30, TimeUnit.SECONDS));
+            }
+        }
+    }
+
+    @Test
+    @Tag("trial")
+    @Tag("cluster")
     void shouldKeepPeopleInTheirCallsWhileNodesAreReplacedAndBack() throws Exception {
         Path before = ReleaseBefore.build(System.getProperty("upgrade.from"));
         try (Cluster cluster = Cluster.start("upgrade", "127.0.43.", "", before)) {
@@ -44,6 +87,8 @@ class UpgradeTest {
 
     /** Calls migrate between nodes of both versions in both directions, and outlive their first node. */
     @Test
+    @Tag("trial")
+    @Tag("cluster")
     void shouldMoveAndFindCallsWhileNodesAreReplacedAndBack() throws Exception {
         Path before = ReleaseBefore.build(System.getProperty("upgrade.from"));
         String name = "upgrade-by-moving";
@@ -54,7 +99,7 @@ class UpgradeTest {
             try {
                 cluster.node(1).await("have everybody",
                         () -> Files.readAllLines(LoadProcess.progress(name)).contains("measuring"));
-                JsonNode connections = cluster.node(1).operation("Sora_20201013.ListConnections", "");
+                JsonNode connections = cluster.node(1).operation(LIST, "");
                 assertEquals(CHANNELS * PEOPLE, connections.size());
                 for (Path program : List.of(Directories.root(), before)) {
                     for (int number = 1; number <= NODES; number++) {
@@ -76,6 +121,11 @@ class UpgradeTest {
                 assertTrue(people.waitFor(30, TimeUnit.SECONDS));
             }
         }
+    }
+
+    private static void awaitRelayedMedia(NodeProcess node) throws Exception {
+        node.await("receive relayed media", () -> node.operation("Sora_20171010.GetStatsReport", "")
+                .path("cluster_relay").findValues("total_received").stream().anyMatch(count -> count.asLong() > 0));
     }
 
     private static void assertFoundFromEveryNode(Cluster cluster, JsonNode connections) throws Exception {

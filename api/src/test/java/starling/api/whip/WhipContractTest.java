@@ -22,6 +22,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ import starling.api.TestNode;
 import starling.api.webhook.WebhookReceiver;
 
 /** What a whole node answers to clients that speak WHIP, line by line; without media. */
+@Tag("slow")
 class WhipContractTest {
     private static final String ICE = "application/trickle-ice-sdpfrag";
     private static final String SDP = "application/sdp";

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import starling.cluster.membership.NodeRef;
 import starling.cluster.membership.PlannedView;
@@ -269,6 +270,7 @@ class ChannelActorTest {
 
     /** All clients of a node that has died come back at once, as strangers; who is admitted waits beside them. */
     @Test
+    @Tag("slow")
     void shouldLetAThousandStrangersWaitForTheHome() throws Exception {
         startKnown();
         place(B, false);

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import starling.cluster.formation.SimulatedNodes.Node;
 
 /** When whole clusters remove members, in virtual time. */
+@Tag("slow")
 class RemovalTest {
     private static final int SEED = Integer.getInteger("removal.seed", 0);
     private static final int RUNS = Integer.getInteger("removal.runs", 60);
@@ -25,7 +26,6 @@ class RemovalTest {
 
     /** Two owners of a channel are worse than a wait. */
     @Test
-    @Tag("slow")
     void shouldRemoveNobodyWhoMayStillServe() {
         int removed = 0;
         List<String> faults = new ArrayList<>();

@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 import starling.cluster.formation.SeedSimulation.Node;
 
+@Tag("slow")
 class SeedJoinTest {
     private static final List<String> SEEDS = List.of("a@1", "b@2", "c@3");
     private static final int MINUTE = 60_000;

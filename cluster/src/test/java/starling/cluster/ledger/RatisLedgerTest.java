@@ -1,9 +1,9 @@
 package starling.cluster.ledger;
 
-import static starling.cluster.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static starling.cluster.Await.await;
 import static starling.cluster.ledger.Ledgers.done;
 import static starling.cluster.ledger.Ledgers.failure;
 import static starling.cluster.ledger.Ledgers.name;
@@ -243,6 +243,8 @@ class RatisLedgerTest {
     }
 
     @Test
+    @Tag("trial")
+    @Tag("cluster")
     void shouldComeBackWhenAllRestartInAnyOrder() throws Exception {
         ledgers.form(1, 2, 3);
         form(1, name(2).value());
@@ -265,6 +267,8 @@ class RatisLedgerTest {
     }
 
     @Test
+    @Tag("trial")
+    @Tag("cluster")
     void shouldLeaveAPurgedNodeThatReturnsOutUntilItIsRegisteredAgain() throws Exception {
         ledgers.keepLeaders();
         ledgers.form(1, 2, 3);

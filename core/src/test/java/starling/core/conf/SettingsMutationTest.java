@@ -7,9 +7,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import starling.core.Mutations;
 
+@Tag("slow")
 class SettingsMutationTest {
     private static final int COUNT = 100_000;
     private static final long SEED = 20260103;

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import starling.core.media.Codec;
@@ -20,6 +21,7 @@ import starling.core.media.SendTrack;
 import starling.core.media.TrackKey;
 
 /** People come and go at random while the offers obey what JSEP (RFC 8829 section 5.2.2) and browsers ask for. */
+@Tag("slow")
 class NegotiationPropertyTest {
     private static final int ROUNDS = 300;
     private static final int PEOPLE = 8;

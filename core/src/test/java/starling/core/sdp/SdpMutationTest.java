@@ -3,10 +3,12 @@ package starling.core.sdp;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import starling.core.Mutations;
 import starling.core.media.Codec;
 
+@Tag("slow")
 class SdpMutationTest {
     private static final int COUNT = 100_000;
     private static final long SEED = 20260101;

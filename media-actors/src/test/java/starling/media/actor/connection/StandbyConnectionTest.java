@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,6 +57,7 @@ import starling.media.port.ChannelReport;
 import starling.media.port.ConnectionLimit;
 
 /** A call on node A has its standby on B, and C is the next candidate. Media and cluster are scripted. */
+@Tag("slow")
 class StandbyConnectionTest extends TwoNodesAndACall {
     private static final int STEP_MILLIS = 50;
 

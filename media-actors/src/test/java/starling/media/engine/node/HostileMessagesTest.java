@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.zip.DeflaterOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ import starling.media.engine.session.DtlsPool;
 
 /** Clients that break the rules of messages, over real DTLS: the others hear nothing of it, and it is counted. */
 @Timeout(60)
+@Tag("slow")
 class HostileMessagesTest {
     private static final MessagingChannel CHAT = chat(false);
     /** Of the first channel for messages: the one before is for signaling. */

@@ -20,6 +20,7 @@ import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import starling.core.datachannel.ChannelOffer;
@@ -35,6 +36,7 @@ import starling.media.engine.session.DtlsPool;
 
 /** Messages between clients of one node, over real DTLS. */
 @Timeout(60)
+@Tag("slow")
 class MessagingTest {
     private static final MessagingChannel CHAT = declared(true, true, false, false);
     private static final int LARGEST = 262_144;

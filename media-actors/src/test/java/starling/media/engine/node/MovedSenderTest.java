@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntBinaryOperator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +28,7 @@ import starling.media.engine.SpeechOrder;
 import starling.media.engine.node.NumberedCamera.Seen;
 
 /** What others get of a client that moves to another node. */
+@Tag("slow")
 class MovedSenderTest extends MovingRoom {
     private Traveller sender;
     private NumberedCamera camera;

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,6 +21,7 @@ import starling.media.engine.LoopCounter;
 import starling.media.engine.relay.RelayWatch;
 
 /** A stream from node 0 to node 1, whose link fails. The other nodes have no clients. */
+@Tag("slow")
 class RelayDetourTest extends SimulatedRegions {
     private NumberedCamera camera;
     private SimulatedClient viewer;

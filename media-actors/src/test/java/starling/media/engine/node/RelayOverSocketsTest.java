@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import starling.core.ice.IceTimers;
@@ -27,6 +28,7 @@ import starling.media.engine.RelayPeerStats;
 import starling.media.engine.RelaySettings;
 
 /** Three running nodes of two loops each, in one JVM, over the machine's own network. */
+@Tag("slow")
 class RelayOverSocketsTest {
     private static final int[] KEYS = {1, 2, 3};
     private static final int PACKETS = 300;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static starling.media.engine.node.SimulcastSender.seen;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -14,6 +15,7 @@ import starling.core.relay.RelayBody;
 import starling.core.relay.RelayHeader;
 
 /** Senders that stop what is watched, losses at the wrong moment, encoders that do less than they should. */
+@Tag("slow")
 class SimulcastTroubleTest extends SimulcastRoom {
 
     private static void assertSees(String last, SimulatedClient receiver) {

@@ -1,19 +1,17 @@
 package starling.media.engine.node;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import starling.core.ice.IceTimers;
 import starling.core.settings.AddressRange;
 import starling.core.settings.SenderLimits;
@@ -22,6 +20,7 @@ import starling.media.engine.EngineSettings;
 import starling.media.engine.TestTls;
 
 /** The same behind a proxy that passes TLS on and says who its client is. */
+@Tag("slow")
 class TurnProxyTest extends TurnTlsTest {
     private static final String CLIENT = "192.0.2.7";
     private SSLContext context;

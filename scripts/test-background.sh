@@ -1,0 +1,32 @@
+#!/bin/sh
+# For scripts/test --ci: sh test-background.sh RELEASE MAVEN-COMMAND...
+# Runs Maven, and uses the CPU time that its tests leave idle to build RELEASE (unless empty) and to lint.
+# All three share a session, because with Linux's autogroups `nice` has no effect between sessions.
+set -eu
+release=$1
+shift
+
+mkdir -p target
+rm -f target/lint.log target/lint.status cluster/target/lint-classpath api/browser-test/target/lint-classpath
+"$@" &
+maven=$!
+trap 'kill "$maven" 2>/dev/null; exit 143' TERM
+
+# Fails if Maven ends before it has compiled the module.
+await_compiled() {
+    until [ -s "$1/target/lint-classpath" ]; do
+        kill -0 "$maven" 2>/dev/null || return 1
+        sleep 1
+    done
+}
+
+# If this build fails, UpgradeTest builds again and reports why.
+if [ -n "$release" ] && await_compiled cluster; then
+    nice -n 19 scripts/build-release "$release" >/dev/null 2>&1 &
+fi
+if await_compiled api/browser-test; then
+    status=0
+    nice -n 19 scripts/lint >target/lint.log 2>&1 || status=$?
+    echo "$status" >target/lint.status
+fi
+wait "$maven"
