@@ -8,6 +8,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import starling.cluster.ChannelOperations;
 import starling.cluster.ClusterNode;
 import starling.cluster.ClusterOperations;
@@ -34,6 +35,9 @@ public final class FakeNode implements StarlingNode, ClusterOperations {
     public volatile List<ClusterNode> nodes = List.of();
     public volatile LedgerStatus ledger = LedgerStatus.NONE;
     public volatile boolean open;
+    public volatile JoinQueue joins = new JoinQueue(() -> 0);
+    /** How many clients came with their turn in the join queue. */
+    public final AtomicInteger ticketed = new AtomicInteger();
     /** Completes with the node's end. */
     public volatile CompletionStage<Void> ended = CompletableFuture.completedStage(null);
     /** Where each client was said to be. */
@@ -41,6 +45,7 @@ public final class FakeNode implements StarlingNode, ClusterOperations {
 
     public FakeNode(ActorSystem<?> system) {
         this.system = system;
+        joins.startWith(() -> joins.startNext(0));
     }
 
     @Override
@@ -53,11 +58,12 @@ public final class FakeNode implements StarlingNode, ClusterOperations {
 
     @Override
     public JoinQueue joins() {
-        return new JoinQueue(System::nanoTime);
+        return joins;
     }
 
     @Override
     public SignalingInput accept(SignalingSocket socket) {
+        socket.ticket().ifPresent(ticket -> ticketed.incrementAndGet());
         clients.add(socket.client());
         return new SignalingInput() {
             @Override

@@ -15,6 +15,7 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import starling.api.internals.AkkaInternals;
 import starling.core.limit.SharedBudget;
 
 /**
@@ -250,7 +251,7 @@ final class ConnectionGuard extends GraphStage<BidiShape<ByteString, ByteString,
         private void forgetHttp() {
             if (exchange.upgraded() && !hasForgotten) {
                 hasForgotten = true;
-                EndedStages.forget(this);
+                AkkaInternals.forgetEndedStages(this);
             }
         }
 

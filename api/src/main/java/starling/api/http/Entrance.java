@@ -24,6 +24,9 @@ final class Entrance {
      * genuine clients say in that time. The same for all, or silent ones would outlast those.
      */
     static final int SOCKET_BYTES = 48 * 1024;
+    static final long MAX_FILES = ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+            ? unix.getMaxFileDescriptorCount()
+            : Integer.MAX_VALUE;
 
     private static final Logger LOG = LoggerFactory.getLogger(Entrance.class);
     private static final long LOG_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -33,22 +36,19 @@ final class Entrance {
 
     private final ClientAddresses addresses;
     private final SharedBudget budget;
-    private final EarlyRefusal refusal;
+    private final JoinQueue joins;
     private final LongAdder late = new LongAdder();
     private final AtomicLong nextLogNanos = new AtomicLong(System.nanoTime());
 
     Entrance(ClientAddresses addresses, SharedBudget budget, JoinQueue joins) {
-        this.refusal = new EarlyRefusal(joins, addresses);
+        this.joins = joins;
         this.addresses = addresses;
         this.budget = budget;
     }
 
     /** Of what the process may take, half for one address before its clients are authorized. */
     static Entrance create(ClientAddresses addresses, JoinQueue joins) {
-        long descriptors = ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
-                ? system.getMaxFileDescriptorCount()
-                : Integer.MAX_VALUE;
-        long bytes = bytes(Runtime.getRuntime().maxMemory(), descriptors);
+        long bytes = bytes(Runtime.getRuntime().maxMemory(), MAX_FILES);
         return new Entrance(addresses, new SharedBudget(bytes, bytes / 2), joins);
     }
 
@@ -66,11 +66,11 @@ final class Entrance {
         });
     }
 
-    /** Who opens a WebSocket, by what his request says. */
-    Visitor visitor(InetAddress peer, List<String> forwardedFor) {
+    /** Puts the sender of a request to join into the join queue. */
+    Visitor enqueue(InetAddress peer, List<String> forwardedFor) {
         InetAddress client = addresses.client(peer, forwardedFor);
         return new Visitor(client, addresses.told(peer, forwardedFor), Entrance.SOCKET_BYTES,
-                evicted -> open(client, evicted));
+                evicted -> open(client, evicted), joins.add(client));
     }
 
     /** A request head did not come in time, or was too long. */
@@ -78,8 +78,8 @@ final class Entrance {
         late.increment();
     }
 
-    EarlyRefusal refusal() {
-        return refusal;
+    JoinQueue joins() {
+        return joins;
     }
 
     EntranceCounts counts() {

@@ -1,8 +1,11 @@
 package starling.api.http;
 
 import akka.http.javadsl.model.AttributeKey;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import starling.api.websocket.Visitor;
 import starling.core.limit.SharedBudget;
 
 /**
@@ -17,6 +20,18 @@ final class Exchange {
     private volatile int responses;
     private volatile boolean upgraded;
     private volatile SharedBudget.Share share;
+    private volatile Optional<Visitor> joining = Optional.empty();
+
+    /** Queues the sender of the current request, once. It leaves the join queue with the response or the end of the connection. */
+    Visitor joining(Supplier<Visitor> enqueue) {
+        Visitor visitor = joining.orElseGet(enqueue);
+        joining = Optional.of(visitor);
+        return visitor;
+    }
+
+    private void leaveQueue() {
+        joining.ifPresent(visitor -> visitor.ticket().turn().cancel(false));
+    }
 
     /** What the connection counts for as long as it speaks HTTP. */
     void hold(SharedBudget.Share opened) {
@@ -31,6 +46,8 @@ final class Exchange {
 
     /** The response is about to be written; after an upgrade what follows is no HTTP. */
     void responded(boolean upgrade) {
+        leaveQueue();
+        joining = Optional.empty();
         if (upgrade) {
             upgraded = true;
             share.close(); // before the WebSocket opens its own: nobody counts twice
@@ -40,6 +57,7 @@ final class Exchange {
 
     /** Nothing more comes from the client. */
     void leave() {
+        leaveQueue();
         left.complete(null);
     }
 

@@ -17,6 +17,7 @@ import akka.stream.TLSProtocol.SslTlsInbound;
 import akka.stream.TLSProtocol.SslTlsOutbound;
 import akka.stream.javadsl.BidiFlow;
 import akka.stream.javadsl.Flow;
+import akka.stream.javadsl.Source;
 import akka.stream.javadsl.TLSPlacebo;
 import akka.util.ByteString;
 import java.io.IOException;
@@ -31,6 +32,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
+import starling.api.internals.AkkaInternals;
 import starling.api.websocket.SocketLoan;
 
 /**
@@ -78,9 +80,12 @@ final class HttpPort {
             ConnectionGuard.Limits limits, Entrance entrance, @Nullable Supplier<SSLContext> tls,
             Function<HttpRequest, CompletionStage<HttpResponse>> route) {
         HttpPort port = new HttpPort(system, settings, limits, entrance, tls, route);
-        return SocketStreams.start(system, settings.getSocketOptions(), port::accept).thenApply(streams -> {
+        return AkkaInternals.start(system, settings.getSocketOptions()).thenApply(akka -> {
             try {
-                port.binding = Acceptor.bind(address, settings.getBacklog(), entrance.refusal(), streams);
+                port.binding = Acceptor.bind(address, settings.getBacklog(), entrance,
+                        (socket, first, exchange) -> akka.adopt(socket,
+                                (tcp, actor) -> port.accept(first.isEmpty() ? tcp : tcp.prepend(Source.single(first)),
+                                        new TcpLoan(socket, actor), exchange)));
             } catch (IOException e) {
                 throw new CompletionException(e);
             }
@@ -93,15 +98,17 @@ final class HttpPort {
         return binding.address();
     }
 
-    private void accept(InetSocketAddress remote, Flow<ByteString, ByteString, NotUsed> tcp, SocketLoan socket) {
-        Exchange exchange = new Exchange();
+    private void accept(Flow<ByteString, ByteString, NotUsed> tcp, TcpLoan plain, Exchange exchange) {
+        InetSocketAddress remote = (InetSocketAddress) plain.socket().socket().getRemoteSocketAddress();
         ConnectionGuard guard = new ConnectionGuard(remote.getAddress(), exchange, limits,
                 entrance);
         BidiFlow<ByteString, ByteString, ByteString, ByteString, NotUsed> bytes = BidiFlow.fromGraph(guard);
-        TlsStage encryption = tls == null ? null : new TlsStage(tls.get(), socket);
-        SocketLoan loan = encryption == null ? socket : encryption;
+        TlsStage encryption = tls == null ? null : new TlsStage(tls.get(), plain);
+        SocketLoan loan = encryption == null ? plain : encryption;
         if (encryption != null) {
-            bytes = bytes.atop(BidiFlow.fromGraph(encryption))
+            // Reads ahead, to notice a client that leaves the join queue: HTTP reads nothing before it has answered an upgrade.
+            bytes = bytes.atop(BidiFlow.fromFlows(Flow.of(ByteString.class), Flow.of(ByteString.class).detach()))
+                    .atop(BidiFlow.fromGraph(encryption))
                     // TLS waits with its goodbye for who reads nothing, when the guard has long ended: only Akka's own timeout ends that.
                     .atop(BidiFlow.<ByteString, ByteString>bidirectionalIdleTimeout(limits.idle()));
         }

@@ -88,16 +88,15 @@ public final class HttpServers {
         ServerSettings http = ServerSettings.create(
                 ConfigFactory.parseString(config(version)).withFallback(system.settings().config()));
         ServerSettings signalingHttp = http.withTransparentHeadRequests(false); // WHEP tells HEAD from GET
-        WhipRoute whip = new WhipRoute(node::accept, node.channels().members()::ask, entrance.refusal()::answer,
-                materializer);
+        WhipRoute whip = new WhipRoute(node::accept, node.channels().members()::ask, materializer);
         akka.japi.function.Function<HttpRequest, CompletionStage<HttpResponse>> signaling = request -> {
             if (WhipRoute.serves(request, settings.signaling().connect())) {
-                return whip.answer(request, signalingRoute.visitor(request),
+                return whip.answer(request, () -> signalingRoute.enqueue(request),
                         request.getAttribute(Exchange.ATTRIBUTE).orElseThrow().left())
                         .thenApply(response -> forwarded.locate(request, response));
             }
             request.discardEntityBytes(materializer);
-            return CompletableFuture.completedStage(signalingRoute.answer(request));
+            return signalingRoute.answer(request);
         };
         NetworkSettings network = settings.network();
         List<Door> doors = new ArrayList<>();

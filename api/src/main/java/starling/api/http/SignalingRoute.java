@@ -7,6 +7,8 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.RemoteAddress;
 import akka.http.javadsl.model.headers.RawHeader;
 import java.net.InetAddress;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import starling.api.websocket.Visitor;
 import starling.api.websocket.WebSocketLimits;
@@ -16,6 +18,12 @@ import starling.media.port.SignalingSocket;
 
 /** What is served on {@code signaling_port}: the WebSocket and, if switched on, the pages for people and for engineers. */
 final class SignalingRoute {
+    /** Not a WebSocket that closes: this is cheaper, and an SDK with several signaling URLs takes the first that opens. */
+    private static final HttpResponse OVERLOADED = plain(503, Acceptor.REASON)
+            .addHeader(RawHeader.create("Retry-After", Acceptor.RETRY_SECONDS));
+    private static final HttpResponse NO_HANDSHAKE = plain(426, "This is a WebSocket endpoint.\n")
+            .addHeader(RawHeader.create("Upgrade", "websocket"));
+
     private final Function<SignalingSocket, SignalingInput> acceptor;
     private final Entrance entrance;
     private final ClientPages pages;
@@ -27,26 +35,26 @@ final class SignalingRoute {
         this.pages = pages;
     }
 
-    HttpResponse answer(HttpRequest request) {
-        String path = request.getUri().path();
-        if (isPing(request)) {
-            return HttpResponse.create();
+    CompletionStage<HttpResponse> answer(HttpRequest request) {
+        if (!request.getUri().path().equals("/signaling")) {
+            return CompletableFuture.completedStage(isPing(request) ? HttpResponse.create() : page(request));
         }
-        if (path.equals("/signaling")) {
-            Visitor visitor = visitor(request);
-            return entrance.refusal().answer(visitor.address())
-                    .or(() -> WebSocketUpgrade.answer(request, visitor, WebSocketLimits.SIGNALING, acceptor))
-                    .orElseGet(() -> plain(426, "This is a WebSocket endpoint.\n")
-                            .addHeader(RawHeader.create("Upgrade", "websocket")));
-        }
+        Visitor visitor = enqueue(request);
+        return visitor.ticket().turn().exceptionally(cancelled -> false).thenApply(admitted -> admitted
+                ? WebSocketUpgrade.answer(request, visitor, WebSocketLimits.SIGNALING, acceptor).orElse(NO_HANDSHAKE)
+                : OVERLOADED);
+    }
+
+    private HttpResponse page(HttpRequest request) {
         return isRead(request) ? pages.answer(request.getUri()).orElseGet(SignalingRoute::notFound) : notFound();
     }
 
-    /** Who asks. */
-    Visitor visitor(HttpRequest request) {
+    /** Puts the sender into the join queue, unless the acceptor has done so. */
+    Visitor enqueue(HttpRequest request) {
         InetAddress peer = request.getAttribute(AttributeKeys.remoteAddress).flatMap(RemoteAddress::getAddress)
                 .orElseThrow(() -> new IllegalStateException("request without the address of its connection"));
-        return entrance.visitor(peer, RequestHeaders.values(request, "x-forwarded-for"));
+        return request.getAttribute(Exchange.ATTRIBUTE).orElseThrow()
+                .joining(() -> entrance.enqueue(peer, RequestHeaders.values(request, "x-forwarded-for")));
     }
 
     private static boolean isRead(HttpRequest request) {

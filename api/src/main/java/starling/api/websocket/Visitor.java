@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.util.Optional;
 import java.util.function.Function;
 import starling.core.limit.SharedBudget;
+import starling.media.port.JoinQueue;
 
 /**
  * Who opens a WebSocket.
@@ -14,4 +15,4 @@ import starling.core.limit.SharedBudget;
  * @param share opens his share of the memory that the node keeps for clients; the callback is told when it is taken away
  */
 public record Visitor(InetAddress address, Optional<String> forwardedFor, int socketBytes,
-        Function<Runnable, SharedBudget.Share> share) {}
+        Function<Runnable, SharedBudget.Share> share, JoinQueue.Ticket ticket) {}

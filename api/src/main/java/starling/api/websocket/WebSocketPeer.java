@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import starling.core.agent.AgentLink;
+import starling.media.port.JoinQueue;
 import starling.media.port.SignalingSocket;
 
 /**
@@ -17,8 +18,7 @@ import starling.media.port.SignalingSocket;
  * queued, so that a slow client is noticed at once.
  */
 final class WebSocketPeer implements SignalingSocket {
-    private final InetAddress client;
-    private final Optional<String> forwardedFor;
+    private final Visitor visitor;
     /** Null once the WebSocket is gone: who holds this handle would keep all stages of the connection. */
     private volatile @Nullable AsyncCallback<WebSocketPeer> stage;
     private final Queue<Command> commands = new ConcurrentLinkedQueue<>();
@@ -44,8 +44,7 @@ final class WebSocketPeer implements SignalingSocket {
 
     /** @param stage called when there is something to {@link #obey} */
     WebSocketPeer(Visitor visitor, AsyncCallback<WebSocketPeer> stage, int maxQueuedBytes) {
-        this.client = visitor.address();
-        this.forwardedFor = visitor.forwardedFor();
+        this.visitor = visitor;
         this.stage = stage;
         this.maxQueuedBytes = maxQueuedBytes;
         this.held = new HeldBytes(visitor.share().apply(() -> tell(new Overflow())), visitor.socketBytes());
@@ -53,12 +52,17 @@ final class WebSocketPeer implements SignalingSocket {
 
     @Override
     public InetAddress client() {
-        return client;
+        return visitor.address();
+    }
+
+    @Override
+    public Optional<JoinQueue.Ticket> ticket() {
+        return Optional.of(visitor.ticket());
     }
 
     @Override
     public Optional<String> forwardedFor() {
-        return forwardedFor;
+        return visitor.forwardedFor();
     }
 
     @Override

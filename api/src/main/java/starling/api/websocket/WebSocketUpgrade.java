@@ -1,15 +1,11 @@
 package starling.api.websocket;
 
-import akka.NotUsed;
-import akka.http.impl.engine.server.UpgradeToOtherProtocolResponseHeader;
 import akka.http.javadsl.model.AttributeKeys;
 import akka.http.javadsl.model.HttpHeader;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.model.headers.RawHeader;
-import akka.stream.javadsl.Flow;
-import akka.util.ByteString;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -18,13 +14,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.StreamSupport;
+import starling.api.internals.AkkaInternals;
 import starling.media.port.SignalingInput;
 import starling.media.port.SignalingSocket;
 
 /**
  * Turns an HTTP request into a WebSocket whose frames this package reads and writes itself, because Akka HTTP's own
- * WebSocket API cannot send a Close frame with a code and a reason (docs/adr/0030). The only class that touches Akka HTTP's
- * internal upgrade header.
+ * WebSocket API cannot send a Close frame with a code and a reason (docs/adr/0030).
  */
 public final class WebSocketUpgrade {
     private static final String ACCEPT_SUFFIX = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
@@ -49,12 +45,11 @@ public final class WebSocketUpgrade {
                 .anyMatch(AGENT_PROTOCOL::equals);
         Optional<SocketLoan> loan = agent ? request.getAttribute(SocketLoan.ATTRIBUTE) : Optional.empty();
         return request.getHeader("Sec-WebSocket-Key").map(key -> {
-            Flow<ByteString, ByteString, NotUsed> flow = Flow
-                    .fromGraph(new WebSocketStage(visitor, limits, acceptor, loan));
+            HttpHeader frames = AkkaInternals.upgradeTo(new WebSocketStage(visitor, limits, acceptor, loan));
             HttpResponse response = HttpResponse.create().withStatus(StatusCodes.SWITCHING_PROTOCOLS)
                     .withHeaders(List.of(UPGRADE,
                             CONNECTION,
-                            RawHeader.create("Sec-WebSocket-Accept", accept(key.value())), upgradeTo(flow)));
+                            RawHeader.create("Sec-WebSocket-Accept", accept(key.value())), frames));
             return agent ? response.addHeader(RawHeader.create("Sec-WebSocket-Protocol", AGENT_PROTOCOL)) : response;
         });
     }
@@ -68,11 +63,5 @@ public final class WebSocketUpgrade {
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("SHA-1 is missing from the JDK", e);
         }
-    }
-
-    @SuppressWarnings("unchecked")
-    private static HttpHeader upgradeTo(Flow<ByteString, ByteString, NotUsed> flow) {
-        return new UpgradeToOtherProtocolResponseHeader(
-                (akka.stream.scaladsl.Flow<ByteString, ByteString, Object>) (Object) flow.asScala());
     }
 }

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import starling.api.websocket.Visitor;
 import starling.core.limit.SharedBudget;
+import starling.media.port.JoinQueue;
 import starling.media.port.ResourceAnswer;
 import starling.media.port.ResourceRequest;
 import starling.media.port.SignalingInput;
@@ -68,18 +69,24 @@ final class WhipResource implements SignalingSocket {
         }
     }
 
-    /** Lets the client in, if it may and was not refused already. */
-    CompletionStage<HttpResponse> begin(Function<SignalingSocket, SignalingInput> acceptor, String connect) {
-        if (response.isDone()) {
-            return response;
-        }
-        input = acceptor.apply(this);
-        input.text(connect);
+    /** Lets the client in when it has its turn, unless it is refused or leaves before. */
+    CompletionStage<HttpResponse> begin(Function<SignalingSocket, SignalingInput> acceptor, String connect,
+            CompletionStage<Void> left) {
+        var unused = visitor.ticket().turn().exceptionally(cancelled -> false).thenAccept(admitted -> {
+            if (admitted && !response.isDone()) {
+                input = acceptor.apply(this);
+                input.text(connect);
+                left.thenRun(this::abandon);
+            } else {
+                response.complete(WhipResponses.OVERLOADED);
+                end();
+            }
+        });
         return response;
     }
 
     /** The client has closed its connection; once it is answered that means nothing. */
-    void abandon() {
+    private void abandon() {
         if (!response.isDone()) {
             input.closed();
         }
@@ -151,6 +158,11 @@ final class WhipResource implements SignalingSocket {
     @Override
     public InetAddress client() {
         return visitor.address();
+    }
+
+    @Override
+    public Optional<JoinQueue.Ticket> ticket() {
+        return Optional.of(visitor.ticket());
     }
 
     @Override

@@ -13,6 +13,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import starling.core.member.CloseReason;
 import starling.media.port.ResourceAnswer;
 
 /** What clients that speak WHIP are answered ({@code docs/whip.md}). */
@@ -27,6 +28,7 @@ final class WhipResponses {
     private static final String RETRY_SECONDS = "5";
     /** RFC 8840 section 9. */
     static final String ICE_TYPE = "application/trickle-ice-sdpfrag";
+    static final HttpResponse OVERLOADED = of(503).withEntity(CloseReason.NODE_OVERLOADED.text());
 
     private WhipResponses() {}
 

@@ -7,13 +7,13 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.stream.Materializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import starling.api.websocket.Visitor;
 import starling.core.id.ChannelId;
 import starling.core.member.ConnectRules;
@@ -32,16 +32,12 @@ public final class WhipRoute {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Function<SignalingSocket, SignalingInput> acceptor;
-    /** The answer to a client of that address while the join queue is full. */
-    private final Function<InetAddress, Optional<HttpResponse>> refusal;
     private final Materializer materializer;
     private final ResourceRoute connections;
 
     /** @param connections asks a client's connection, on whichever node it is */
     public WhipRoute(Function<SignalingSocket, SignalingInput> acceptor,
-            Function<ResourceRequest, CompletionStage<ResourceAnswer>> connections,
-            Function<InetAddress, Optional<HttpResponse>> refusal, Materializer materializer) {
-        this.refusal = refusal;
+            Function<ResourceRequest, CompletionStage<ResourceAnswer>> connections, Materializer materializer) {
         this.acceptor = acceptor;
         this.connections = new ResourceRoute(connections, materializer);
         this.materializer = materializer;
@@ -61,17 +57,18 @@ public final class WhipRoute {
     }
 
     /**
-     * @param visitor who sends the request
+     * @param enqueue puts the sender of the request into the join queue
      * @param left completes when nobody waits for the response any more
      */
-    public CompletionStage<HttpResponse> answer(HttpRequest request, Visitor visitor, CompletionStage<Void> left) {
+    public CompletionStage<HttpResponse> answer(HttpRequest request, Supplier<Visitor> enqueue,
+            CompletionStage<Void> left) {
         List<String> path = path(request);
         Optional<Purpose> purpose = Purpose.of(path.get(0));
         CompletionStage<HttpResponse> response;
         if (purpose.isEmpty() && !request.method().equals(HttpMethods.OPTIONS)) {
             response = connections.answer(request, path.get(2), token(request));
         } else if (request.method().equals(HttpMethods.POST)) {
-            response = connect(request, purpose.get(), path.get(1), visitor, left);
+            response = connect(request, purpose.get(), path.get(1), enqueue, left);
         } else {
             request.discardEntityBytes(materializer);
             response = done(WhipResponses.ofMethod(request.method(), purpose.filter(Purpose.PLAY::equals).isPresent()));
@@ -80,16 +77,16 @@ public final class WhipRoute {
     }
 
     private CompletionStage<HttpResponse> connect(HttpRequest request, Purpose purpose, String channel,
-            Visitor visitor, CompletionStage<Void> left) {
+            Supplier<Visitor> enqueue, CompletionStage<Void> left) {
         boolean sdp = SdpBody.isOfType(request, "application/sdp");
         if (!sdp || !ChannelId.isValid(channel)) {
             request.discardEntityBytes(materializer);
             return done(WhipResponses.of(sdp ? 400 : 415));
         }
-        Optional<HttpResponse> refused = refusal.apply(visitor.address());
-        if (refused.isPresent()) {
+        Visitor visitor = enqueue.get();
+        if (!visitor.ticket().turn().exceptionally(cancelled -> false).getNow(true)) {
             request.discardEntityBytes(materializer);
-            return done(refused.get());
+            return done(WhipResponses.OVERLOADED);
         }
         Optional<String> token = token(request).or(() -> PageToken.of(request));
         WhipResource resource = new WhipResource(visitor, purpose, channel, token);
@@ -98,10 +95,8 @@ public final class WhipRoute {
                 resource.end();
                 return done(WhipResponses.of(413));
             }
-            CompletionStage<HttpResponse> response = resource.begin(acceptor,
-                    connect(request, purpose, channel, token, offer.utf8String()));
-            left.thenRun(resource::abandon);
-            return response.thenApply(answer -> PageToken.carry(request, token, answer));
+            return resource.begin(acceptor, connect(request, purpose, channel, token, offer.utf8String()), left)
+                    .thenApply(answer -> PageToken.carry(request, token, answer));
         }).exceptionally(slow -> {
             resource.end();
             return WhipResponses.of(408);

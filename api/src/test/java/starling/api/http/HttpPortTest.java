@@ -3,13 +3,11 @@ package starling.api.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.settings.ServerSettings;
-import akka.util.ByteString;
 import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -21,11 +19,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterAll;
@@ -37,7 +33,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import starling.api.Await;
 import starling.core.conf.SettingsReader;
-import starling.core.limit.JoinPacer;
 import starling.core.limit.SharedBudget;
 import starling.media.port.JoinQueue;
 import starling.media.port.SignalingInput;
@@ -50,16 +45,14 @@ class HttpPortTest {
     private static final String PROXY = "127.0.0.4";
     private static final int SOCKETS = 20;
     static final String GET = "GET /elsewhere HTTP/1.1\r\nHost: a\r\n\r\n";
-    private static final String UPGRADE = "GET /signaling HTTP/1.1\r\nHost: a\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
+    static final String UPGRADE = "GET /signaling HTTP/1.1\r\nHost: a\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
             + "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n";
 
     private static ActorTestKit kit;
 
     private final List<Socket> open = new ArrayList<>();
     private final CompletableFuture<HttpResponse> slowAnswer = new CompletableFuture<>();
-    private final AtomicLong nanos = new AtomicLong();
-    private final JoinQueue joins = new JoinQueue(nanos::get);
-    private int sockets = SOCKETS;
+    private final JoinQueue joins = new JoinQueue(() -> 0);
     private Entrance entrance;
     private HttpPort port;
     private Supplier<SSLContext> brokenTls;
@@ -92,7 +85,8 @@ class HttpPortTest {
     }
 
     private void listen(Duration headTimeout, Duration idle) throws Exception {
-        long bytes = (long) sockets * Entrance.SOCKET_BYTES;
+        joins.startWith(() -> joins.startNext(0));
+        long bytes = (long) SOCKETS * Entrance.SOCKET_BYTES;
         entrance = new Entrance(new ClientAddresses(SettingsReader.read("trusted_proxies = " + PROXY, "1").settings()
                 .network().trustedProxies()), new SharedBudget(bytes), joins);
         SignalingRoute route = new SignalingRoute(HttpPortTest::welcome, entrance,
@@ -118,7 +112,7 @@ class HttpPortTest {
     private CompletionStage<HttpResponse> answer(SignalingRoute route, HttpRequest request) {
         return request.getUri().path().equals("/slow")
                 ? slowAnswer
-                : CompletableFuture.completedStage(route.answer(request));
+                : route.answer(request);
     }
 
     /** Lets everybody in who says something. */
@@ -251,72 +245,11 @@ class HttpPortTest {
         assertTrue(ends(open.get(0)));
     }
 
-    private void listenWithFullQueue(Duration headTimeout) throws Exception {
-        listen(headTimeout);
-        for (int i = 0; i < JoinPacer.MAX_WAITING; i++) {
-            assertFalse(joins.add(InetAddress.getByName(STRANGER)).isDone());
-        }
-    }
-
-    private static void assertRefused(Socket socket, String headers) throws IOException {
-        say(socket, UPGRADE + headers + "\r\n");
-        assertEquals("HTTP/1.1 503", hear(socket, "\r\n\r\nNODE-OVERLOADED").substring(0, 12));
-    }
-
     @Test
-    void shouldRefuseOnlyJoinsOfTheAddressThatFillsTheQueue() throws Exception {
-        listenWithFullQueue(Duration.ofSeconds(60));
-        String forwarded = "X-Forwarded-For: " + STRANGER + "\r\n";
-
-        assertRefused(from(STRANGER), "");
-        assertRefused(from(PROXY), forwarded);
-        assertEquals("welcome", join(from(GUEST), forwarded));
-
-        Socket reading = from(STRANGER);
-        say(reading, GET);
-        assertEquals("HTTP/1.1 404", hear(reading, "Not found.\n").substring(0, 12));
-        assertRefused(reading, "");
-    }
-
-    @Test
-    void shouldHoldJoinsUntilTheQueueHasRoomAndRefuseOnlyThoseBeyond() throws Exception {
-        sockets = 1000;
-        listen(Duration.ofSeconds(60));
-        assumeTrue(tls() == null, "the acceptor cannot read TLS");
-        List<CompletableFuture<Boolean>> queued = new ArrayList<>();
-        while (!joins.isFull(0)) {
-            queued.add(joins.add(InetAddress.getByName(STRANGER)));
-            nanos.addAndGet(TimeUnit.SECONDS.toNanos(1));
-        }
-        for (int i = 0; i < joins.socketLimit(); i++) {
-            say(from(STRANGER), UPGRADE + "\r\n");
-        }
-        Socket reading = from(STRANGER);
-        say(reading, GET);
-        assertEquals("HTTP/1.1 404", hear(reading, "Not found.\n").substring(0, 12));
-        assertRefused(from(STRANGER), "");
-        assertEquals(0, open.get(0).getInputStream().available());
-
-        queued.forEach(turn -> turn.cancel(false));
-
-        assertEquals("HTTP/1.1 101", hear(open.get(0), "\r\n\r\n").substring(0, 12));
-    }
-
-    @Test
-    void shouldRecognizeAJoinByItsFirstBytes() throws Exception {
-        listenWithFullQueue(Duration.ofSeconds(60));
-        InetAddress proxy = InetAddress.getByName(PROXY);
-        String head = UPGRADE + "X-Forwarded-For: " + STRANGER + "\r\n";
-
-        assertEquals(Optional.of(InetAddress.getByName(STRANGER)),
-                entrance.refusal().joiningClient(proxy, ByteString.fromString(head + "\r\n")));
-        assertEquals(Optional.empty(), entrance.refusal().joiningClient(proxy, ByteString.fromString(head)),
-                "a later header may name another client");
-    }
-
-    @Test
-    void shouldCloseASilentConnectionWhileTheQueueIsFull() throws Exception {
-        listenWithFullQueue(Duration.ofMillis(100));
+    void shouldCloseASilentConnectionWhileClientsWait() throws Exception {
+        listen(Duration.ofMillis(100));
+        joins.startWith(() -> {});
+        joins.add(InetAddress.getByName(STRANGER));
 
         assertTrue(ends(from(STRANGER)));
     }

@@ -387,7 +387,11 @@ class HttpServersTest {
     }
 
     private static NodeSettings onPorts(int signaling, int api) throws Exception {
-        NodeSettings s = SettingsReader.read("", "2026.1.0").settings();
+        return onPorts("", signaling, api);
+    }
+
+    static NodeSettings onPorts(String config, int signaling, int api) throws Exception {
+        NodeSettings s = SettingsReader.read(config, "2026.1.0").settings();
         return new NodeSettings(s.nodeName(), s.maxConnections(), true, s.logDir(), s.dataDir(), s.sessions(),
                 new NetworkSettings(InetAddress.getLoopbackAddress(), s.network().ipv4Address(), false,
                         Optional.empty(),

@@ -11,6 +11,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import scala.concurrent.Future;
 import starling.core.limit.SharedBudget;
+import starling.media.port.JoinQueue;
 
 class WebSocketPeerTest {
     private final SharedBudget budget = new SharedBudget(1 << 20);
@@ -20,7 +21,8 @@ class WebSocketPeerTest {
     @Test
     void shouldNotHoldTheStageWhenTheWebSocketIsGone() {
         Visitor visitor = new Visitor(InetAddress.getLoopbackAddress(), Optional.empty(), 1_000,
-                evicted -> budget.open("client", evicted));
+                evicted -> budget.open("client", evicted),
+                new JoinQueue(() -> 0).add(InetAddress.getLoopbackAddress()));
         WebSocketPeer peer = new WebSocketPeer(visitor, new AsyncCallback<>() {
             @Override
             public void invoke(WebSocketPeer called) {

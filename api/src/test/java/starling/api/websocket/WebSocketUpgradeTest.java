@@ -23,13 +23,13 @@ import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -37,6 +37,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import starling.core.limit.SharedBudget;
+import starling.media.port.JoinQueue;
 import starling.media.port.SignalingInput;
 import starling.media.port.SignalingSocket;
 
@@ -272,7 +273,8 @@ class WebSocketUpgradeTest {
 
     private URI bind(Function<SignalingSocket, SignalingInput> acceptor) throws Exception {
         Visitor visitor = new Visitor(InetAddress.getLoopbackAddress(), Optional.empty(), SOCKET_BYTES,
-                evicted -> budget.open("client", evicted));
+                evicted -> budget.open("client", evicted),
+                new JoinQueue(() -> 0).add(InetAddress.getLoopbackAddress()));
         server = Http.get(system).newServerAt("127.0.0.1", 0)
                 .bindSync(request -> request.getUri().path().equals("/signaling")
                         ? WebSocketUpgrade.answer(request, visitor, limits, acceptor)

@@ -23,10 +23,9 @@ public final class JoinPacer {
     private static final long BURST_NANOS = TimeUnit.SECONDS.toNanos(3);
     /** A backlog has ended after this time without a sign of it. */
     private static final long CALM_NANOS = TimeUnit.SECONDS.toNanos(2);
-    /** A cold JVM needs this long for a few hundred clients that come at once; they are not refused. */
-    private static final long SLOW_START_NANOS = TimeUnit.SECONDS.toNanos(10);
-    private static final int SLOW_START_WAITING = 200;
-    private static final int MIN_WAITING = 50;
+    /** The measured rate is too low in a cold JVM, and after the node was idle between two waves of retries. */
+    private static final int MIN_WAITING = 750;
+    private static final int QUEUE_SECONDS = 4;
     private static final double AVERAGE_SECONDS = 3;
     /** The pace relative to the average rate: at most this, without any CPU delay. */
     private static final double MAX_GAIN = 1.5;
@@ -114,14 +113,11 @@ public final class JoinPacer {
         return backlog && nowNanos - seenNanos < CALM_NANOS;
     }
 
-    /** How many clients may wait: after a burst, as many as begin in one second. */
+    /** How many clients may wait: after a burst, enough to keep the node busy until refused ones try again. */
     public int queueLimit(long nowNanos) {
-        long lasted = lastedNanos(nowNanos);
-        if (lasted < BURST_NANOS) {
-            return MAX_WAITING;
-        }
-        return (int) Math.min(MAX_WAITING,
-                Math.max(rate(), lasted < SLOW_START_NANOS ? SLOW_START_WAITING : MIN_WAITING));
+        return lastedNanos(nowNanos) < BURST_NANOS
+                ? MAX_WAITING
+                : (int) Math.min(MAX_WAITING, Math.max(MIN_WAITING, rate() * QUEUE_SECONDS));
     }
 
     private long lastedNanos(long nowNanos) {

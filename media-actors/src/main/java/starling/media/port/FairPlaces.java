@@ -98,9 +98,8 @@ public final class FairPlaces {
         return Optional.of(place);
     }
 
-    /** Whether another address has so many asking that one of them would lose its place to this client. */
-    synchronized boolean displacesFor(InetAddress client) {
-        return asking.surplusFor(client).isPresent();
+    synchronized int askingFrom(InetAddress client) {
+        return asking.countOf(client);
     }
 
     /** Places of clients that are not admitted yet, or do not use them yet. */

@@ -1,43 +1,61 @@
 package starling.media.port;
 
 import java.net.InetAddress;
-import java.util.LinkedHashSet;
+import java.util.Comparator;
+import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import starling.core.limit.JoinPacer;
 
 /**
- * The clients that wait for their set-up to begin, in the order of arrival. {@link JoinPacer} sets the pace and the limit. At the limit a
- * client is refused, unless another address has more waiting: then the newest client of that address is. Thread safe.
+ * The node's admission queue: every joining client waits here between its request head and its set-up. {@link JoinPacer} sets the pace and
+ * the limit. At the limit a client is refused, unless another address has more waiting: then the newest client of that address is. Thread safe.
  */
 public final class JoinQueue {
     private static final Logger LOG = LoggerFactory.getLogger(JoinQueue.class);
     private static final long LOG_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
-
-    /** The measured rate is too low after the node was idle between two waves of retries. */
-    private static final int MIN_SOCKETS = 700;
+    /** Native SDKs give up after 30 s. */
+    private static final long DEADLINE_NANOS = TimeUnit.SECONDS.toNanos(22);
+    /** A turn lapses, so that idle WebSockets cannot store up a burst. */
+    private static final long TURN_VALID_NANOS = TimeUnit.SECONDS.toNanos(3);
+    private static final int PREFERRED_PER_ADDRESS = 100;
+    /** Enough to show as a delay of the signaling threads, which lowers the pace, and too few to swamp them. */
+    private static final int MAX_STARTING = 128;
 
     private final LongSupplier nanoClock;
     private final JoinPacer pacer = new JoinPacer();
     private final FairPlaces places = new FairPlaces(JoinPacer.MAX_WAITING);
-    private final Set<Entry> waiting = new LinkedHashSet<>();
+    private final NavigableSet<Ticket> waiting = new TreeSet<>(
+            Comparator.<Ticket>comparingLong(ticket -> ticket.sinceNanos).thenComparingLong(ticket -> ticket.number));
+    /** The waiting clients that go first, so that a crowd from one address does not delay the other addresses. */
+    private final NavigableSet<Ticket> preferred = new TreeSet<>(waiting.comparator());
+    private final AtomicInteger starting = new AtomicInteger();
+    private volatile Runnable starter = () -> {};
     private boolean paced = true;
+    private long issued;
     private long refused;
     private long nextLogNanos;
 
-    /** Compared by identity. */
-    private static final class Entry {
-        final CompletableFuture<Boolean> turn = new CompletableFuture<>();
-        final long sinceNanos;
-        Optional<FairPlaces.Place> place = Optional.empty();
+    /** One client's position in the queue, and afterwards the proof of its turn. */
+    public static final class Ticket {
+        private final CompletableFuture<Boolean> turn = new CompletableFuture<>();
+        private Optional<FairPlaces.Place> place = Optional.empty();
+        private long number;
+        private long sinceNanos;
+        private long turnNanos;
 
-        Entry(long sinceNanos) {
-            this.sinceNanos = sinceNanos;
+        private Ticket() {}
+
+        /** Completes with true when the set-up may begin, with false if the client is refused. Cancel it if the client leaves. */
+        public CompletableFuture<Boolean> turn() {
+            return turn;
         }
     }
 
@@ -51,46 +69,79 @@ public final class JoinQueue {
         paced = false;
     }
 
-    /** Completes with true when the set-up may begin, with false if the client is refused. Cancel it if the client leaves. */
-    public synchronized CompletableFuture<Boolean> add(InetAddress client) {
-        Entry entry = new Entry(nanoClock.getAsLong());
-        // The margin is for clients that got their WebSocket while there was room: refusing one here wastes that work.
-        places.allow(isFull(0) && places.displacesFor(client)
-                ? waiting.size()
-                : Math.min(JoinPacer.MAX_WAITING, limit() * 3));
-        entry.place = places.take(client, () -> refuse(entry));
-        if (entry.place.isEmpty()) {
-            refuse(entry);
-        } else {
-            waiting.add(entry);
-            entry.turn.whenComplete((begins, left) -> remove(entry));
+    /** @param starter runs now and after each arrival, and must have {@link #startNext} called until the queue is empty */
+    public void startWith(Runnable starter) {
+        this.starter = starter;
+        starter.run();
+    }
+
+    public Ticket add(InetAddress client) {
+        return add(client, 0);
+    }
+
+    /** Returns the turn of a client that has sent {@code connect}. If that has lapsed, the client queues again, and its first wait counts. */
+    public CompletableFuture<Boolean> redeem(InetAddress client, Ticket ticket) {
+        return nanoClock.getAsLong() - ticket.turnNanos < TURN_VALID_NANOS
+                ? ticket.turn
+                : add(client, ticket.turnNanos - ticket.sinceNanos).turn;
+    }
+
+    private Ticket add(InetAddress client, long waitedNanos) {
+        Ticket ticket = new Ticket();
+        synchronized (this) {
+            long now = nanoClock.getAsLong();
+            ticket.number = issued++;
+            ticket.sinceNanos = now - waitedNanos;
+            pacer.onWait(waitNanos(), now); // on a swamped node, startNext may not be called for seconds
+            places.allow(paced ? pacer.queueLimit(now) : JoinPacer.MAX_WAITING);
+            ticket.place = places.take(client, () -> refuse(ticket));
+            if (ticket.place.isEmpty()) {
+                refuse(ticket);
+                return ticket;
+            }
+            waiting.add(ticket);
+            if (places.askingFrom(client) <= PREFERRED_PER_ADDRESS) {
+                preferred.add(ticket);
+            }
         }
-        return entry.turn;
+        var unused = ticket.turn.whenComplete((begins, left) -> remove(ticket));
+        starter.run();
+        return ticket;
     }
 
     /**
-     * Lets the first client begin, if the pace allows it.
+     * Refuses the clients whose deadline has passed, and lets the next one begin if the pace allows it.
      *
      * @param cpuDelayNanos how long a set-up waits for the CPU at present
      * @return false if no client has begun
      */
     public boolean startNext(long cpuDelayNanos) {
-        Entry first;
+        Ticket next;
         synchronized (this) {
+            long now = nanoClock.getAsLong();
+            pacer.onWait(waitNanos(), now);
+            while (waitNanos() >= DEADLINE_NANOS) {
+                refuse(waiting.first());
+            }
             if (waiting.isEmpty()) {
                 return false;
             }
-            first = waiting.iterator().next();
-            long now = nanoClock.getAsLong();
-            pacer.onWait(waitNanos(), now);
             pacer.update(cpuDelayNanos, now);
-            if (paced && !pacer.tryStart()) {
+            if (starting.get() >= MAX_STARTING || (paced && !pacer.tryStart())) {
                 return false;
             }
-            remove(first);
+            next = preferred.isEmpty() ? waiting.first() : preferred.first();
+            next.turnNanos = now;
+            remove(next);
         }
-        first.turn.complete(true);
+        next.turn.complete(true);
         return true;
+    }
+
+    /** Counts a client that has had its turn until it reaches the signaling threads. Before that, their delay does not show it. */
+    public void onStarting(CompletionStage<Void> reached) {
+        starting.incrementAndGet();
+        reached.thenRun(starting::decrementAndGet);
     }
 
     /** A client's media has come up. */
@@ -98,38 +149,25 @@ public final class JoinQueue {
         pacer.onFinished();
     }
 
-    /** @param arriving clients that were accepted, but have not reached the queue yet */
-    public synchronized boolean isFull(int arriving) {
-        return waiting.size() + arriving >= limit();
+    public synchronized int waiting() {
+        return waiting.size();
     }
 
-    /** How many more clients may wait as bare sockets: enough to keep the node busy until refused ones try again. */
-    public synchronized int socketLimit() {
-        return Math.min(JoinPacer.MAX_WAITING - waiting.size(), Math.max(MIN_SOCKETS, limit() * 3));
+    public synchronized long refused() {
+        return refused;
     }
 
-    /** The oldest of those has waited this long. */
-    public synchronized void onWait(long waitNanos) {
-        pacer.onWait(waitNanos, nanoClock.getAsLong());
+    synchronized boolean isBacklogged() {
+        return paced && pacer.isBacklogged(nanoClock.getAsLong());
     }
 
-    /** Whether another address has more clients waiting, so that this one goes before the bare sockets. */
-    public synchronized boolean displacesFor(InetAddress client) {
-        return 2 * waiting.size() >= limit() && places.displacesFor(client);
+    private long waitNanos() {
+        return waiting.isEmpty() ? 0 : nanoClock.getAsLong() - waiting.first().sinceNanos;
     }
 
-    /** Whether an HTTP request is refused; if so, it is counted. The margin is for sockets that were passed on while there was room. */
-    public synchronized boolean refusesRequest(InetAddress client) {
-        boolean refuses = waiting.size() >= Math.min(JoinPacer.MAX_WAITING, limit() * 2)
-                && !places.displacesFor(client);
-        if (refuses) {
-            countRefusal();
-        }
-        return refuses;
-    }
-
-    /** Logs at most once a minute. */
-    public synchronized void countRefusal() {
+    /** The turn completes under the queue's lock, so its callbacks must not wait for a thread that uses the queue. */
+    private void refuse(Ticket ticket) {
+        remove(ticket);
         refused++;
         long now = nanoClock.getAsLong();
         if (now - nextLogNanos >= 0) {
@@ -139,38 +177,13 @@ public final class JoinQueue {
                             + " if this lasts (see starling_joins_refused_total)",
                     refused, waiting.size());
         }
+        ticket.turn.complete(false);
     }
 
-    public synchronized int waiting() {
-        return waiting.size();
-    }
-
-    synchronized long refused() {
-        return refused;
-    }
-
-    synchronized boolean isBacklogged() {
-        return paced && pacer.isBacklogged(nanoClock.getAsLong());
-    }
-
-    /** Reports the wait, too: on a swamped node {@link #startNext} may not be called for seconds. */
-    private int limit() {
-        long now = nanoClock.getAsLong();
-        pacer.onWait(waitNanos(), now);
-        return paced ? pacer.queueLimit(now) : JoinPacer.MAX_WAITING;
-    }
-
-    private long waitNanos() {
-        return waiting.isEmpty() ? 0 : nanoClock.getAsLong() - waiting.iterator().next().sinceNanos;
-    }
-
-    private void refuse(Entry entry) {
-        countRefusal();
-        entry.turn.complete(false);
-    }
-
-    private synchronized void remove(Entry entry) {
-        waiting.remove(entry);
-        entry.place.ifPresent(FairPlaces.Place::release);
+    private synchronized void remove(Ticket ticket) {
+        waiting.remove(ticket);
+        preferred.remove(ticket);
+        ticket.place.ifPresent(FairPlaces.Place::release);
+        ticket.place = Optional.empty();
     }
 }

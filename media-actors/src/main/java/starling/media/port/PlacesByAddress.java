@@ -33,6 +33,10 @@ final class PlacesByAddress {
         return true;
     }
 
+    int countOf(InetAddress client) {
+        return places.getOrDefault(client, NONE).size();
+    }
+
     int size() {
         return size;
     }
@@ -48,8 +52,6 @@ final class PlacesByAddress {
             return Optional.empty(); // spares the search when each address has one place
         }
         Deque<FairPlaces.Place> most = places.values().stream().max(Comparator.comparingInt(Deque::size)).orElse(NONE);
-        return most.size() < places.getOrDefault(client, NONE).size() + 2
-                ? Optional.empty()
-                : Optional.of(most.getLast());
+        return most.size() < countOf(client) + 2 ? Optional.empty() : Optional.of(most.getLast());
     }
 }

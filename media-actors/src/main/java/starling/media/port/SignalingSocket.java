@@ -22,6 +22,11 @@ public interface SignalingSocket {
         return Optional.empty();
     }
 
+    /** The client's turn in the join queue; without one it queues when it sends {@code connect}. Never changes. */
+    default Optional<JoinQueue.Ticket> ticket() {
+        return Optional.empty();
+    }
+
     /** Whether the client has made an offer, which comes with its first words, and takes one answer and nothing else. Never changes. */
     default boolean offers() {
         return false;

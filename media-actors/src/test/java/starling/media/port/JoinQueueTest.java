@@ -52,9 +52,7 @@ class JoinQueueTest {
         for (int i = 0; i < count; i++) {
             InetAddress client = address(++clients);
             long came = now;
-            CompletableFuture<Boolean> turn = queue.isFull(0) && !queue.displacesFor(client)
-                    ? CompletableFuture.completedFuture(false)
-                    : queue.add(client);
+            CompletableFuture<Boolean> turn = queue.add(client).turn();
             turn.minimalCompletionStage().thenAccept(begins -> onTurn(begins, came));
         }
     }
@@ -192,42 +190,78 @@ class JoinQueueTest {
     @Test
     void shouldRefuseTheNewestClientOfTheAddressThatFillsTheQueue() {
         offer(750, 20);
+        offer(0, 1);
         CompletableFuture<Boolean> newest = new CompletableFuture<>();
-        for (CompletableFuture<Boolean> next = queue.add(address(0)); !next.isDone(); next = queue.add(address(0))) {
+        for (CompletableFuture<Boolean> next = queue.add(address(0)).turn(); !next.isDone(); next = queue.add(address(0)).turn()) {
             newest = next;
         }
-        assertFalse(queue.displacesFor(address(0)));
-        assertTrue(queue.displacesFor(address(-1)));
         long before = queue.refused();
 
-        assertFalse(queue.add(address(-1)).isDone());
+        assertFalse(queue.add(address(-1)).turn().isDone());
 
         assertFalse(newest.getNow(true));
         assertEquals(before + 1, queue.refused());
     }
 
     @Test
-    void shouldCountArrivingClientsAndLetThemPassLater() {
+    void shouldNotGrowBeyondTheLimitByDisplacing() {
         offer(750, 20);
-        come(1000);
-        assertFalse(queue.refusesRequest(address(0)));
-
         offer(0, 1);
-        assertFalse(queue.isFull(0));
-        assertTrue(queue.isFull(500));
-    }
-
-    @Test
-    void shouldLetOnlyOneClientPassForAnAddressWithTwoPlaces() {
-        offer(750, 20);
-        come(1000);
-        assertFalse(queue.add(address(0)).isDone());
-        assertFalse(queue.add(address(0)).isDone());
+        for (int i = 0; i < 1000; i++) {
+            queue.add(address(0));
+        }
         int waiting = queue.waiting();
 
         come(100);
 
         assertEquals(waiting, queue.waiting());
+    }
+
+    @Test
+    void shouldServeAnotherAddressBeforeMostOfACrowd() {
+        for (int i = 0; i < 5000; i++) {
+            queue.add(address(0));
+        }
+        JoinQueue.Ticket other = queue.add(address(1));
+
+        for (int i = 0; i <= 100; i++) {
+            assertFalse(other.turn().isDone());
+            queue.startNext(0);
+        }
+
+        assertTrue(other.turn().getNow(false));
+    }
+
+    @Test
+    void shouldQueueALateConnectAgainForTheRestOfItsDeadline() {
+        queue.disablePacing();
+        JoinQueue.Ticket ticket = queue.add(address(1));
+        now += 20_000;
+        queue.startNext(0);
+        now += 2999;
+        assertTrue(queue.redeem(address(1), ticket).getNow(false));
+
+        now++;
+        CompletableFuture<Boolean> again = queue.redeem(address(1), ticket);
+        assertEquals(1, queue.waiting());
+        now += 2000;
+        queue.startNext(0);
+
+        assertFalse(again.getNow(true));
+    }
+
+    @Test
+    void shouldPauseUntilTheSignalingThreadsHaveReachedTheAdmittedSockets() {
+        CompletableFuture<Void> reached = new CompletableFuture<>();
+        come(200);
+        while (queue.startNext(0)) {
+            queue.onStarting(reached);
+        }
+        assertEquals(200 - 128, queue.waiting());
+
+        reached.complete(null);
+
+        assertTrue(queue.startNext(0));
     }
 
     @Test
@@ -275,7 +309,7 @@ class JoinQueueTest {
 
     @Test
     void shouldForgetAClientThatLeaves() {
-        queue.add(address(1)).cancel(false);
+        queue.add(address(1)).turn().cancel(false);
 
         assertEquals(0, queue.waiting());
         assertFalse(queue.startNext(0));

@@ -50,6 +50,7 @@ public final class Turnstile {
         this.threads = threads;
         this.later = later;
         this.nanoClock = nanoClock;
+        queue.startWith(this::wake);
     }
 
     /**
@@ -57,29 +58,24 @@ public final class Turnstile {
      * @return to be cancelled if the client leaves
      */
     CompletionStage<Placement> enter(SignalingSocket socket, Supplier<CompletionStage<Placement>> question) {
-        CompletableFuture<Placement> answer = new CompletableFuture<>();
-        CompletableFuture<Boolean> queued = queue.add(socket.client());
-        cancelWith(answer, queued);
-        queued.thenCompose(begins -> begins
-                ? cancelWith(answer, question.get().toCompletableFuture())
-                : CompletableFuture.completedStage(new Placement.Refused(CloseReason.NODE_OVERLOADED)))
-                .whenComplete((placement, failure) -> {
-                    if (failure == null) {
-                        answer.complete(placement);
-                    } else {
-                        answer.completeExceptionally(failure);
-                    }
-                });
-        if (turning.compareAndSet(false, true)) {
-            turn();
-        }
+        CompletableFuture<Boolean> queued = socket.ticket().map(ticket -> queue.redeem(socket.client(), ticket))
+                .orElseGet(() -> queue.add(socket.client()).turn());
+        CompletableFuture<CompletableFuture<Placement>> asked = queued.thenApply(begins -> begins
+                ? question.get().toCompletableFuture()
+                : CompletableFuture.completedFuture(new Placement.Refused(CloseReason.NODE_OVERLOADED)));
+        CompletableFuture<Placement> answer = asked.thenCompose(placement -> placement);
+        // A cancellation does not reach the stages that a future depends on by itself.
+        var unused = answer.whenComplete((placement, left) -> {
+            queued.cancel(false);
+            asked.minimalCompletionStage().thenAccept(placing -> placing.cancel(false));
+        });
         return answer;
     }
 
-    /** A cancellation does not reach the stages that a future depends on by itself. */
-    private static <T> CompletableFuture<T> cancelWith(CompletableFuture<?> answer, CompletableFuture<T> step) {
-        answer.whenComplete((placement, left) -> step.cancel(false));
-        return step;
+    private void wake() {
+        if (turning.compareAndSet(false, true)) {
+            turn();
+        }
     }
 
     private void turn() {

@@ -2,13 +2,16 @@ package starling.media.actor.connection;
 
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import starling.media.port.JoinQueue;
 import starling.media.port.SignalingSocket;
 
 /** A client's end of a WebSocket: keeps what it is sent until the test reads it. */
 public final class TestSocket implements SignalingSocket {
+    public volatile Optional<JoinQueue.Ticket> ticket = Optional.empty();
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
     private final BlockingQueue<String> frames = new LinkedBlockingQueue<>();
@@ -45,6 +48,11 @@ public final class TestSocket implements SignalingSocket {
     /** From now on the client reads no more. */
     void breakOff() {
         broken = true;
+    }
+
+    @Override
+    public Optional<JoinQueue.Ticket> ticket() {
+        return ticket;
     }
 
     @Override

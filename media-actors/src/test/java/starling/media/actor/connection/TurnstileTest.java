@@ -8,12 +8,14 @@ import java.net.InetAddress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import starling.core.limit.JoinPacer;
 import starling.core.member.CloseReason;
 import starling.core.signaling.Placement;
+import starling.media.actor.connection.TestSocket;
 import starling.media.port.JoinQueue;
 import starling.media.port.SignalingSocket;
 
@@ -89,7 +91,6 @@ class TurnstileTest {
         runTimersAfter(200);
         threads.remove().run();
         assertEquals(List.of("a"), begun);
-        assertFalse(queue.isFull(0));
 
         runTimersAfter(10);
         assertEquals(List.of("a", "b"), begun);
@@ -142,6 +143,18 @@ class TurnstileTest {
         threads.remove().run();
 
         assertEquals(List.of("b"), begun);
+    }
+
+    @Test
+    void shouldNotQueueAClientThatHasJustHadItsTurn() {
+        TestSocket socket = new TestSocket();
+        socket.ticket = Optional.of(queue.add(socket.client()));
+        comes("waiting");
+
+        var placed = turnstile.enter(socket, () -> CompletableFuture.completedFuture(SOMEWHERE));
+
+        assertTrue(placed.toCompletableFuture().isDone());
+        assertEquals(1, queue.waiting());
     }
 
     @Test

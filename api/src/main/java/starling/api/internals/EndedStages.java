@@ -1,4 +1,4 @@
-package starling.api.http;
+package starling.api.internals;
 
 import akka.stream.ClosedShape;
 import akka.stream.impl.fusing.GraphInterpreter;

@@ -1,4 +1,4 @@
-package starling.api.http;
+package starling.api.internals;
 
 import akka.NotUsed;
 import akka.actor.AbstractActor;
@@ -18,78 +18,62 @@ import akka.japi.Util;
 import akka.pattern.Patterns;
 import akka.stream.impl.io.IncomingConnectionStage;
 import akka.stream.javadsl.Flow;
-import akka.stream.javadsl.Source;
 import akka.util.ByteString;
 import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import scala.runtime.BoxedUnit;
-import starling.api.websocket.SocketLoan;
 
 /** Turns accepted sockets into flows of Akka Streams. It sends the internal messages that Akka's own listener sends (ADR 30). Thread safe. */
 final class SocketStreams {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
     private static final AtomicInteger NUMBER = new AtomicInteger();
 
-    interface Handler {
-        void accept(InetSocketAddress remote, Flow<ByteString, ByteString, NotUsed> bytes, SocketLoan loan);
-    }
-
-    private record Adopted(SocketChannel socket, ByteString first) {}
-
     private final TcpExt tcp;
     private final ActorRef selectors;
     private final Iterable<Inet.SocketOption> options;
     private final Executor signalingThreads;
-    private final Handler handler;
     /** Until Akka reports the connection, which it does without the socket. */
-    private final Map<Tcp.Connected, Adopted> adopted = new ConcurrentHashMap<>();
-    private final AtomicInteger pending = new AtomicInteger();
+    private final Map<Tcp.Connected, BiConsumer<Flow<ByteString, ByteString, NotUsed>, ActorRef>> adopted = new ConcurrentHashMap<>();
     private final ActorRef receiver;
 
-    private SocketStreams(ActorSystem<?> system, ActorRef selectors, Iterable<Inet.SocketOption> options,
-            Handler handler) {
+    private SocketStreams(ActorSystem<?> system, ActorRef selectors, Iterable<Inet.SocketOption> options) {
         this.tcp = Tcp.get(system.classicSystem());
         this.selectors = selectors;
         this.options = options;
         this.signalingThreads = system.executionContext();
-        this.handler = handler;
         this.receiver = ((ExtendedActorSystem) system.classicSystem()).systemActorOf(
                 Props.create(Receiver.class, Receiver::new).withDispatcher("akka.io.pinned-dispatcher"),
                 "sockets-" + NUMBER.incrementAndGet());
     }
 
-    /** @param handler gets the peer and the bytes of each connection, and must run that flow at once */
-    static CompletionStage<SocketStreams> start(ActorSystem<?> system, Iterable<Inet.SocketOption> options,
-            Handler handler) {
+    static CompletionStage<SocketStreams> start(ActorSystem<?> system, Iterable<Inet.SocketOption> options) {
         ActorRef manager = Tcp.get(system.classicSystem()).manager();
         // The manager has created its selectors when it answers.
         return Patterns.ask(manager, new Identify(0), START_TIMEOUT)
                 .thenCompose(started -> system.classicSystem().actorSelection(manager.path().child("selectors"))
                         .resolveOne(START_TIMEOUT))
-                .thenApply(selectors -> new SocketStreams(system, selectors, options, handler));
+                .thenApply(selectors -> new SocketStreams(system, selectors, options));
     }
 
-    /** How many adopted sockets still wait for the signaling threads. */
-    int pending() {
-        return pending.get();
-    }
-
-    /** @param first what has been read from the socket; its flow begins with that */
-    void adopt(SocketChannel socket, ByteString first) {
-        pending.incrementAndGet();
-        adopted.put(endpoints(socket), new Adopted(socket, first));
+    CompletionStage<Void> adopt(SocketChannel socket,
+            BiConsumer<Flow<ByteString, ByteString, NotUsed>, ActorRef> handler) {
+        adopted.put(endpoints(socket), handler);
         selectors.tell(new SelectionHandler.WorkerForCommand(new TcpListener.RegisterIncoming(socket), receiver,
                 registry -> Props.create(TcpIncomingConnection.class,
                         () -> new TcpIncomingConnection(tcp, socket, registry, receiver, Util.immutableSeq(options),
                                 true))),
                 receiver);
-        receiver.tell(Mark.ADOPTED, ActorRef.noSender());
+        Mark mark = new Mark(new CompletableFuture<>());
+        receiver.tell(mark, ActorRef.noSender());
+        return mark.reached();
     }
 
     private static Tcp.Connected endpoints(SocketChannel socket) {
@@ -98,9 +82,7 @@ final class SocketStreams {
     }
 
     /** Stands for a socket in the queues of the receiver and the signaling threads. Counting the sockets themselves would stop the port if Akka ever lost some. */
-    private enum Mark {
-        ADOPTED
-    }
+    private record Mark(CompletableFuture<Void> reached) {}
 
     /** A classic actor, because Akka IO names a connection only as the sender of a message. It has no state to lose in a restart. */
     private final class Receiver extends AbstractActor {
@@ -108,7 +90,7 @@ final class SocketStreams {
         public Receive createReceive() {
             return receiveBuilder()
                     .match(Tcp.Connected.class, this::onConnected)
-                    .matchEquals(Mark.ADOPTED, mark -> signalingThreads.execute(pending::decrementAndGet))
+                    .match(Mark.class, mark -> signalingThreads.execute(() -> mark.reached().complete(null)))
                     .match(TcpListener.FailedRegisterIncoming.class, full -> {
                         adopted.remove(endpoints(full.channel()));
                         full.channel().close();
@@ -117,8 +99,8 @@ final class SocketStreams {
         }
 
         private void onConnected(Tcp.Connected connected) {
-            Adopted one = adopted.remove(connected);
-            if (one == null) { // the client has reset a connection and used its port again before Akka reported the first
+            var handler = adopted.remove(connected);
+            if (handler == null) { // the client has reset a connection and used its port again before Akka reported the first
                 getSender().tell(TcpMessage.abort(), getSelf());
                 return;
             }
@@ -128,9 +110,7 @@ final class SocketStreams {
                             () -> BoxedUnit.UNIT))
                     .detach();
             try {
-                handler.accept(connected.remoteAddress(),
-                        one.first().isEmpty() ? bytes : bytes.prepend(Source.single(one.first())),
-                        new TcpLoan(one.socket(), getSender()));
+                handler.accept(bytes, getSender());
             } catch (RuntimeException e) {
                 getSender().tell(TcpMessage.abort(), getSelf());
                 throw e;

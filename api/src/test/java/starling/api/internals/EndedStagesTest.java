@@ -1,4 +1,4 @@
-package starling.api.http;
+package starling.api.internals;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
