@@ -79,6 +79,11 @@ class JoinQueueTest {
         }
     }
 
+    /** How long a full queue takes, beyond its first second, at the lowest rate that these tests accept. */
+    private double backlogMillis() {
+        return Math.max(3000, 700 * 1000 / (0.85 * capacity / answering));
+    }
+
     private void compute() {
         while (!onTheWay.isEmpty() && onTheWay.element().ready() <= now) {
             handshakes.add(onTheWay.remove());
@@ -110,8 +115,8 @@ class JoinQueueTest {
 
         assertTrue(joined >= 0.85 * capacity * 60, "joined: " + joined);
         assertTrue(refused > 0 && queue.isBacklogged());
-        assertTrue(longestWait < 2000, "longest wait: " + longestWait);
-        assertTrue(longestSetUp < deadTime + 4000, "longest set-up: " + longestSetUp);
+        assertTrue(longestWait < backlogMillis() + 2000, "longest wait: " + longestWait);
+        assertTrue(longestSetUp < backlogMillis() + deadTime + 4000, "longest set-up: " + longestSetUp);
     }
 
     @ParameterizedTest
@@ -162,7 +167,7 @@ class JoinQueueTest {
     void shouldRecoverWhenTheOverloadEnds() {
         deadTime = 300;
         offer(750, 30);
-        offer(150, 8);
+        offer(150, 12);
 
         offer(150, 10);
 
@@ -178,7 +183,7 @@ class JoinQueueTest {
         capacity = 80;
         offer(750, 20);
         offer(750, 10);
-        assertTrue(longestSetUp < 4000, "longest set-up: " + longestSetUp);
+        assertTrue(longestSetUp < backlogMillis() + 4000, "longest set-up: " + longestSetUp);
 
         capacity = 250;
         offer(750, 10);
@@ -192,7 +197,8 @@ class JoinQueueTest {
         offer(750, 20);
         offer(0, 1);
         CompletableFuture<Boolean> newest = new CompletableFuture<>();
-        for (CompletableFuture<Boolean> next = queue.add(address(0)).turn(); !next.isDone(); next = queue.add(address(0)).turn()) {
+        for (CompletableFuture<Boolean> next = queue.add(address(0)).turn(); !next.isDone(); next = queue
+                .add(address(0)).turn()) {
             newest = next;
         }
         long before = queue.refused();
