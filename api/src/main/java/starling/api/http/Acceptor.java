@@ -41,8 +41,9 @@ final class Acceptor {
     /** Connections whose first bytes are awaited. Beyond this number or time, the oldest goes to HTTP unread. */
     private static final int MAX_SILENT = 1024;
     private static final long SILENT_MILLIS = 500;
-    /** The node is busy if this many sockets wait for the signaling threads. At the maximum, the port pauses. */
-    private static final int BUSY_PENDING = 128;
+    /** The node is busy if this many sockets wait for their turn or for the signaling threads. */
+    static final int BUSY_WAITING = 128;
+    /** The port pauses while this many wait for the signaling threads. */
     private static final int MAX_PENDING = 512;
     private static final long PAUSE_MILLIS = 5;
     private static final int HEAD_BYTES = 8192;
@@ -152,7 +153,7 @@ final class Acceptor {
             return;
         }
         socket.configureBlocking(false);
-        if (entrance.joins().waiting() == 0 && pending.get() < BUSY_PENDING) {
+        if (entrance.joins().waiting() + pending.get() < BUSY_WAITING) {
             serve(socket, ByteString.emptyByteString(), new Exchange());
         } else {
             silent.add(new Silent(socket.register(selector, SelectionKey.OP_READ), System.nanoTime()));

@@ -3,6 +3,7 @@ package starling.api.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static starling.api.http.Acceptor.BUSY_WAITING;
 import static starling.api.http.HttpPortTest.hear;
 import static starling.api.http.HttpPortTest.say;
 import static starling.partition.FreePorts.freePort;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLContext;
@@ -47,6 +49,7 @@ class AdmissionTest {
     private final AtomicLong nanos = new AtomicLong();
     private final JoinQueue joins = new JoinQueue(nanos::get);
     private final List<Socket> sockets = new ArrayList<>();
+    private final List<CompletableFuture<Boolean>> fillers = new ArrayList<>();
     private FakeNode node;
     private NodeSettings settings;
     private HttpServers servers;
@@ -77,7 +80,7 @@ class AdmissionTest {
         settings = HttpServersTest.onPorts("whip = true\nwhep = true", freePort(), freePort());
         servers = HttpServers.bind(node, settings, "2026.1.0", new WebhookCounters(), () -> LogCounts.NONE, List::of,
                 () -> UploadCounts.NONE, () -> tls, List::of).toCompletableFuture().get(60, TimeUnit.SECONDS);
-        fill(1); // so that plain clients wait as bare sockets
+        fill(BUSY_WAITING); // so that plain clients wait as bare sockets
     }
 
     @AfterEach
@@ -92,9 +95,9 @@ class AdmissionTest {
     void shouldAdmitAllKindsInTheOrderOfArrivalWithOneTurnEach() throws Exception {
         for (Kind kind : Kind.values()) {
             join(kind, "198.51.100." + kind.ordinal());
-            awaitWaiting(1 + sockets.size());
+            awaitWaiting(BUSY_WAITING + sockets.size());
         }
-        joins.startNext(0);
+        fillers.forEach(turn -> turn.cancel(false));
 
         for (Kind kind : Kind.values()) {
             assertTrue(node.clients.isEmpty());
@@ -120,7 +123,7 @@ class AdmissionTest {
         for (Socket socket : sockets) {
             assertRefused(socket);
         }
-        assertEquals(1 + sockets.size(), joins.refused());
+        assertEquals(BUSY_WAITING + sockets.size(), joins.refused());
         assertEquals(0, joins.waiting());
         assertTrue(node.clients.isEmpty());
     }
@@ -149,11 +152,11 @@ class AdmissionTest {
     @EnumSource
     void shouldForgetAClientThatLeaves(Kind kind) throws Exception {
         Socket socket = join(kind, CLIENT);
-        awaitWaiting(2);
+        awaitWaiting(BUSY_WAITING + 1);
 
         socket.close();
 
-        awaitWaiting(1);
+        awaitWaiting(BUSY_WAITING);
         assertEquals(0, joins.refused());
     }
 
@@ -163,7 +166,7 @@ class AdmissionTest {
 
         servers.close();
 
-        awaitWaiting(1);
+        awaitWaiting(BUSY_WAITING);
         for (Socket socket : sockets) {
             assertTrue(HttpPortTest.ends(socket));
         }
@@ -171,7 +174,9 @@ class AdmissionTest {
 
     private void fill(int waiting) throws IOException {
         while (joins.waiting() < waiting) {
-            assertFalse(joins.add(InetAddress.getByName(CLIENT)).turn().isDone());
+            CompletableFuture<Boolean> turn = joins.add(InetAddress.getByName(CLIENT)).turn();
+            assertFalse(turn.isDone());
+            fillers.add(turn);
         }
     }
 
@@ -179,7 +184,7 @@ class AdmissionTest {
         for (Kind kind : Kind.values()) {
             join(kind, CLIENT);
         }
-        awaitWaiting(1 + sockets.size());
+        awaitWaiting(BUSY_WAITING + sockets.size());
     }
 
     private void awaitWaiting(int count) throws Exception {

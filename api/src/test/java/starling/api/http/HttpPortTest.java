@@ -249,7 +249,9 @@ class HttpPortTest {
     void shouldCloseASilentConnectionWhileClientsWait() throws Exception {
         listen(Duration.ofMillis(100));
         joins.startWith(() -> {});
-        joins.add(InetAddress.getByName(STRANGER));
+        for (int i = 0; i < Acceptor.BUSY_WAITING; i++) {
+            joins.add(InetAddress.getByName(STRANGER));
+        }
 
         assertTrue(ends(from(STRANGER)));
     }
