@@ -109,8 +109,10 @@ public final class AllMembers {
      */
     public CompletionStage<Integer> moderate(ModerationOrder order, List<String> nodes) {
         boolean doubtful = order.removal().isPresent() && isRemoving();
-        return nodes.isEmpty() ? done(0) : deliver(to -> new MembersActor.Moderate(order, to)).enforced(nodes)
-                .thenApply(reached -> (doubtful ? requireSomebody(reached) : reached).members());
+        return nodes.isEmpty()
+                ? done(0)
+                : deliver(to -> new MembersActor.Moderate(order, to)).enforced(nodes)
+                        .thenApply(reached -> (doubtful ? requireSomebody(reached) : reached).members());
     }
 
     /** Ends the selected connections, also those whose takeover is pending. Fails with a {@link ClusterException} if the outcome is unknown. */

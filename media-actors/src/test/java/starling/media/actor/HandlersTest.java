@@ -30,14 +30,19 @@ class HandlersTest {
         Class<?> command = (Class<?>) ((ParameterizedType) actor.getGenericSuperclass()).getActualTypeArguments()[0];
         List<String> own = handledBy(Stream.of(actor), command);
         // A connection that comes from another node begins as an arrival or a standby.
-        List<String> early = actor == ConnectionActor.class ? handledBy(Stream.of(ArrivalActor.class, StandbyActor.class), command) : own;
+        List<String> early = actor == ConnectionActor.class
+                ? handledBy(Stream.of(ArrivalActor.class, StandbyActor.class), command)
+                : own;
         List<String> ofParts = ACTORS.stream()
                 .filter(type -> actor == ConnectionActor.class && type.isAssignableTo(ConnectionPart.class))
                 .flatMap(part -> part.getMethod("onMessage", command).getInstanceofChecks().stream())
                 .map(check -> check.getRawType().getName()).toList();
 
         assertEquals(List.of(), ACTORS.stream().filter(type -> type.isAssignableTo(command) && !type.isInterface())
-                .filter(message -> Stream.concat((message.isAssignableTo(ConnectionCommand.BeforeArrival.class) ? early : own).stream(), ofParts.stream()).noneMatch(message::isAssignableTo))
+                .filter(message -> Stream
+                        .concat((message.isAssignableTo(ConnectionCommand.BeforeArrival.class) ? early : own).stream(),
+                                ofParts.stream())
+                        .noneMatch(message::isAssignableTo))
                 .toList());
     }
 
