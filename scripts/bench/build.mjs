@@ -30,3 +30,5 @@ export function buildEngine(name, source, libraries) {
   if (r.status !== 0) throw new Error('apt-get install gcc libssl-dev libsrtp2-dev zlib1g-dev');
   return engine;
 }
+
+export const buildLoadClient = () => buildEngine('sfuload', 'sfuload.c', ['-lssl', '-lcrypto', '-lsrtp2', '-lz']);

@@ -1,14 +1,17 @@
 /*
- * A client's life as signaling has it: it joins, answers offers and pings, leaves, or is ended by the node. Part of crowd.c.
+ * A client's life as signaling has it: it joins, answers offers and pings, leaves, or is ended by the node. Part of sfuload.c.
  */
-static void blank(client *c) { uint8_t port = c->port, listed = c->listed; memset(c, 0, sizeof *c); c->port = port; c->listed = listed; }
+static void blank(client *c) {
+  uint8_t port = c->port, listed = c->listed;
+  memset(c, 0, sizeof *c); c->port = port; c->listed = listed; c->pc.address = FIRST + (uint32_t)(c - cl);
+}
 static void look_after(client *c) { if (!c->listed) { c->listed = 1; pending[npending++] = c - cl; } }
 static void gone(client *c, const char *reason) { /* ends a client; reason NULL: as it was to be */
   if (c->state == THERE) { there--; if (reason) s.ended++; } else if (c->state == LEAVING) leaving--; else { joins[c->kind].setting_up--; if (reason && c->kind != STUCK) s.failed++; }
   if (reason) because(reason);
   if (reason && (strstr(reason, "NODE-OVERLOADED") || starts(reason, "HTTP/1.1 503") || !strcmp(reason, "redirect"))) hadd(&s.refusal, mono() - c->began);
   if (c == sender) { sender = NULL; out("{\"ev\":\"error\",\"what\":\"the sender is gone: %s\"}", reason ? reason : ""); }
-  close(c->fd); SSL_free(c->ssl); free(c->part);
+  close(c->fd); SSL_free(c->pc.ssl); free(c->part);
   blank(c);
   unused[nunused++] = c - cl;
 }
@@ -18,7 +21,7 @@ static void ws_send(client *c, int op, const char *t, int n) {
   if (n < 126) b[1] = 0x80 | n; else { b[1] = 0x80 | 126; put16(b + 2, n); h = 4; }
   memcpy(b + h, &mask, 4); h += 4;
   for (int i = 0; i < n; i++) b[h + i] = t[i] ^ (mask >> 8 * (i & 3));
-  if (send(c->fd, b, h + n, MSG_DONTWAIT | MSG_NOSIGNAL) != h + n) s.senderr++;
+  if (send(c->fd, b, h + n, MSG_DONTWAIT | MSG_NOSIGNAL) != h + n) c_senderr++;
 }
 static void say(client *c, const char *f, ...) {
   char t[2000]; va_list a; va_start(a, f); int n = vsnprintf(t, sizeof t, f, a); va_end(a);
@@ -30,30 +33,26 @@ static void upgrade(client *c) {
   if (r != n && !wait) { gone(c, "no connection for signaling"); return; }
   if (wait == c->blocked) return;
   c->blocked = wait;
-  struct epoll_event e = {.events = wait ? EPOLLOUT : EPOLLIN, .data.u64 = c - cl}; epoll_ctl(ep, EPOLL_CTL_MOD, c->fd, &e);
+  struct epoll_event e = {.events = wait ? EPOLLOUT : EPOLLIN, .data.ptr = c}; epoll_ctl(ep, EPOLL_CTL_MOD, c->fd, &e);
 }
-static void rnd(char *o, int n) {
-  static const char a[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789+/";
-  uint8_t r[64]; RAND_bytes(r, n); for (int i = 0; i < n; i++) o[i] = a[r[i] & 63];
-}
-static client *join(int kind) {
-  if (!nunused) { out("{\"ev\":\"error\",\"what\":\"--max is too small\"}"); joins[kind].left = 0; return NULL; }
+static void join(int kind) {
+  if (!nunused) { out("{\"ev\":\"error\",\"what\":\"--max is too small\"}"); joins[kind].left = 0; return; }
   client *c = &cl[unused[--nunused]];
   int v = 1;
   blank(c);
   c->port = (c->port + 1) % PORTS; /* who comes back has another one, so that nothing of before is taken for his */
   c->state = UPGRADING; c->kind = kind; c->began = mono(); c->decrypts = (c - cl) % decrypt_every == 0;
-  rnd(c->lufrag, 8); rnd(c->lpwd, 24); RAND_bytes((void *)&c->tiebreak, 8);
+  c->pc.fd = udp[c->port].fd; c->pc.active = 1;
+  rnd(c->pc.lufrag, 8); rnd(c->pc.lpwd, 24); RAND_bytes((void *)&c->pc.tiebreak, 8);
   joins[kind].setting_up++; look_after(c);
   c->fd = socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK, 0);
-  if (c->fd < 0) { gone(c, strerror(errno)); return NULL; }
+  if (c->fd < 0) { gone(c, strerror(errno)); return; }
   setsockopt(c->fd, IPPROTO_TCP, TCP_NODELAY, &v, sizeof v);
   setsockopt(c->fd, IPPROTO_IP, IP_BIND_ADDRESS_NO_PORT, &v, sizeof v);
-  struct sockaddr_in a = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(FIRST + (uint32_t)(c - cl))};
-  if (bind(c->fd, (void *)&a, sizeof a) || (connect(c->fd, (void *)&node, sizeof node) && errno != EINPROGRESS)) { gone(c, strerror(errno)); return NULL; }
-  struct epoll_event e = {.events = EPOLLIN, .data.u64 = c - cl}; epoll_ctl(ep, EPOLL_CTL_ADD, c->fd, &e);
+  struct sockaddr_in a = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(c->pc.address)};
+  if (bind(c->fd, (void *)&a, sizeof a) || (connect(c->fd, (void *)&node, sizeof node) && errno != EINPROGRESS)) { gone(c, strerror(errno)); return; }
+  struct epoll_event e = {.events = EPOLLIN, .data.ptr = c}; epoll_ctl(ep, EPOLL_CTL_ADD, c->fd, &e);
   upgrade(c);
-  return c;
 }
 static void leave(client *c) {
   if (c->state != THERE) return;
@@ -61,23 +60,23 @@ static void leave(client *c) {
   say(c, "{\"type\":\"disconnect\",\"reason\":\"NO-ERROR\"}");
 }
 static void on_offer(client *c, char *t, int n, int again) {
-  static char reply[TEXT]; offer_t o; uint32_t ssrcs[2] = {trk[0].pps ? trk[0].ssrc : 0, trk[1].pps ? trk[1].ssrc : 0};
+  static char reply[TEXT]; offer_t o; uint32_t ssrcs[2] = {trk[AUDIO].t ? trk[AUDIO].t->ssrc : 0, trk[VIDEO].t ? trk[VIDEO].t->ssrc : 0};
   char *sdp = json_text(t, n, "sdp");
   if (!sdp) return;
   unescape(sdp, t + n);
-  int l = answer(&o, sdp, again ? "re-answer" : "answer", c->lufrag, c->lpwd, c == sender ? ssrcs : NULL, reply, sizeof reply);
+  int l = answer(&o, sdp, again ? "re-answer" : "answer", c->pc.lufrag, c->pc.lpwd, c == sender ? ssrcs : NULL, reply, sizeof reply);
   if (!l) { gone(c, "an offer without a candidate over IPv4"); return; }
   ws_send(c, 1, reply, l);
-  strcpy(c->rufrag, o.ufrag); strcpy(c->rpwd, o.pwd); c->node = o.to;
+  strcpy(c->pc.rufrag, o.ufrag); strcpy(c->pc.rpwd, o.pwd); c->pc.remote = o.to;
   if (again) return;
-  if (c == sender) for (int i = 0; i < 2; i++) trk[i].pt = o.pt[i];
+  if (c == sender) for (int i = 0; i < 2; i++) if (trk[i].t) trk[i].t->pt = o.pt[i == VIDEO];
   hadd(&s.offer, mono() - c->began);
-  c->state = CHECKING;
+  c->state = CHECKING; c->pc.have_remote = 1;
   if (c->kind == ABRUPT) { s.visited++; gone(c, NULL); }
 }
 static void on_text(client *c, char *t, int n) {
   char *type = json_text(t, n < 200 ? n : 200, "type");
-  if (verbose > 1) fprintf(stderr, "%d < %.*s\n", (int)(c - cl), n, t);
+  if (trace) fprintf(stderr, "%d < %.*s\n", (int)(c - cl), n, t);
   if (!type) return;
   if (starts(type, "notify\"")) s.notify++;
   else if (starts(type, "ping\"")) say(c, memmem(t, n, "\"stats\":true", 12) ? "{\"type\":\"pong\",\"stats\":[]}" : "{\"type\":\"pong\"}");
@@ -93,6 +92,7 @@ static void on_close(client *c, uint8_t *b, int n) {
 }
 static void on_tcp(client *c) {
   static uint8_t in[16 << 20]; /* what is skipped is never written */
+  if (c->state == FREE) return;
   if (c->blocked) { upgrade(c); return; }
   if (c->skip) {
     int r = recv(c->fd, in, c->skip < sizeof in ? c->skip : sizeof in, MSG_DONTWAIT | MSG_TRUNC);

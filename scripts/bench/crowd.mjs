@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { setPriority, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { buildEngine } from './build.mjs';
+import { buildLoadClient } from './build.mjs';
 import { compilerSeconds, cpuSeconds, memory, start } from './crowd-node.mjs';
 import { HELP, parse } from './crowd-options.mjs';
 import { surge } from './crowd-surge.mjs';
@@ -42,8 +42,8 @@ export class Crowd {
     this.pauses = node.pauses;
     this.say = (text) => say(`${clock(this.begun)} ${text}`);
     const url = new URL(node.url), max = o.viewers + o.stuck + 1000; // those who come and go are few at a time
-    this.engine = processes.spawn([buildEngine('crowd-engine', 'crowd.c', ['-lssl', '-lcrypto', '-lz']),
-      url.hostname, url.port || '80', url.pathname + url.search, o.channel || `crowd-${process.pid}`, max, o.bytes, o.decrypt, Math.ceil(o.minutes * 60 + 1800), o.verbose].map(String), ['pipe', 'pipe', 'inherit'], { detached: true });
+    this.engine = processes.spawn([buildLoadClient(), '--srtp', 'gcm', '--life', Math.ceil(o.minutes * 60 + 1800), '--crowd',
+      url.hostname, url.port || '80', url.pathname + url.search, o.channel || `crowd-${process.pid}`, max, o.bytes, o.decrypt, o.verbose].map(String), ['pipe', 'pipe', 'inherit'], { detached: true });
     // One thread against all those of the node would get too little where the cores are shared: it has a scheduling group of its own, and as root
     // it comes first. Viewers elsewhere would not wait for the node's threads either.
     try {

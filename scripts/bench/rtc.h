@@ -1,5 +1,5 @@
 /*
- * What the media engines of the load generators have in common: clock, lines on
+ * What the load client and the floor have in common: clock, lines on
  * stdout, histograms, the certificate of all their clients, STUN messages.
  */
 #include <arpa/inet.h>

@@ -10,8 +10,9 @@
  * forwards, and measures delivery, loss, one-way latency and the CPU time of
  * the SFU's processes, all over the same window.
  *
- * It knows no signaling: a driver (bench.mjs) talks to it in lines on stdin,
- * it answers in JSON lines on stdout.  The commands are listed in README.md.
+ * A driver talks to it in lines on stdin, and it answers in JSON lines on
+ * stdout. bench.mjs does the signaling itself; its commands are listed in
+ * README.md. With --crowd the engine signals, too: see crowd-state.h.
  *
  * Build:  cc -O2 -o sfuload sfuload.c -lssl -lcrypto -lsrtp2 -lz
  * Debian: libssl-dev libsrtp2-dev zlib1g-dev
@@ -19,6 +20,7 @@
 #define _GNU_SOURCE
 #include <errno.h>
 #include <fcntl.h>
+#include <linux/sock_diag.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <netinet/udp.h>
@@ -30,6 +32,7 @@
 #include <unistd.h>
 
 #include "rtc.h"
+#include "srtp.h"
 
 #define MAXPC 4096
 #define MAXTRK 8
@@ -38,15 +41,18 @@
 #define TRAILER 24
 #define VLEN 32
 #define PKTBUF 2048
+#define SHARED -1 /* the id of a pc that is only a socket for many clients */
 
 enum { VIDEO = 0, AUDIO = 1 };
 
 typedef struct {
   int used, kind, pt;
-  uint32_t ssrc, ts, pseq;
+  uint32_t ssrc, ts, pseq, roc;
   uint16_t seq, picid;
   uint8_t tl0;
   int kbps, fps, maxpay; /* audio: fps = packets per second */
+  int fixed_pay;         /* if set, each frame is one packet with this payload */
+  uint64_t *sent_at;     /* if set, the send times by the low 16 bits of pseq */
   double spread;
   int midid, twccid, alid;
   char mid[16];
@@ -84,6 +90,9 @@ typedef struct { /* the client's side of one TURN allocation */
 
 typedef struct {
   int id, fd, used;
+  /* Clients of a crowd share fd. Each has its own source address, and bare keys, because libsrtp2 sessions cost memory and set-up time. */
+  uint32_t address, rtcp_index;
+  srtp_key rtp_in, rtp_out, rtcp_in, rtcp_out;
   turn_t turn;
   char lufrag[16], lpwd[40], rufrag[300], rpwd[300];
   struct sockaddr_in remote;
@@ -119,13 +128,25 @@ static int running, epoch, rx_epoch; /* epoch: stamped on what is sent; rx_epoch
 static uint64_t base_rt; /* CLOCK_REALTIME - CLOCK_MONOTONIC */
 static int use_kts = 1, do_rtcp = 1, do_twcc = 0, verbose = 0, use_gro = 0, coalesce_us = 1000;
 static uint64_t c_rtp, c_rtpb, c_rtcp, c_stun, c_dtls, c_other, c_badauth, c_senderr, c_dup, c_pli, c_nack, c_tx, c_syscalls;
+static uint64_t longest_pause; /* between two turns of the senders */
 static hist h_lat[2], h_lag;
 
+static void crowd_up(pc_t *p);
+static void crowd_failed(pc_t *p, const char *reason);
+static void crowd_datagram(int fd, uint32_t to, uint8_t *b, int n, uint64_t at);
 
 /* A datagram to the SFU: straight, or framed as ChannelData (RFC 8656 12.4; padding over TCP only). */
 static void raw_send(pc_t *p, const void *b, int n) {
   ssize_t r;
-  if (p->turn.state == TURN_OFF) r = send(p->fd, b, n, MSG_DONTWAIT);
+  if (p->address) {
+    struct iovec v = {(void *)b, n};
+    char control[CMSG_SPACE(sizeof(struct in_pktinfo))] = {0};
+    struct msghdr m = {.msg_name = &p->remote, .msg_namelen = sizeof p->remote, .msg_iov = &v, .msg_iovlen = 1, .msg_control = control, .msg_controllen = sizeof control};
+    struct cmsghdr *h = CMSG_FIRSTHDR(&m);
+    h->cmsg_level = IPPROTO_IP; h->cmsg_type = IP_PKTINFO; h->cmsg_len = CMSG_LEN(sizeof(struct in_pktinfo));
+    ((struct in_pktinfo *)CMSG_DATA(h))->ipi_spec_dst.s_addr = htonl(p->address);
+    r = sendmsg(p->fd, &m, MSG_DONTWAIT);
+  } else if (p->turn.state == TURN_OFF) r = send(p->fd, b, n, MSG_DONTWAIT);
   else {
     uint8_t h[4]; put16(h, CHANNEL); put16(h + 2, n);
     static uint8_t zeros[3];
@@ -289,7 +310,11 @@ static void srtp_setup(pc_t *p) {
   int gcm = pr->id == SRTP_AEAD_AES_128_GCM;
   uint8_t km[60];
   SSL_export_keying_material(p->ssl, km, gcm ? 56 : 60, "EXTRACTOR-dtls_srtp", 19, NULL, 0, 0);
-  srtp_start(p, gcm, km);
+  if (!p->address) { srtp_start(p, gcm, km); return; }
+  /* Two keys, then two salts. Ours come first, because a crowd's clients are DTLS clients. */
+  srtp_derive(&p->rtp_out, km, km + 32, RTP_LABEL); srtp_derive(&p->rtp_in, km + 16, km + 44, RTP_LABEL);
+  srtp_derive(&p->rtcp_out, km, km + 32, RTCP_LABEL); srtp_derive(&p->rtcp_in, km + 16, km + 44, RTCP_LABEL);
+  p->up = 1; crowd_up(p);
 }
 static void dtls_pump(pc_t *p) {
   if (!SSL_is_init_finished(p->ssl)) {
@@ -299,8 +324,9 @@ static void dtls_pump(pc_t *p) {
     else if (r != 1) {
       int e = SSL_get_error(p->ssl, r);
       if (e != SSL_ERROR_WANT_READ && e != SSL_ERROR_WANT_WRITE) {
-        char es[256]; ERR_error_string_n(ERR_get_error(), es, sizeof es);
-        out("{\"ev\":\"error\",\"id\":%d,\"what\":\"dtls %d %s\"}", p->id, e, es);
+        char es[256]; ERR_error_string_n(ERR_get_error(), es, sizeof es); ERR_clear_error();
+        if (p->address) crowd_failed(p, es);
+        else out("{\"ev\":\"error\",\"id\":%d,\"what\":\"dtls %d %s\"}", p->id, e, es);
       }
     }
   } else {
@@ -310,6 +336,11 @@ static void dtls_pump(pc_t *p) {
       p->closed = 1; out("{\"ev\":\"closed\",\"id\":%d}", p->id);
     }
   }
+}
+static void transport_tick(pc_t *p, uint64_t now) {
+  if (p->turn.state) turn_tick(p, now);
+  if (p->have_remote && (p->turn.state == TURN_OFF || p->turn.state == TURN_READY) && now >= p->next_check) { ice_check(p); p->next_check = now + (p->ice_ok ? 5 * NSEC : NSEC / 10); }
+  if (p->ssl && !p->up) { if (DTLSv1_handle_timeout(p->ssl) > 0) dtls_flush(p); }
 }
 
 /* ---------- sending ---------- */
@@ -348,7 +379,10 @@ static void send_packet(pc_t *p, track *t, int first, int last) {
   put32(x, MAGIC); x[4] = epoch; x[5] = t->kind; put16(x + 6, p->id); put32(x + 8, t->pseq++); put32(x + 12, 0);
   uint64_t ts = real(); memcpy(x + 16, &ts, 8);
   int len = end;
-  if (srtp_protect(p->tx, b, &len)) { c_other++; return; }
+  if (t->sent_at) t->sent_at[(uint16_t)(t->pseq - 1)] = ts;
+  if (p->address) len = srtp_rtp(&p->rtp_out, 1, t->roc, b, len);
+  else if (srtp_protect(p->tx, b, &len)) { c_other++; return; }
+  t->roc += !t->seq;
   raw_send(p, b, len);
   t->pkts++; t->bytes += len; c_tx++;
   if (epoch) t->epoch_pkts++;
@@ -366,10 +400,13 @@ static void track_frame(track *t) {
     if (t->need_key && mono() - t->last_key > 300000000ull) { t->key = 1; t->need_key = 0; t->last_key = mono(); }
     t->gap = (uint64_t)(t->interval * t->spread / t->npk);
   }
+  if (t->fixed_pay) { t->pay = t->fixed_pay; t->npk = 1; }
   t->left = t->npk;
 }
 static uint64_t run_tracks(uint64_t now) {
-  uint64_t next = now + 50000000ull;
+  static uint64_t before; uint64_t next = now + 50000000ull;
+  if (before && now - before > longest_pause) longest_pause = now - before;
+  before = now;
   for (int i = 0; i < npc; i++) {
     pc_t *p = pcs[i];
     if (!p || !p->up || !p->ntrk) continue;
@@ -393,9 +430,10 @@ static uint64_t run_tracks(uint64_t now) {
 static uint64_t ntp64(uint64_t rt) { return ((rt / NSEC + 2208988800ull) << 32) | (((rt % NSEC) << 32) / NSEC); }
 static void send_rtcp_buf(pc_t *p, uint8_t *b, int n) {
   int len = n;
-  if (!srtp_protect_rtcp(p->tx, b, &len)) raw_send(p, b, len);
+  if (p->address) raw_send(p, b, srtp_rtcp(&p->rtcp_out, 1, p->rtcp_index++, b, n));
+  else if (!srtp_protect_rtcp(p->tx, b, &len)) raw_send(p, b, len);
 }
-static void send_reports(pc_t *p) {
+static void send_reports(pc_t *p, rxs *src, int nsrc) {
   uint8_t b[PKTBUF]; int n = 0;
   uint64_t rt = real(), nt = ntp64(rt);
   uint32_t self = p->ntrk ? p->trk[0].ssrc : 1;
@@ -407,18 +445,18 @@ static void send_reports(pc_t *p) {
   }
   int i = 0;
   do {
-    int cnt = p->nsrc - i > 31 ? 31 : p->nsrc - i;
+    int cnt = nsrc - i > 31 ? 31 : nsrc - i;
     if (!cnt && p->ntrk) break;
     uint8_t *q = b + n;
     q[0] = 0x80 | cnt; q[1] = 201; put16(q + 2, 1 + 6 * cnt); put32(q + 4, self); n += 8;
     for (int k = 0; k < cnt; k++) {
-      rxs *s = &p->src[i + k]; uint8_t *r = b + n;
+      rxs *s = &src[i + k]; uint8_t *r = b + n;
       put32(r, s->ssrc); put32(r + 4, 0); put32(r + 8, s->cycles + s->maxseq); put32(r + 12, 20); put32(r + 16, s->lsr);
       put32(r + 20, s->lsr ? (uint32_t)((rt - s->lsr_t) * 65536 / NSEC) : 0);
       n += 24;
     }
     i += cnt;
-  } while (i < p->nsrc && n < 1000);
+  } while (i < nsrc && n < 1000);
   { uint8_t *q = b + n; q[0] = 0x81; q[1] = 202; put16(q + 2, 3); put32(q + 4, self); memcpy(q + 8, "\001\004load\0\0", 8); n += 16; }
   send_rtcp_buf(p, b, n);
 }
@@ -467,7 +505,8 @@ static rxs *find_src(pc_t *p, uint32_t ssrc, int add) {
 }
 static void on_rtcp(pc_t *p, uint8_t *b, int n) {
   c_rtcp++;
-  if (srtp_unprotect_rtcp(p->rx, b, &n)) { c_badauth++; return; }
+  if (p->address) n = srtp_rtcp(&p->rtcp_in, 0, 0, b, n);
+  else if (srtp_unprotect_rtcp(p->rx, b, &n)) { c_badauth++; return; }
   int o = 0;
   while (o + 8 <= n) {
     int fmt = b[o] & 31, pt = b[o + 1], l = 4 * (get16(b + o + 2) + 1);
@@ -567,21 +606,23 @@ static void on_stream(pc_t *p) {
 }
 static void on_readable(pc_t *p) {
   if (p->turn.tcp) { on_stream(p); return; }
-  for (int round = 0; round < 4; round++) {
+  for (int round = 0; round < (p->id == SHARED ? 32 : 4); round++) {
     for (int i = 0; i < VLEN; i++) { mm[i].msg_hdr.msg_controllen = sizeof cbuf[i]; iv[i].iov_len = bufsz; }
     int k = recvmmsg(p->fd, mm, VLEN, MSG_DONTWAIT, NULL);
     c_syscalls++;
     if (k <= 0) return;
     uint64_t now = real();
     for (int i = 0; i < k; i++) {
-      uint64_t kts = now; int seg = 0;
+      uint64_t kts = now; int seg = 0; uint32_t to = 0;
       for (struct cmsghdr *c = CMSG_FIRSTHDR(&mm[i].msg_hdr); c; c = CMSG_NXTHDR(&mm[i].msg_hdr, c)) {
         if (c->cmsg_level == SOL_SOCKET && c->cmsg_type == SCM_TIMESTAMPNS) {
           struct timespec t; memcpy(&t, CMSG_DATA(c), sizeof t); kts = t.tv_sec * NSEC + t.tv_nsec;
         } else if (c->cmsg_level == IPPROTO_UDP && c->cmsg_type == UDP_GRO) memcpy(&seg, CMSG_DATA(c), sizeof seg);
+        else if (c->cmsg_level == IPPROTO_IP && c->cmsg_type == IP_PKTINFO) to = ntohl(((struct in_pktinfo *)CMSG_DATA(c))->ipi_addr.s_addr);
       }
       uint8_t *b = bufs + (size_t)i * bufsz; int n = mm[i].msg_len;
-      if (seg > 0) for (int o = 0; o < n; o += seg) packet(p, b + o, n - o < seg ? n - o : seg, kts, now);
+      if (p->id == SHARED) crowd_datagram(p->fd, to, b, n, kts);
+      else if (seg > 0) for (int o = 0; o < n; o += seg) packet(p, b + o, n - o < seg ? n - o : seg, kts, now);
       else packet(p, b, n, kts, now);
     }
     if (k < VLEN) return;
@@ -698,10 +739,17 @@ static void new_pc(int id) {
   epoll_ctl(ep, EPOLL_CTL_ADD, p->fd, &e);
   out("{\"ev\":\"pc\",\"id\":%d,\"ip\":\"%s\",\"port\":%d,\"ufrag\":\"%s\",\"pwd\":\"%s\",\"fingerprint\":\"%s\"}", id, bind_ip, ntohs(a.sin_port), p->lufrag, p->lpwd, fingerprint);
 }
+
+#include "answer.h"
+#include "crowd-state.h"
+#include "crowd-signaling.h"
+#include "crowd-media.h"
+#include "crowd-control.h"
+
 static void command(char *l) {
   char *a[32]; int n = 0;
   for (char *t = strtok(l, " \t\r\n"); t && n < 32; t = strtok(NULL, " \t\r\n")) a[n++] = t;
-  if (!n) return;
+  if (!n || (cl && crowd_command(a, n))) return;
   pc_t *p = n > 1 && atoi(a[1]) >= 0 && atoi(a[1]) < MAXPC ? pcs[atoi(a[1])] : NULL;
   if (!strcmp(a[0], "pc") && n == 2) new_pc(atoi(a[1]));
   else if (!strcmp(a[0], "remote") && n == 8 && p) { /* remote id ufrag pwd ip port controlling active */
@@ -761,6 +809,7 @@ static void on_stdin(void) {
 int main(int argc, char **argv) {
   const char *prof = "SRTP_AEAD_AES_128_GCM:SRTP_AES128_CM_SHA1_80";
   int life = 3600;
+  char **crowd = NULL;
   for (int i = 1; i < argc; i++) {
     if (!strcmp(argv[i], "--bind") && i + 1 < argc) snprintf(bind_ip, sizeof bind_ip, "%s", argv[++i]);
     else if (!strcmp(argv[i], "--srtp") && i + 1 < argc) prof = !strcmp(argv[++i], "cm") ? "SRTP_AES128_CM_SHA1_80" : !strcmp(argv[i], "gcm") ? "SRTP_AEAD_AES_128_GCM" : prof;
@@ -771,6 +820,7 @@ int main(int argc, char **argv) {
     else if (!strcmp(argv[i], "--coalesce") && i + 1 < argc) coalesce_us = atoi(argv[++i]);
     else if (!strcmp(argv[i], "--life") && i + 1 < argc) life = atoi(argv[++i]);
     else if (!strcmp(argv[i], "-v")) verbose = 1;
+    else if (!strcmp(argv[i], "--crowd") && i + CROWD_ARGUMENTS < argc) { crowd = argv + i + 1; i += CROWD_ARGUMENTS; }
     else { fprintf(stderr, "unknown option %s\n", argv[i]); return 2; }
   }
   signal(SIGPIPE, SIG_IGN);
@@ -786,6 +836,7 @@ int main(int argc, char **argv) {
   }
   base_rt = real() - mono();
   ep = epoll_create1(0);
+  if (crowd && !crowd_start(crowd)) return 2;
   fcntl(0, F_SETFL, O_NONBLOCK);
   struct epoll_event e = {.events = EPOLLIN, .data.ptr = NULL}, ev[256];
   epoll_ctl(ep, EPOLL_CTL_ADD, 0, &e);
@@ -795,17 +846,17 @@ int main(int argc, char **argv) {
     if (running) { uint64_t t = run_tracks(now); if (t < next) next = t; }
     if (now >= next_tick) { /* every 20 ms: ICE checks, DTLS timers, RTCP, windows */
       next_tick = now + 20000000ull;
-      for (int i = 0; i < npc; i++) {
+      if (crowd) { care(now); on_calm(); }
+      else for (int i = 0; i < npc; i++) {
         pc_t *p = pcs[i]; if (!p) continue;
-        if (p->turn.state) turn_tick(p, now);
-        if (p->have_remote && (p->turn.state == TURN_OFF || p->turn.state == TURN_READY) && now >= p->next_check) { ice_check(p); p->next_check = now + (p->ice_ok ? 5 * NSEC : NSEC / 10); }
-        if (p->ssl && !p->up) { if (DTLSv1_handle_timeout(p->ssl) > 0) dtls_flush(p); }
-        if (p->up && do_rtcp && now >= p->next_rtcp) { send_reports(p); p->next_rtcp = now + NSEC; }
+        transport_tick(p, now);
+        if (p->up && do_rtcp && now >= p->next_rtcp) { send_reports(p, p->src, p->nsrc); p->next_rtcp = now + NSEC; }
         if (p->up && do_twcc && p->tw_n && (next_tick / 20000000ull + i) % 3 == 0) send_twcc(p);
       }
       if (w_end && !w_closed && now >= w_end) window_close();
       if (w_closed && now >= w_drain) { rx_epoch = 0; w_end = 0; w_closed = 0; window_print(); }
     }
+    if (crowd) come_and_go(now);
     if (w_end && !w_closed && w_end < next) next = w_end;
     if (next_tick < next) next = next_tick;
     /* Receiving is coalesced: the thread sleeps up to coalesce_us and is not
@@ -818,7 +869,13 @@ int main(int argc, char **argv) {
       if (next > now + coalesce_us * 1000ull) next = now + coalesce_us * 1000ull;
       if (next > now) { struct timespec z = {0, (long)(next - now)}; clock_nanosleep(CLOCK_MONOTONIC, 0, &z, NULL); }
     } else if (next > now) to.tv_nsec = (long)(next - now);
-    int k = epoll_pwait2(ep, ev, 256, &to, NULL);
-    for (int i = 0; i < k; i++) if (ev[i].data.ptr) on_readable(ev[i].data.ptr); else on_stdin();
+    for (int k = 256, rounds = crowd ? 8 : 1; k == 256 && rounds; rounds--) {
+      k = epoll_pwait2(ep, ev, 256, &to, NULL);
+      for (int i = 0; i < k; i++) {
+        pc_t *p = ev[i].data.ptr;
+        if (!p) on_stdin(); else if (p->address) on_tcp((client *)p); else on_readable(p);
+        if (crowd && i % 32 == 31) run_tracks(mono());
+      }
+    }
   }
 }
