@@ -10,7 +10,7 @@
   </parent>
   <artifactId>partition</artifactId>
   <name>Starling partition schedules</name>
-  <description>Seeded failures for clusters, the judge of what clients saw meanwhile, ports for nodes under test; knows no cluster itself</description>
+  <description>Seeded failures for clusters, the judge of what clients saw meanwhile, ports and processes for nodes under test; depends on no product code</description>
 
   <dependencies>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

@@ -2,29 +2,23 @@ package starling.browser;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import starling.partition.FreePorts;
+import starling.partition.ProcessCluster;
 
 /** Up to three node processes on loopback, joined through the HTTP API, with ports that were free. */
-final class Cluster implements AutoCloseable {
+final class Cluster extends ProcessCluster<NodeProcess> implements AutoCloseable {
     /** Of cluster_listen_min_port to cluster_listen_max_port. */
     static final int PORTS = 11;
     private static final int NODES = 3;
 
-    private final List<NodeProcess> nodes;
     private final List<String> prefix;
 
-    private Cluster(List<NodeProcess> nodes, List<String> prefix) {
+    private Cluster(List<String> prefix) {
         this.prefix = prefix;
-        this.nodes = nodes;
     }
 
     /**
@@ -55,8 +49,7 @@ final class Cluster implements AutoCloseable {
             throws IOException, InterruptedException {
         delete(state);
         Cluster cluster = launch(state, hosts, more, program, prefix, size);
-        cluster.node(1).initCluster(cluster.nodes);
-        return cluster.awaitReady();
+        return cluster.connect(cluster.nodes);
     }
 
     /**
@@ -65,12 +58,12 @@ final class Cluster implements AutoCloseable {
      * @param state has a directory for each node
      */
     static Cluster resume(Path state, String hosts, String more) throws IOException, InterruptedException {
-        return launch(state, hosts, more, Directories.root(), List.of(), NODES).awaitReady();
+        return launch(state, hosts, more, Directories.root(), List.of(), NODES).connect(List.of());
     }
 
     private static Cluster launch(Path state, String hosts, String more, Path program, List<String> prefix, int size)
-            throws IOException, InterruptedException {
-        List<NodeProcess> nodes = new CopyOnWriteArrayList<>();
+            throws IOException {
+        Cluster cluster = new Cluster(prefix);
         int clusterPort = FreePorts.freePorts(PORTS,
                 IntStream.rangeClosed(1, size).mapToObj(number -> hosts + number).toArray(String[]::new));
         for (int number = 1; number <= size; number++) {
@@ -78,24 +71,16 @@ final class Cluster implements AutoCloseable {
             NodeAddress address = new NodeAddress(number, host, FreePorts.freePorts(1, host),
                     FreePorts.freePorts(1, host), clusterPort,
                     FreePorts.freePorts(NodeAddress.MEDIA_LOOPS, host), more);
-            nodes.add(NodeProcess.start(address, state.resolve(String.format("node-%02d", number)),
+            cluster.nodes.add(NodeProcess.start(address, state.resolve(String.format("node-%02d", number)),
                     program, prefix));
         }
-        try {
-            for (NodeProcess node : nodes) {
-                node.awaitStarted();
-            }
-        } catch (IOException | InterruptedException e) {
-            nodes.forEach(NodeProcess::kill);
-            throw e;
-        }
-        return new Cluster(nodes, prefix);
+        return cluster;
     }
 
-    private Cluster awaitReady() throws IOException, InterruptedException {
+    private Cluster connect(List<NodeProcess> founders) throws IOException, InterruptedException {
+        form(founders, List.of());
         for (NodeProcess node : nodes) {
             node.awaitConnected(size());
-            node.awaitReady();
         }
         return this;
     }
@@ -117,26 +102,6 @@ final class Cluster implements AutoCloseable {
         for (NodeProcess node : nodes) {
             node.awaitToldAll();
         }
-    }
-
-    static void delete(Path directory) throws IOException {
-        if (Files.notExists(directory)) {
-            return;
-        }
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).collect(Collectors.toList())) {
-                Files.delete(file);
-            }
-        }
-    }
-
-    int size() {
-        return nodes.size();
-    }
-
-    /** Node 1, 2 or 3. */
-    NodeProcess node(int number) {
-        return nodes.get(number - 1);
     }
 
     /** Starts a node that has ended again, with its files; it finds its cluster by itself. */

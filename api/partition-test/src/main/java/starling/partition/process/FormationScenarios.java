@@ -41,7 +41,7 @@ public final class FormationScenarios extends Scenarios {
         Files.writeString(directory.resolve("hosts"), "");
         for (int node = 1; node <= 4; node++) {
             assign(node, node);
-            cluster.process(node)
+            cluster.node(node)
                     .addJavaOption("-XX:+UseParallelGC -Djdk.net.hosts.file=" + directory.resolve("hosts"));
         }
         form();
@@ -51,8 +51,8 @@ public final class FormationScenarios extends Scenarios {
     }
 
     private void form() throws Exception {
-        cluster.process(1).start();
-        cluster.process(2).start();
+        cluster.node(1).start();
+        cluster.node(2).start();
         awaitLog("a node waits for its name", 1, "waiting up to");
         publish(1, 1);
         publish(2, 2);
@@ -74,31 +74,31 @@ public final class FormationScenarios extends Scenarios {
     }
 
     private void changeAddresses() throws Exception {
-        cluster.process(2).stop();
+        cluster.node(2).stop();
         assign(2, 22);
         start(cluster.file(2).with("node_name", name(2)));
         awaitLog("a node waits while its name has the old address", 2, "its host is " + cluster.file(2).host());
         publish(2, 22);
         awaitSeeds("a stopped node returns at a new address");
         run(3, "ip", "link set eth0 down");
-        cluster.process(3).kill();
+        cluster.node(3).crash();
         assign(3, 23);
         publish(3, 23);
-        cluster.process(3).start();
+        cluster.node(3).start();
         awaitSeeds("a node whose machine vanished returns at a new address");
         checkCall(1, List.of(1, 22, 23), "");
     }
 
     private void purge() throws Exception {
-        cluster.process(1).kill();
+        cluster.node(1).crash();
         Commands.run("rm", "-r", cluster.file(1).directory().resolve("data").toString());
-        cluster.process(1).start();
+        cluster.node(1).start();
         awaitLog("the first seed founds nothing after losing its disk", 1, "SEEDS-WAITING.*cluster purge");
         operate(2, "purge " + name(1));
         awaitSeeds("it registers itself after the purge");
         operate(2, "purge " + name(3) + " --force");
         awaitLog("a purged node stays out", 3, "SEEDS-WAITING.*was purged");
-        cluster.process(3).stop();
+        cluster.node(3).stop();
     }
 
     private void startBehindNat() throws Exception {
@@ -113,7 +113,7 @@ public final class FormationScenarios extends Scenarios {
                 .redirectErrorStream(true).redirectOutput(directory.resolve("turn.log").toFile()).start();
         start(cluster.file(4).with("stun_servers", "203.0.113.1:3999"));
         awaitLog("a node reports a silent STUN server", 4, "did not answer 3 requests");
-        await("that stops its start", () -> !cluster.process(4).isRunning());
+        await("that stops its start", () -> !cluster.node(4).isRunning());
         start(cluster.file(4).with("stun_servers", "203.0.113.1").with("cluster_temporary_node", true));
         awaitLog("a node behind NAT finds its public address", 4, "ipv4_address = 203.0.113.7");
         await("a temporary node registers itself", () -> isReady(4));
@@ -127,7 +127,7 @@ public final class FormationScenarios extends Scenarios {
 
     private void start(NodeFiles files) throws IOException {
         files.write();
-        cluster.process(files.number()).start();
+        cluster.node(files.number()).start();
     }
 
     private void assign(int node, int address) throws IOException, InterruptedException {

@@ -7,34 +7,27 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import starling.partition.Action;
 import starling.partition.ClusterUnderTest;
 import starling.partition.ConnectAnswer;
+import starling.partition.ProcessCluster;
 
 /**
  * Real nodes, each a process in a network namespace of its own; packets between two namespaces are dropped by iptables, or
  * rejected. Runs itself in the namespace of the bridge, which is never cut off.
  */
-final class NamespaceCluster implements ClusterUnderTest, AutoCloseable {
+final class NamespaceCluster extends ProcessCluster<NamespaceNode> implements ClusterUnderTest, AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final long START_SECONDS = 300;
     private static final int TOLD_LINES = 60;
 
     private final List<NodeFiles> files = new ArrayList<>();
-    private final List<NamespaceNode> processes = new ArrayList<>();
     private final String namespacePrefix;
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
             .connectTimeout(Duration.ofSeconds(3)).build();
@@ -50,7 +43,7 @@ final class NamespaceCluster implements ClusterUnderTest, AutoCloseable {
             delete(node.directory());
             node.write();
             cluster.files.add(node);
-            cluster.processes.add(new NamespaceNode(node, namespacePrefix + node.number()));
+            cluster.nodes.add(new NamespaceNode(node, namespacePrefix + node.number()));
         }
         return cluster;
     }
@@ -59,35 +52,19 @@ final class NamespaceCluster implements ClusterUnderTest, AutoCloseable {
     static NamespaceCluster start(List<NodeFiles> nodes, String namespacePrefix)
             throws IOException, InterruptedException {
         NamespaceCluster cluster = prepare(nodes, namespacePrefix);
-        try {
-            cluster.form();
-            return cluster;
-        } catch (IOException | InterruptedException | RuntimeException e) {
-            cluster.close();
-            throw e;
-        }
-    }
-
-    private void form() throws IOException, InterruptedException {
-        for (NamespaceNode process : processes) {
-            process.start();
-        }
-        for (NodeFiles node : files) {
-            awaitStatus(node.number(), "health");
-        }
-        String names = JSON
-                .writeValueAsString(files.stream().filter(node -> !node.isTemporary()).map(NodeFiles::name).toList());
-        HttpResponse<String> formed = api(1, "Sora_20221221.InitCluster", "{\"node_name_list\":" + names + "}")
-                .toCompletableFuture().join();
-        if (formed.statusCode() != 200) {
-            throw new IOException("InitCluster: " + formed.body());
-        }
-        for (NodeFiles node : files) {
-            if (node.isTemporary() && !node.settings().containsKey("cluster_seed_nodes")) {
-                operate(new Action.Register(node.number(), 1)).toCompletableFuture().join();
+        List<NamespaceNode> founders = new ArrayList<>();
+        List<NamespaceNode> registering = new ArrayList<>();
+        for (NodeFiles files : nodes) {
+            NamespaceNode node = cluster.node(files.number());
+            node.start();
+            if (!files.isTemporary()) {
+                founders.add(node);
+            } else if (!files.settings().containsKey("cluster_seed_nodes")) {
+                registering.add(node);
             }
-            awaitStatus(node.number(), "ready");
         }
+        cluster.form(founders, registering);
+        return cluster;
     }
 
     @Override
@@ -98,13 +75,13 @@ final class NamespaceCluster implements ClusterUnderTest, AutoCloseable {
     @Override
     public void perform(Action action) throws IOException, InterruptedException {
         if (action instanceof Action.Kill kill) {
-            process(kill.node()).kill();
+            node(kill.node()).crash();
         } else if (action instanceof Action.Start start) {
-            process(start.node()).start();
+            node(start.node()).start();
         } else if (action instanceof Action.Pause pause) {
-            process(pause.node()).signal("STOP");
+            node(pause.node()).signal("STOP");
         } else if (action instanceof Action.Resume resume) {
-            process(resume.node()).signal("CONT");
+            node(resume.node()).signal("CONT");
         } else if (action instanceof Action.Cut cut) {
             filter("-A", cut.from(), cut.to());
         } else if (action instanceof Action.Mend mend) {
@@ -192,28 +169,6 @@ final class NamespaceCluster implements ClusterUnderTest, AutoCloseable {
                 HttpResponse.BodyHandlers.ofString());
     }
 
-    void awaitStatus(int node, String path) throws IOException, InterruptedException {
-        long limit = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_SECONDS);
-        String last = "no answer";
-        while (System.nanoTime() < limit) {
-            if (!process(node).isRunning()) {
-                throw new IOException(file(node).name() + " has ended: "
-                        + Files.readString(file(node).directory().resolve("console.log")));
-            }
-            try {
-                HttpResponse<String> answer = get(node, path).get();
-                if (answer.statusCode() == 200) {
-                    return;
-                }
-                last = answer.body();
-            } catch (ExecutionException e) {
-                last = e.toString();
-            }
-            TimeUnit.MILLISECONDS.sleep(200);
-        }
-        throw new IOException(file(node).name() + ": /" + path + " within " + START_SECONDS + " s: " + last);
-    }
-
     /** What the nodes have written down of their cluster, the last lines of each: what a broken promise is explained by. */
     List<String> told() throws IOException {
         List<String> lines = new ArrayList<>();
@@ -227,23 +182,9 @@ final class NamespaceCluster implements ClusterUnderTest, AutoCloseable {
         return files.get(node - 1);
     }
 
-    NamespaceNode process(int node) {
-        return processes.get(node - 1);
-    }
-
-    private static void delete(Path directory) throws IOException {
-        if (Files.exists(directory)) {
-            try (Stream<Path> all = Files.walk(directory)) {
-                for (Path file : all.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(file);
-                }
-            }
-        }
-    }
-
     @Override
     public void close() throws IOException, InterruptedException {
-        for (NamespaceNode process : processes) {
+        for (NamespaceNode process : nodes) {
             process.stop();
         }
     }

@@ -2,20 +2,19 @@ package starling.partition.process;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import starling.partition.StarlingProcess;
 
 /** One node, started with scripts/starling in a network namespace of its own. Not thread safe. */
-final class NamespaceNode {
-    /** Five of them share a machine with their judge, each for too short a time to get back what the better compiler costs. */
-    private static final String JAVA_OPTIONS = "-Xms128m -Xmx384m -Xmn64m -XX:-UseTransparentHugePages -XX:TieredStopAtLevel=1";
+final class NamespaceNode extends StarlingProcess {
+    /** Five of them share a machine with their judge. */
+    private static final String JAVA_OPTIONS = "-Xms128m -Xmx384m -Xmn64m -XX:-UseTransparentHugePages";
 
     private final NodeFiles files;
     private final String namespace;
     private String javaOptions = JAVA_OPTIONS;
-    private Process process;
 
     NamespaceNode(NodeFiles files, String namespace) {
+        super(files.name(), files.apiUrl(), files.directory());
         this.files = files;
         this.namespace = namespace;
     }
@@ -25,36 +24,25 @@ final class NamespaceNode {
     }
 
     void start() throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(List.of("ip", "netns", "exec", namespace,
-                files.tree().resolve("scripts/starling").toString(), "foreground", "--config",
-                files.configuration().toString())).redirectErrorStream(true).redirectOutput(
-                        ProcessBuilder.Redirect.appendTo(files.directory().resolve("console.log").toFile()));
-        Map<String, String> environment = builder.environment();
-        environment.merge("STARLING_JAVA_OPTS", javaOptions, (given, own) -> own + ' ' + given);
-        process = builder.start();
+        launch(files.tree(), List.of("ip", "netns", "exec", namespace), javaOptions);
     }
 
-    void kill() throws InterruptedException {
-        process.destroyForcibly();
-        process.waitFor();
+    /** Kills the node and waits until its ports are free. */
+    void crash() throws InterruptedException {
+        kill();
+        awaitExit();
     }
 
     void signal(String name) throws IOException, InterruptedException {
-        Commands.run("kill", "-s", name, Long.toString(process.pid()));
-    }
-
-    boolean isRunning() {
-        return process != null && process.isAlive();
+        Commands.run("kill", "-s", name, Long.toString(pid()));
     }
 
     /** Ends the node, politely at first. */
     void stop() throws IOException, InterruptedException {
         if (isRunning()) {
             signal("CONT");
-            process.destroy();
-            if (!process.waitFor(30, TimeUnit.SECONDS)) {
-                kill();
-            }
+            terminate();
+            awaitStopped();
         }
     }
 }

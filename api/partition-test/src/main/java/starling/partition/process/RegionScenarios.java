@@ -215,14 +215,14 @@ public final class RegionScenarios extends RegionSites {
         LoadRun run = running("kill", List.of(1, 2, 5), "--receivers 2 --parallel 1 --seconds 8");
         int victim = relayed("streams_forwarded", List.of(2), ASIA) > 0 ? 2 : 5;
         check(relayed("streams_forwarded", List.of(victim), ASIA) > 0, "node %d relays", victim);
-        cluster.process(victim).kill();
+        cluster.node(victim).crash();
         JsonNode result = run.result();
         JsonNode survivor = result.path("urls").path(victim == 2 ? 2 : 1);
         double gap = number(result, "/longest_gap_ms");
         check(gap <= 2000 && number(survivor, "/received") > number(survivor, "/expected") / 2, "gap of %.0f ms, %s",
                 gap, loss(survivor));
         if (parts.indexOf(Part.KILL) < parts.size() - 1) {
-            cluster.process(victim).start();
+            cluster.node(victim).start();
             awaitAll("it is back");
         }
     }

@@ -52,11 +52,11 @@ abstract class RegionSites extends Scenarios {
         backend.createContext("/", RegionSites::authenticate);
         backend.start();
         for (int node : all()) {
-            cluster.process(node).addJavaOption("-XX:+UseParallelGC -Xms384m -Xmn128m");
-            cluster.process(node).start();
+            cluster.node(node).addJavaOption("-XX:+UseParallelGC -Xms384m -Xmn128m");
+            cluster.node(node).start();
         }
         for (int node : all()) {
-            cluster.awaitStatus(node, "health");
+            cluster.node(node).awaitStarted();
         }
         awaitAll("the nodes have formed a cluster");
     }
