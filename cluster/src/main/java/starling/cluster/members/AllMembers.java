@@ -109,7 +109,7 @@ public final class AllMembers {
      */
     public CompletionStage<Integer> moderate(ModerationOrder order, List<String> nodes) {
         boolean doubtful = order.removal().isPresent() && isRemoving();
-        return nodes.isEmpty()
+        return nodes.isEmpty() && order.removal().isEmpty()
                 ? done(0)
                 : deliver(to -> new MembersActor.Moderate(order, to)).enforced(nodes)
                         .thenApply(reached -> (doubtful ? requireSomebody(reached) : reached).members());

@@ -103,8 +103,7 @@ public final class ConnectionDirectory {
 
     /** Whether a standby may not have seen its owner's removal yet. */
     boolean isRemoving() {
-        return view.table().nodes().stream().anyMatch(node -> !node.serving() && !node.reachable())
-                || view.removedWithin(GOSSIP.toNanos());
+        return view.hasFailedMember() || view.removedWithin(GOSSIP.toNanos());
     }
 
     /** Finds a pending or completed takeover without the entity, whose shard often dies with the connection's node. */

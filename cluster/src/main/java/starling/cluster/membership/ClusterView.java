@@ -174,6 +174,12 @@ public final class ClusterView {
         }
     }
 
+    /** Whether a failed node awaits its removal. One whose process has exited is downed before it counts as unreachable. */
+    public boolean hasFailedMember() {
+        return table.nodes().stream().anyMatch(node -> !node.serving() && (!node.reachable()
+                || members.stream().noneMatch(alive -> alive.incarnation() == node.ref().incarnation())));
+    }
+
     /** Whether a membership has ended not longer ago than this. */
     public boolean removedWithin(long nanos) {
         return removedAny && nanoClock.getAsLong() - removedAtNanos <= nanos;
