@@ -29,8 +29,6 @@ import starling.api.webhook.WebhookReceiver;
 
 /** A client that tells of itself, a whole node, and an application that is told of it; then the client ends. */
 @Tag("slow")
-@Tag("trial")
-@Tag("signaling")
 class ClientStatisticsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String CONNECT = "{\"type\":\"connect\",\"role\":\"recvonly\",\"channel_id\":\"room\","

@@ -161,8 +161,6 @@ class RegistrationTest {
 
     @Test
     @Order(10)
-    @Tag("trial")
-    @Tag("cluster")
     void shouldNotPurgeWithoutTheMajority() throws Exception {
         nodes.kill(2);
         Await.await("alone of two", () -> nodes.node(1).state() == NodeStatus.State.NO_MAJORITY);
