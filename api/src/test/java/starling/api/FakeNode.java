@@ -8,7 +8,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.atomic.AtomicInteger;
 import starling.cluster.ChannelOperations;
 import starling.cluster.ClusterNode;
 import starling.cluster.ClusterOperations;
@@ -36,8 +35,6 @@ public final class FakeNode implements StarlingNode, ClusterOperations {
     public volatile LedgerStatus ledger = LedgerStatus.NONE;
     public volatile boolean open;
     public volatile JoinQueue joins = new JoinQueue(() -> 0);
-    /** How many clients came with their turn in the join queue. */
-    public final AtomicInteger ticketed = new AtomicInteger();
     /** Completes with the node's end. */
     public volatile CompletionStage<Void> ended = CompletableFuture.completedStage(null);
     /** Where each client was said to be. */
@@ -63,12 +60,17 @@ public final class FakeNode implements StarlingNode, ClusterOperations {
 
     @Override
     public SignalingInput accept(SignalingSocket socket) {
-        socket.ticket().ifPresent(ticket -> ticketed.incrementAndGet());
-        clients.add(socket.client());
+        CompletionStage<Void> turn = socket.ticket().orElseThrow().turn().thenAccept(admitted -> {
+            if (admitted) {
+                clients.add(socket.client());
+            } else {
+                socket.send("{\"type\":\"refused\",\"status\":503,\"reason\":\"NODE-OVERLOADED\"}");
+            }
+        });
         return new SignalingInput() {
             @Override
             public boolean text(String frame) {
-                socket.close(4490, "INVALID-CONNECT");
+                turn.thenRun(() -> socket.close(4490, "INVALID-CONNECT"));
                 return true;
             }
 

@@ -42,7 +42,7 @@ final class Acceptor {
     private static final int MAX_SILENT = 1024;
     private static final long SILENT_MILLIS = 500;
     /** The node is busy if this many sockets wait for their turn or for the signaling threads. */
-    static final int BUSY_WAITING = 128;
+    static final int BUSY_WAITING = 400;
     /** The port pauses while this many wait for the signaling threads. */
     private static final int MAX_PENDING = 512;
     private static final long PAUSE_MILLIS = 5;

@@ -22,7 +22,7 @@ final class Exchange {
     private volatile SharedBudget.Share share;
     private volatile Optional<Visitor> joining = Optional.empty();
 
-    /** Queues the sender of the current request, once. It leaves the join queue with the response or the end of the connection. */
+    /** Queues the sender of the current request, once. It leaves the join queue with a response that is no upgrade, or the end of the connection. */
     Visitor joining(Supplier<Visitor> enqueue) {
         Visitor visitor = joining.orElseGet(enqueue);
         joining = Optional.of(visitor);
@@ -46,11 +46,12 @@ final class Exchange {
 
     /** The response is about to be written; after an upgrade what follows is no HTTP. */
     void responded(boolean upgrade) {
-        leaveQueue();
-        joining = Optional.empty();
         if (upgrade) {
             upgraded = true;
             share.close(); // before the WebSocket opens its own: nobody counts twice
+        } else {
+            leaveQueue();
+            joining = Optional.empty();
         }
         responses = responses + 1;
     }

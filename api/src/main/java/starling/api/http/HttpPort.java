@@ -106,9 +106,7 @@ final class HttpPort {
         TlsStage encryption = tls == null ? null : new TlsStage(tls.get(), plain);
         SocketLoan loan = encryption == null ? plain : encryption;
         if (encryption != null) {
-            // Reads ahead, to notice a client that leaves the join queue: HTTP reads nothing before it has answered an upgrade.
-            bytes = bytes.atop(BidiFlow.fromFlows(Flow.of(ByteString.class), Flow.of(ByteString.class).detach()))
-                    .atop(BidiFlow.fromGraph(encryption))
+            bytes = bytes.atop(BidiFlow.fromGraph(encryption))
                     // TLS waits with its goodbye for who reads nothing, when the guard has long ended: only Akka's own timeout ends that.
                     .atop(BidiFlow.<ByteString, ByteString>bidirectionalIdleTimeout(limits.idle()));
         }

@@ -96,7 +96,7 @@ public final class HttpServers {
                         .thenApply(response -> forwarded.locate(request, response));
             }
             request.discardEntityBytes(materializer);
-            return signalingRoute.answer(request);
+            return CompletableFuture.completedStage(signalingRoute.answer(request));
         };
         NetworkSettings network = settings.network();
         List<Door> doors = new ArrayList<>();

@@ -7,8 +7,6 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.RemoteAddress;
 import akka.http.javadsl.model.headers.RawHeader;
 import java.net.InetAddress;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import starling.api.websocket.Visitor;
 import starling.api.websocket.WebSocketLimits;
@@ -35,17 +33,18 @@ final class SignalingRoute {
         this.pages = pages;
     }
 
-    CompletionStage<HttpResponse> answer(HttpRequest request) {
-        if (!request.getUri().path().equals("/signaling")) {
-            return CompletableFuture.completedStage(isPing(request) ? HttpResponse.create() : page(request));
+    HttpResponse answer(HttpRequest request) {
+        if (isPing(request)) {
+            return HttpResponse.create();
         }
-        Visitor visitor = enqueue(request);
-        return visitor.ticket().turn().exceptionally(cancelled -> false).thenApply(admitted -> admitted
-                ? WebSocketUpgrade.answer(request, visitor, WebSocketLimits.SIGNALING, acceptor).orElse(NO_HANDSHAKE)
-                : OVERLOADED);
-    }
-
-    private HttpResponse page(HttpRequest request) {
+        if (request.getUri().path().equals("/signaling")) {
+            // The upgrade does not wait for the turn, because the JavaScript SDK gives each of several URLs only 3 s.
+            Visitor visitor = enqueue(request);
+            return visitor.ticket().isRefused()
+                    ? OVERLOADED
+                    : WebSocketUpgrade.answer(request, visitor, WebSocketLimits.SIGNALING, acceptor)
+                            .orElse(NO_HANDSHAKE);
+        }
         return isRead(request) ? pages.answer(request.getUri()).orElseGet(SignalingRoute::notFound) : notFound();
     }
 

@@ -69,24 +69,18 @@ final class WhipResource implements SignalingSocket {
         }
     }
 
-    /** Lets the client in when it has its turn, unless it is refused or leaves before. */
-    CompletionStage<HttpResponse> begin(Function<SignalingSocket, SignalingInput> acceptor, String connect,
-            CompletionStage<Void> left) {
-        var unused = visitor.ticket().turn().exceptionally(cancelled -> false).thenAccept(admitted -> {
-            if (admitted && !response.isDone()) {
-                input = acceptor.apply(this);
-                input.text(connect);
-                left.thenRun(this::abandon);
-            } else {
-                response.complete(WhipResponses.OVERLOADED);
-                end();
-            }
-        });
+    /** Lets the client in, if it may and was not refused already. */
+    CompletionStage<HttpResponse> begin(Function<SignalingSocket, SignalingInput> acceptor, String connect) {
+        if (response.isDone()) {
+            return response;
+        }
+        input = acceptor.apply(this);
+        input.text(connect);
         return response;
     }
 
     /** The client has closed its connection; once it is answered that means nothing. */
-    private void abandon() {
+    void abandon() {
         if (!response.isDone()) {
             input.closed();
         }

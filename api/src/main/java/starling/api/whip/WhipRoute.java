@@ -84,7 +84,7 @@ public final class WhipRoute {
             return done(WhipResponses.of(sdp ? 400 : 415));
         }
         Visitor visitor = enqueue.get();
-        if (!visitor.ticket().turn().exceptionally(cancelled -> false).getNow(true)) {
+        if (visitor.ticket().isRefused()) {
             request.discardEntityBytes(materializer);
             return done(WhipResponses.OVERLOADED);
         }
@@ -95,8 +95,10 @@ public final class WhipRoute {
                 resource.end();
                 return done(WhipResponses.of(413));
             }
-            return resource.begin(acceptor, connect(request, purpose, channel, token, offer.utf8String()), left)
-                    .thenApply(answer -> PageToken.carry(request, token, answer));
+            CompletionStage<HttpResponse> response = resource.begin(acceptor,
+                    connect(request, purpose, channel, token, offer.utf8String()));
+            left.thenRun(resource::abandon);
+            return response.thenApply(answer -> PageToken.carry(request, token, answer));
         }).exceptionally(slow -> {
             resource.end();
             return WhipResponses.of(408);

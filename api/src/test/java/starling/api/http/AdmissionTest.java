@@ -106,8 +106,16 @@ class AdmissionTest {
                     node.clients.poll(20, TimeUnit.SECONDS));
         }
 
-        assertEquals(sockets.size(), node.ticketed.get());
         assertEquals(0, joins.waiting());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PLAIN", "TLS"})
+    void shouldOpenTheWebSocketBeforeItsTurnInAShortQueue(Kind kind) throws Exception {
+        fillers.get(0).cancel(false);
+
+        assertTrue(hear(join(kind, CLIENT), "\r\n\r\n").startsWith("HTTP/1.1 101"));
+        assertEquals(BUSY_WAITING, joins.waiting());
     }
 
     @Test
@@ -121,7 +129,7 @@ class AdmissionTest {
         joins.startNext(BUSY_NANOS);
 
         for (Socket socket : sockets) {
-            assertRefused(socket);
+            hear(socket, "NODE-OVERLOADED");
         }
         assertEquals(BUSY_WAITING + sockets.size(), joins.refused());
         assertEquals(0, joins.waiting());
@@ -143,7 +151,7 @@ class AdmissionTest {
         assertEquals(1, joins.refused());
         join(kind, "192.0.2.2");
 
-        assertRefused(last);
+        hear(last, "NODE-OVERLOADED");
         assertEquals(2, joins.refused());
         assertEquals(750, joins.waiting());
     }

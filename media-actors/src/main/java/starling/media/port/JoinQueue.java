@@ -34,12 +34,13 @@ public final class JoinQueue {
     private final FairPlaces places = new FairPlaces(JoinPacer.MAX_WAITING);
     private final NavigableSet<Ticket> waiting = new TreeSet<>(
             Comparator.<Ticket>comparingLong(ticket -> ticket.sinceNanos).thenComparingLong(ticket -> ticket.number));
-    /** The waiting clients that go first, so that a crowd from one address does not delay the other addresses. */
+    /** The waiting clients that get every second turn, so that a crowd from one address does not delay the other addresses. */
     private final NavigableSet<Ticket> preferred = new TreeSet<>(waiting.comparator());
     private final AtomicInteger starting = new AtomicInteger();
     private volatile Runnable starter = () -> {};
     private boolean paced = true;
     private long issued;
+    private long turns;
     private long refused;
     private long nextLogNanos;
 
@@ -56,6 +57,10 @@ public final class JoinQueue {
         /** Completes with true when the set-up may begin, with false if the client is refused. Cancel it if the client leaves. */
         public CompletableFuture<Boolean> turn() {
             return turn;
+        }
+
+        public boolean isRefused() {
+            return turn.isDone() && (turn.isCancelled() || !turn.join());
         }
     }
 
@@ -76,24 +81,31 @@ public final class JoinQueue {
     }
 
     public Ticket add(InetAddress client) {
-        return add(client, 0);
+        return add(client, 0, 1);
     }
 
     /** Returns the turn of a client that has sent {@code connect}. If that has lapsed, the client queues again, and its first wait counts. */
     public CompletableFuture<Boolean> redeem(InetAddress client, Ticket ticket) {
-        return nanoClock.getAsLong() - ticket.turnNanos < TURN_VALID_NANOS
-                ? ticket.turn
-                : add(client, ticket.turnNanos - ticket.sinceNanos).turn;
+        return !ticket.turn.isDone() || ticket.isRefused()
+                || nanoClock.getAsLong() - ticket.turnNanos < TURN_VALID_NANOS
+                        ? ticket.turn
+                        : add(client, waitedNanos(ticket), 2).turn; // a full queue must not waste the turn that it has given
     }
 
-    private Ticket add(InetAddress client, long waitedNanos) {
+    /** How long the client has been in the queue. */
+    public synchronized long waitedNanos(Ticket ticket) {
+        return (ticket.place.isPresent() ? nanoClock.getAsLong() : ticket.turnNanos) - ticket.sinceNanos;
+    }
+
+    private Ticket add(InetAddress client, long waitedNanos, int margin) {
         Ticket ticket = new Ticket();
         synchronized (this) {
             long now = nanoClock.getAsLong();
             ticket.number = issued++;
             ticket.sinceNanos = now - waitedNanos;
             pacer.onWait(waitNanos(), now); // on a swamped node, startNext may not be called for seconds
-            places.allow(paced ? pacer.queueLimit(now) : JoinPacer.MAX_WAITING);
+            places.allow(
+                    paced ? Math.min(JoinPacer.MAX_WAITING, margin * pacer.queueLimit(now)) : JoinPacer.MAX_WAITING);
             ticket.place = places.take(client, () -> refuse(ticket));
             if (ticket.place.isEmpty()) {
                 refuse(ticket);
@@ -130,7 +142,7 @@ public final class JoinQueue {
             if (starting.get() >= MAX_STARTING || (paced && !pacer.tryStart())) {
                 return false;
             }
-            next = preferred.isEmpty() ? waiting.first() : preferred.first();
+            next = turns++ % 2 == 0 || preferred.isEmpty() ? waiting.first() : preferred.first();
             next.turnNanos = now;
             remove(next);
         }

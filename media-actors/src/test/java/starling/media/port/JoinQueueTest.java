@@ -230,12 +230,27 @@ class JoinQueueTest {
         }
         JoinQueue.Ticket other = queue.add(address(1));
 
-        for (int i = 0; i <= 100; i++) {
+        for (int i = 0; i <= 101; i++) {
             assertFalse(other.turn().isDone());
             queue.startNext(0);
         }
 
         assertTrue(other.turn().getNow(false));
+    }
+
+    @Test
+    void shouldNotStarveACrowdWhileOtherAddressesKeepComing() {
+        for (int i = 0; i < 149; i++) {
+            queue.add(address(0));
+        }
+        JoinQueue.Ticket last = queue.add(address(0));
+
+        for (int i = 1; i <= 200; i++) {
+            queue.add(address(i));
+            queue.startNext(0);
+        }
+
+        assertTrue(last.turn().getNow(false));
     }
 
     @Test

@@ -21,6 +21,8 @@ public final class Turnstile {
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
     /** A set-up waits for the actors' threads several times, but only once for its DTLS handshake. */
     private static final int ACTOR_DELAY_WEIGHT = 4;
+    /** For the queue and placement together: native SDKs give up after 30 s. */
+    private static final long JOIN_NANOS = TimeUnit.SECONDS.toNanos(28);
     private static final long PROBE_VALID_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final JoinQueue queue;
@@ -63,7 +65,9 @@ public final class Turnstile {
         CompletableFuture<CompletableFuture<Placement>> asked = queued.thenApply(begins -> begins
                 ? question.get().toCompletableFuture()
                 : CompletableFuture.completedFuture(new Placement.Refused(CloseReason.NODE_OVERLOADED)));
-        CompletableFuture<Placement> answer = asked.thenCompose(placement -> placement);
+        CompletableFuture<Placement> answer = asked.thenCompose(placement -> placement)
+                .completeOnTimeout(new Placement.Refused(CloseReason.CHANNEL_UNAVAILABLE),
+                        JOIN_NANOS - socket.ticket().map(queue::waitedNanos).orElse(0L), TimeUnit.NANOSECONDS);
         // A cancellation does not reach the stages that a future depends on by itself.
         var unused = answer.whenComplete((placement, left) -> {
             queued.cancel(false);

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import starling.core.limit.JoinPacer;
 import starling.core.member.CloseReason;
@@ -155,6 +156,17 @@ class TurnstileTest {
 
         assertTrue(placed.toCompletableFuture().isDone());
         assertEquals(1, queue.waiting());
+    }
+
+    @Test
+    void shouldCountTheWaitBeforeConnectTowardsTheDeadline() throws Exception {
+        comes("a");
+        TestSocket socket = new TestSocket();
+        socket.ticket = Optional.of(queue.add(socket.client()));
+        nowNanos += TimeUnit.SECONDS.toNanos(28);
+
+        assertEquals(new Placement.Refused(CloseReason.CHANNEL_UNAVAILABLE),
+                turnstile.enter(socket, CompletableFuture::new).toCompletableFuture().get(20, TimeUnit.SECONDS));
     }
 
     @Test
