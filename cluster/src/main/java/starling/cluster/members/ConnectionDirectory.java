@@ -102,7 +102,7 @@ public final class ConnectionDirectory {
     }
 
     /** Whether a standby may not have seen its owner's removal yet. */
-    boolean isRemoving() {
+    public boolean isRemoving() {
         return view.hasFailedMember() || view.removedWithin(GOSSIP.toNanos());
     }
 

@@ -22,10 +22,13 @@ import starling.cluster.node.NodeMode;
 import starling.media.members.ListedConnection;
 import starling.media.members.MemberPort;
 import starling.media.members.MemberSelection;
+import starling.media.move.StandbyPort;
 
 /** Moves between this node and the others, in one life of the clustered half. Thread safe; nothing blocks. */
 public final class ClusterMoves {
     private static final Duration ANSWER_LIMIT = MoveOrders.LIMIT.plusSeconds(3);
+    /** A standby gives up this long after the removal of the owner, at the latest. */
+    private static final Duration TAKEOVER_LIMIT = Duration.ofSeconds(90);
     /** A refusal names no more nodes. */
     private static final int NAMED_NODES = 10;
 
@@ -93,6 +96,10 @@ public final class ClusterMoves {
             }
         }
         if (parts.isEmpty() && there == 0) {
+            if (mayBePending(selection, counts)) {
+                throw new ClusterException(ClusterError.NODE_UNREACHABLE,
+                        "nobody was found, but a node has just failed (expected: no pending takeover; call again)");
+            }
             return silent.isEmpty()
                     ? CompletableFuture.completedStage(Optional.empty())
                     : CompletableFuture.failedStage(
@@ -107,6 +114,14 @@ public final class ClusterMoves {
                             MoveTally::with),
                     silent));
         });
+    }
+
+    /** A standby opens a local channel for its pending participants, once it has seen their owner's removal. */
+    private boolean mayBePending(MemberSelection selection, List<MemberCalls.Answer<MembersActor.Reached>> counts) {
+        boolean open = here.hasBranch(selection.channel())
+                || counts.stream().flatMap(count -> count.value().stream()).anyMatch(MembersActor.Reached::found);
+        return here.service(StandbyPort.class).isPresent()
+                && (calls.directory().isRemoving() || (open && view.removedWithin(TAKEOVER_LIMIT.toNanos())));
     }
 
     /** The part of this node. */

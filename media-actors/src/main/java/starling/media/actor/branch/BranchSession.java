@@ -177,7 +177,7 @@ final class BranchSession implements SessionGate.Door {
      * @return whether the session may end, which the other branches decide
      */
     boolean idle() {
-        if (gate.isBusy()) {
+        if (isHeld()) {
             idleIfEmpty();
             return false;
         }
@@ -200,9 +200,17 @@ final class BranchSession implements SessionGate.Door {
         }
     }
 
+    /** The reporting node also waits for a removed node, which would otherwise revive a session whose end was reported. */
+    private boolean isHeld() {
+        return gate.isBusy() || (node.settings().signaling().standby() && reports.isTeller() && !isProvisional()
+                && register.lostParticipants().mayReturn(channel, session(),
+                        name -> node.cluster().standbys().flatMap(nodes -> nodes.memberNamed(name)).isPresent(),
+                        branch.now()));
+    }
+
     /** What is known of the other branches. */
     void decideEnd(boolean others) {
-        if (ending.isAsking() && gate.isBusy()) {
+        if (ending.isAsking() && isHeld()) {
             ending.cancel();
             idleIfEmpty();
         } else if (ending.decide(others, reports.isTeller())) {

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
@@ -17,6 +18,9 @@ import starling.media.channel.NodeLife;
 public final class LostParticipants {
     /** The relay serves a removed node for this long. Afterwards its clients reach nobody here. */
     private static final long LIMIT_NANOS = Duration.ofSeconds(60).toNanos();
+
+    /** A node that has rejoined reports its participants within this time. */
+    private static final long REJOIN_NANOS = Duration.ofSeconds(5).toNanos();
 
     private record Lost(Member member, SessionId session, NodeLife node, long untilNanos) {}
 
@@ -34,6 +38,14 @@ public final class LostParticipants {
 
     synchronized void exited(NodeLife node) {
         lost.values().removeIf(each -> each.node().equals(node));
+    }
+
+    /** Whether a removed node may still bring participants back into the session. */
+    synchronized boolean mayReturn(ChannelId channel, SessionId session, Predicate<String> hasRejoined, long nowNanos) {
+        lost.replaceAll((id, each) -> each.session().equals(session) && hasRejoined.test(each.node().node())
+                ? new Lost(each.member(), session, each.node(), Math.min(each.untilNanos(), nowNanos + REJOIN_NANOS))
+                : each);
+        return !nodesOf(channel, (member, in) -> in.equals(session), nowNanos).isEmpty();
     }
 
     public synchronized List<String> nodesOf(ChannelId channel, BiPredicate<Member, SessionId> selected,

@@ -755,6 +755,27 @@ class StandbyConnectionTest extends TwoNodesAndACall {
         assertEquals(List.of(), orders(b).record(order).removedNodes());
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldKeepAnEmptySessionWhileARemovedNodeMayBringItBack(boolean rejoins) throws InterruptedException {
+        callWithStandby();
+        sender();
+        run(1_000);
+        cluster.remove(a);
+        b.media.events(id).clientTurned();
+        run(1_500);
+        b.registry.disconnect(MemberSelection.of(MovingNode.ROOM, id), "");
+
+        run(25_000);
+        assertEquals(0, reports(b, ChannelReport.SessionDestroyed.class));
+
+        if (rejoins) {
+            cluster.join(a);
+        }
+        run(rejoins ? 20_000 : 45_000);
+        assertEquals(1, reports(b, ChannelReport.SessionDestroyed.class));
+    }
+
     @Test
     void shouldNotTakeItsOwnRemovalForTheEndOfItsStandby() throws InterruptedException {
         callWithStandby();
