@@ -4,6 +4,7 @@ import akka.actor.Cancellable;
 import akka.actor.typed.javadsl.ActorContext;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -25,8 +26,8 @@ public final class Continuations {
     }
 
     public <T> void await(CompletionStage<T> awaited, Consumer<T> next, Consumer<String> failed) {
-        awaitEffects(awaited, value -> run(() -> next.accept(value)), failure -> run(() -> failed.accept(
-                String.valueOf((failure.getCause() == null ? failure : failure.getCause()).getMessage()))));
+        awaitEffects(awaited, value -> run(() -> next.accept(value)), 
+failure -> run(() -> failed.accept(String.valueOf(failure.getMessage()))));
     }
 
     /** Returns the effects for the meantime: none. */
@@ -34,7 +35,7 @@ public final class Continuations {
             Function<Throwable, List<Effect>> failed) {
         int asked = round;
         context.pipeToSelf(awaited, (value, failure) -> in(asked,
-                () -> failure == null ? next.apply(value) : failed.apply(failure)));
+                () -> failure == null ? next.apply(value) : failed.apply(Objects.requireNonNullElse(failure.getCause(), failure))));
         return List.of();
     }
 

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -150,7 +149,7 @@ public final class Departure {
 
     private List<Effect> go(MovedConnection moved, List<Effect> waited, byte[] body, int attempt) {
         return pending.awaitEffects(steps.take(MoveRequest.Step.GO, body, TAKEN), done -> left(moved), failure -> {
-            if (cause(failure) instanceof MoveSteps.RefusedException) {
+            if (failure instanceof MoveSteps.RefusedException) {
                 // Later it may have taken the connection, and seen it end.
                 return attempt == 1
                         ? Stream.concat(waited.stream(), stay(MoveOutcome.Kind.REFUSED, why(failure)).stream()).toList()
@@ -242,33 +241,22 @@ public final class Departure {
         Late more = LateMessages.late(late.take(), effects.apiReason());
         passing = !more.messages().isEmpty() || more.disconnect().isPresent();
         if (passing) {
-            pending.awaitEffects(steps.take(MoveRequest.Step.LATE, MoveForm.LATE.write(more), TAKEN), done -> passed(),
-                    failure -> passed());
+            pending.await(steps.take(MoveRequest.Step.LATE, MoveForm.LATE.write(more), TAKEN), done -> passing = false,
+ why -> passing = false);
         } else if (released) {
             over(MoveOutcome.MOVED);
         }
-    }
-
-    private List<Effect> passed() {
-        passing = false;
-        return List.of();
     }
 
     /** @param failed what it means if it does not come */
     private <T> List<Effect> await(CompletionStage<T> awaited, MoveOutcome.Kind failed,
             Function<T, List<Effect>> next) {
         return pending.awaitEffects(awaited, next, failure -> stay(
-                cause(failure) instanceof MoveSteps.RefusedException ? MoveOutcome.Kind.REFUSED : failed,
+                failure instanceof MoveSteps.RefusedException ? MoveOutcome.Kind.REFUSED : failed,
                 why(failure)));
     }
 
-    private static Throwable cause(Throwable failure) {
-        Throwable inside = failure.getCause();
-        return failure instanceof CompletionException && inside != null ? inside : failure;
-    }
-
-    private String why(Throwable failure) {
-        Throwable cause = cause(failure);
+    private String why(Throwable cause) {
         if (cause instanceof MoveSteps.RefusedException) {
             return steps.node() + " does not take it: " + cause.getMessage();
         }
