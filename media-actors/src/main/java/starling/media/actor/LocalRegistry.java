@@ -92,6 +92,7 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
             this::receive);
     private volatile MediaNode media;
     private final Map<Class<?>, Object> services = new ConcurrentHashMap<>();
+    private final Set<ConnectionId> unlisted = ConcurrentHashMap.newKeySet();
     private final LostParticipants lost = new LostParticipants();
     private volatile PastCalls past = PastCalls.NONE;
 
@@ -192,10 +193,16 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
         return luggage;
     }
 
+    /** Leaves a connection out of listings until it is gone. Orders still find it. */
+    void unlist(ConnectionId id) {
+        members.channelOf(id).ifPresent(channel -> unlisted.add(id));
+    }
+
     /** The channel it was in, if any. */
     Optional<ChannelId> connectionGone(ConnectionId id) {
         connections.remove(id);
         resources.remove(id);
+        unlisted.remove(id);
         rtcStats.remove(id);
         Optional<MemberTable.Row> gone = members.left(id);
         waits.end(id);
@@ -438,7 +445,8 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
 
     @Override
     public List<ListedConnection> connections(Optional<ChannelId> channel, Optional<ConnectionId> after, int limit) {
-        return members.rows(channel).filter(row -> row.created().isPresent())
+        return members.rows(channel)
+                .filter(row -> row.created().isPresent() && !unlisted.contains(row.member().connectionId()))
                 .filter(row -> after.isEmpty()
                         || row.member().connectionId().value().compareTo(after.get().value()) > 0)
                 .sorted(Comparator.comparing(row -> row.member().connectionId().value()))

@@ -150,6 +150,10 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
                 .onMessage(Accept.class, this::onAccept)
                 .onMessage(NodeCommand.JoinChannel.class, this::onJoinChannel)
                 .onMessage(NodeCommand.LeaveChannel.class, this::onLeaveChannel)
+                .onMessage(NodeCommand.EndHeld.class, held -> {
+                    registry.unlist(held.connection());
+                    return this;
+                })
                 .onMessage(NodeCommand.Receive.class, this::onReceive)
                 .onMessage(NodeCommand.StandBy.class, this::onStandBy)
                 .onMessage(MemberMove.class, this::onMemberMove)

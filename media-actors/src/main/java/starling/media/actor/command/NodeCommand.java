@@ -36,6 +36,9 @@ public interface NodeCommand {
     /** A session is over at once, and with it its connections. */
     record EndSession(ChannelId channel, SessionId session) implements NodeCommand {}
 
+    /** A connection was ended on purpose, and reports that when its standby is released. */
+    record EndHeld(ConnectionId connection) implements NodeCommand {}
+
     /** Another node asks this one to be a connection's standby. */
     record StandBy(StandbyRequest request,
             CompletableFuture<MoveAnswer> reply) implements NodeCommand, ConnectionCommand.BeforeArrival {

@@ -26,8 +26,8 @@ public final class Continuations {
     }
 
     public <T> void await(CompletionStage<T> awaited, Consumer<T> next, Consumer<String> failed) {
-        awaitEffects(awaited, value -> run(() -> next.accept(value)), 
-failure -> run(() -> failed.accept(String.valueOf(failure.getMessage()))));
+        awaitEffects(awaited, value -> run(() -> next.accept(value)),
+                failure -> run(() -> failed.accept(String.valueOf(failure.getMessage()))));
     }
 
     /** Returns the effects for the meantime: none. */
@@ -35,7 +35,9 @@ failure -> run(() -> failed.accept(String.valueOf(failure.getMessage()))));
             Function<Throwable, List<Effect>> failed) {
         int asked = round;
         context.pipeToSelf(awaited, (value, failure) -> in(asked,
-                () -> failure == null ? next.apply(value) : failed.apply(Objects.requireNonNullElse(failure.getCause(), failure))));
+                () -> failure == null
+                        ? next.apply(value)
+                        : failed.apply(Objects.requireNonNullElse(failure.getCause(), failure))));
         return List.of();
     }
 

@@ -511,6 +511,7 @@ class StandbyConnectionTest extends TwoNodesAndACall {
         a.registry.disconnect(client, "");
         run(1_000);
         assertEquals(Optional.of(List.of(b.node())), orders(a).otherNodes(client));
+        assertEquals(List.of(), a.registry.connections(Optional.empty(), Optional.empty(), 1));
 
         cluster.heal();
         assertEquals(List.of(), orders(a).standbyNodes(MovingNode.ROOM));

@@ -242,7 +242,7 @@ public final class Departure {
         passing = !more.messages().isEmpty() || more.disconnect().isPresent();
         if (passing) {
             pending.await(steps.take(MoveRequest.Step.LATE, MoveForm.LATE.write(more), TAKEN), done -> passing = false,
- why -> passing = false);
+                    why -> passing = false);
         } else if (released) {
             over(MoveOutcome.MOVED);
         }

@@ -20,6 +20,7 @@ import starling.core.signaling.Renegotiation;
 import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.ConnectionCommand;
 import starling.media.actor.command.ConnectionState;
+import starling.media.actor.command.NodeCommand;
 import starling.media.actor.command.StreamChange;
 import starling.media.actor.connection.Connection;
 import starling.media.actor.connection.ConnectionEffects;
@@ -105,6 +106,9 @@ public final class StandbyKeeper implements ConnectionPart {
         List<Effect> now = checkpoints == null ? wanted : checkpoints.filter(wanted);
         if (phase == Phase.RELEASING && close.filter(this::isDoubtful).isPresent()) {
             doubted = close.get();
+            if (DECIDED_HERE.contains(doubted.cause())) {
+                connection.effects().tellNode(new NodeCommand.EndHeld(connection.effects().id()));
+            }
             connection.effects().execute(now.stream().filter(effect -> !(effect instanceof Effect.Close)).toList());
             connection.media().close();
             return List.of();
