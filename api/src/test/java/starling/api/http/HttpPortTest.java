@@ -112,7 +112,7 @@ class HttpPortTest {
     private CompletionStage<HttpResponse> answer(SignalingRoute route, HttpRequest request) {
         return request.getUri().path().equals("/slow")
                 ? slowAnswer
-                : route.answer(request);
+                : CompletableFuture.completedStage(route.answer(request));
     }
 
     /** Lets everybody in who says something. */
