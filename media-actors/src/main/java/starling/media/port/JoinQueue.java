@@ -182,6 +182,7 @@ public final class JoinQueue {
         remove(ticket);
         refused++;
         long now = nanoClock.getAsLong();
+        ticket.turnNanos = now;
         if (now - nextLogNanos >= 0) {
             nextLogNanos = now + LOG_INTERVAL_NANOS;
             LOG.warn(

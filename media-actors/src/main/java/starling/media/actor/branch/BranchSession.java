@@ -177,8 +177,7 @@ final class BranchSession implements SessionGate.Door {
      * @return whether the session may end, which the other branches decide
      */
     boolean idle() {
-        if (isHeld()) {
-            idleIfEmpty();
+        if (postponesEnd(reports.isTeller())) {
             return false;
         }
         if (!gate.isOpen()) {
@@ -201,18 +200,25 @@ final class BranchSession implements SessionGate.Door {
     }
 
     /** The reporting node also waits for a removed node, which would otherwise revive a session whose end was reported. */
-    private boolean isHeld() {
-        return gate.isBusy() || (node.settings().signaling().standby() && reports.isTeller() && !isProvisional()
+    private boolean postponesEnd(boolean reportsEnd) {
+        if (gate.isBusy()) {
+            idleIfEmpty();
+            return true;
+        }
+        boolean waits = node.settings().signaling().standby() && reportsEnd && members.isEmpty() && !isProvisional()
                 && register.lostParticipants().mayReturn(channel, session(),
                         name -> node.cluster().standbys().flatMap(nodes -> nodes.memberNamed(name)).isPresent(),
-                        branch.now()));
+                        branch.now());
+        if (waits) {
+            branch.later(new IdleElapsed(), Duration.ofSeconds(1));
+        }
+        return waits;
     }
 
     /** What is known of the other branches. */
     void decideEnd(boolean others) {
-        if (ending.isAsking() && isHeld()) {
+        if (ending.isAsking() && postponesEnd(reports.isTeller() || !others)) {
             ending.cancel();
-            idleIfEmpty();
         } else if (ending.decide(others, reports.isTeller())) {
             tellIdle();
         } else if (ending.isStaying()) {

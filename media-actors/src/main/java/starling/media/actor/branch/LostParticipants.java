@@ -43,7 +43,8 @@ public final class LostParticipants {
     /** Whether a removed node may still bring participants back into the session. */
     synchronized boolean mayReturn(ChannelId channel, SessionId session, Predicate<String> hasRejoined, long nowNanos) {
         lost.replaceAll((id, each) -> each.session().equals(session) && hasRejoined.test(each.node().node())
-                ? new Lost(each.member(), session, each.node(), Math.min(each.untilNanos(), nowNanos + REJOIN_NANOS))
+                ? new Lost(each.member(), session, each.node(),
+                        nowNanos + Math.min(each.untilNanos() - nowNanos, REJOIN_NANOS))
                 : each);
         return !nodesOf(channel, (member, in) -> in.equals(session), nowNanos).isEmpty();
     }

@@ -21,7 +21,7 @@ public final class Turnstile {
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
     /** A set-up waits for the actors' threads several times, but only once for its DTLS handshake. */
     private static final int ACTOR_DELAY_WEIGHT = 4;
-    /** For the queue and placement together: native SDKs give up after 30 s. */
+    /** For the queue and the channel's lookup together: native SDKs give up after 30 s. */
     private static final long JOIN_NANOS = TimeUnit.SECONDS.toNanos(28);
     private static final long PROBE_VALID_NANOS = TimeUnit.SECONDS.toNanos(1);
 
