@@ -125,7 +125,7 @@ final class BranchHearing {
 
     private void found(ConnectionId id) {
         missing.found(id);
-        lostParticipants.found(id);
+        lostParticipants.found(branch.channel(), id);
         unlisted.listed(id);
         if (orphans.found(id)) {
             orphansUntilNanos = branch.now() + TAKEOVER.toNanos();
@@ -155,7 +155,7 @@ final class BranchHearing {
             lostParticipants.add(members, session.session(), node, branch.now());
             branch.node().cluster().hasExited(node).thenAccept(exited -> {
                 if (exited) {
-                    lostParticipants.exited(node);
+                    lostParticipants.exited(branch.channel(), node);
                 }
             });
         }

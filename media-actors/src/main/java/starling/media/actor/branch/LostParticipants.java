@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import starling.core.id.ChannelId;
@@ -24,37 +25,47 @@ public final class LostParticipants {
 
     private record Lost(Member member, SessionId session, NodeLife node, long untilNanos) {}
 
-    private final Map<ConnectionId, Lost> lost = new HashMap<>(0);
+    private final Map<ChannelId, Map<ConnectionId, Lost>> lost = new HashMap<>(0);
 
     synchronized void add(List<Member> members, SessionId session, NodeLife node, long nowNanos) {
-        lost.values().removeIf(each -> nowNanos - each.untilNanos() >= 0);
-        members.forEach(
-                member -> lost.put(member.connectionId(), new Lost(member, session, node, nowNanos + LIMIT_NANOS)));
+        List.copyOf(lost.keySet()).forEach(channel -> expire(channel, nowNanos));
+        members.forEach(member -> lost.computeIfAbsent(member.channelId(), channel -> new HashMap<>())
+                .put(member.connectionId(), new Lost(member, session, node, nowNanos + LIMIT_NANOS)));
     }
 
-    synchronized void found(ConnectionId id) {
-        lost.remove(id);
+    synchronized void found(ChannelId channel, ConnectionId id) {
+        edit(channel, table -> table.remove(id));
     }
 
-    synchronized void exited(NodeLife node) {
-        lost.values().removeIf(each -> each.node().equals(node));
+    synchronized void exited(ChannelId channel, NodeLife node) {
+        edit(channel, table -> table.values().removeIf(each -> each.node().equals(node)));
     }
 
     /** Whether a removed node may still bring participants back into the session. */
     synchronized boolean mayReturn(ChannelId channel, SessionId session, Predicate<String> hasRejoined, long nowNanos) {
-        lost.replaceAll((id, each) -> each.session().equals(session) && hasRejoined.test(each.node().node())
+        edit(channel, table -> table.replaceAll((id, each) -> each.session().equals(session) && hasRejoined.test(each.node().node())
                 ? new Lost(each.member(), session, each.node(),
                         nowNanos + Math.min(each.untilNanos() - nowNanos, REJOIN_NANOS))
-                : each);
+                : each));
         return !nodesOf(channel, (member, in) -> in.equals(session), nowNanos).isEmpty();
     }
 
     public synchronized List<String> nodesOf(ChannelId channel, BiPredicate<Member, SessionId> selected,
             long nowNanos) {
-        lost.values().removeIf(each -> nowNanos - each.untilNanos() >= 0);
-        return lost.values().stream()
-                .filter(each -> each.member().channelId().equals(channel)
-                        && selected.test(each.member(), each.session()))
+        expire(channel, nowNanos);
+        return lost.getOrDefault(channel, Map.of()).values().stream()
+                .filter(each -> selected.test(each.member(), each.session()))
                 .map(each -> each.node().node()).distinct().toList();
+    }
+
+    private void expire(ChannelId channel, long nowNanos) {
+        edit(channel, table -> table.values().removeIf(each -> nowNanos - each.untilNanos() >= 0));
+    }
+
+    private void edit(ChannelId channel, Consumer<Map<ConnectionId, Lost>> change) {
+        lost.computeIfPresent(channel, (key, table) -> {
+            change.accept(table);
+            return table.isEmpty() ? null : table;
+        });
     }
 }
