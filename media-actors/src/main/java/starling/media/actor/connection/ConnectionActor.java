@@ -197,8 +197,13 @@ public final class ConnectionActor extends Receive<ConnectionCommand> {
     }
 
     private List<Effect> onNotified(ConnectionCommand.Notified message) {
-        return message.events().stream().filter(json -> isNew(Label.NOTIFY, json))
-                .flatMap(json -> protocol.onNotify(json, now()).stream()).toList();
+        List<Effect> wanted = new ArrayList<>(message.events().size());
+        for (String json : message.events()) {
+            if (isNew(Label.NOTIFY, json)) {
+                wanted.addAll(protocol.onNotify(json, now()));
+            }
+        }
+        return wanted;
     }
 
     private List<Effect> onPushed(ConnectionCommand.Pushed message) {

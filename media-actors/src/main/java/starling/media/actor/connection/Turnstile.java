@@ -9,6 +9,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import starling.core.member.CloseReason;
 import starling.core.signaling.Placement;
+import starling.core.terms.SignalingLimits;
 import starling.media.port.JoinQueue;
 import starling.media.port.SignalingSocket;
 
@@ -65,9 +66,11 @@ public final class Turnstile {
         CompletableFuture<CompletableFuture<Placement>> asked = queued.thenApply(begins -> begins
                 ? question.get().toCompletableFuture()
                 : CompletableFuture.completedFuture(new Placement.Refused(CloseReason.NODE_OVERLOADED)));
-        CompletableFuture<Placement> answer = asked.thenCompose(placement -> placement)
-                .completeOnTimeout(new Placement.Refused(CloseReason.CHANNEL_UNAVAILABLE),
-                        JOIN_NANOS - socket.ticket().map(queue::waitedNanos).orElse(0L), TimeUnit.NANOSECONDS);
+        CompletableFuture<Placement> answer = asked.thenCompose(placement -> placement);
+        long leftNanos = JOIN_NANOS - socket.ticket().map(queue::waitedNanos).orElse(0L);
+        if (leftNanos < SignalingLimits.STANDARD.placed().toNanos()) { // otherwise the protocol's own deadline comes first
+            answer.completeOnTimeout(new Placement.Refused(CloseReason.CHANNEL_UNAVAILABLE), leftNanos, TimeUnit.NANOSECONDS);
+        }
         // A cancellation does not reach the stages that a future depends on by itself.
         var unused = answer.whenComplete((placement, left) -> {
             queued.cancel(false);
