@@ -232,6 +232,9 @@ final class ManyBranches {
         if (news instanceof HubNews.Moderation moderation) {
             return moderation.life();
         }
+        if (news instanceof HubNews.Activity activity) {
+            return activity.life();
+        }
         if (news instanceof HubNews.Sparing sparing) {
             return sparing.life();
         }

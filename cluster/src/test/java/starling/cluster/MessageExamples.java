@@ -69,9 +69,11 @@ import starling.core.spotlight.FocusCandidate;
 import starling.core.spotlight.FocusState;
 import starling.core.spotlight.HeardSpeaker;
 import starling.core.spotlight.SpotlightChange;
+import starling.core.terms.ClientPreferences;
 import starling.media.channel.Arrived;
 import starling.media.channel.Audience;
 import starling.media.channel.BranchNews;
+import starling.media.channel.ConnectionActivity;
 import starling.media.channel.FeatureJson;
 import starling.media.channel.FeatureState;
 import starling.media.channel.HubNews;
@@ -292,6 +294,9 @@ final class MessageExamples {
                 new BranchesActor.ToBranch(BRANCH.channel(), new HubNews.Streaming(5, 6, true)),
                 new ChannelActor.BranchSays(NODE, new BranchNews.Sparing(BRANCH.channel(), 5)),
                 new BranchesActor.ToBranch(BRANCH.channel(), new HubNews.Sparing(5)),
+                new ChannelActor.BranchSays(NODE,
+                        new BranchNews.Activity(BRANCH.channel(), 5, true, List.of(activity()))),
+                new BranchesActor.ToBranch(BRANCH.channel(), new HubNews.Activity(5, true, List.of(activity()))),
                 new BranchesActor.ToBranch(BRANCH.channel(), new HubNews.ToListeners("{}", true)),
                 new BranchesActor.ToBranch(BRANCH.channel(),
                         new HubNews.SessionOpen(5, BRANCH.session(), SessionTerms.NONE.streamed(true))),
@@ -396,5 +401,11 @@ final class MessageExamples {
                 new PurgeReportActor.Taken("node-01@127.0.0.1", asker(),
                         List.of(new LostSession(BRANCH.channel(), BRANCH.session(), 2,
                                 List.of(ConnectionId.random(new Random(1), 7))))));
+    }
+
+    private static ConnectionActivity activity() {
+        return new ConnectionActivity(new ConnectionId("HG1001TNTD5VSCZ02YAN3N45VM"), 1, true,
+                new ConnectionActivity.Status(2, Optional.of(new ClientPreferences.Muted(true, true)),
+                        List.of(320 << 16 | 180)));
     }
 }

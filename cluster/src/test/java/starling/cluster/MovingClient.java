@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import starling.cluster.channel.ChannelActor;
 import starling.core.id.BundleId;
@@ -33,6 +34,7 @@ import starling.core.member.VideoParameters;
 import starling.core.rights.Sending;
 import starling.core.sdp.CodecFormat;
 import starling.core.sdp.OpusParameters;
+import starling.core.terms.ClientPreferences;
 import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.ConnectionCommand;
 import starling.media.actor.command.MemberMove;
@@ -67,22 +69,29 @@ final class MovingClient {
     private Set<TrackKey> lastBlocked = Set.of();
     private SessionId session;
     private boolean frozen;
+    private ActorRef<BranchCommand> channel;
+    private ClientPreferences preferences = ClientPreferences.NONE;
     private Consumer<MemberMove.Described> whenDescribed;
 
     /** Enters on that node. */
     MovingClient(MovingNodes nodes, ObjectMapper json, MovingNodes.Node on, Role role, boolean spotlight) {
+        this(nodes, json, on, role, spotlight, UnaryOperator.identity());
+    }
+
+    MovingClient(MovingNodes nodes, ObjectMapper json, MovingNodes.Node on, Role role, boolean spotlight,
+            UnaryOperator<Member> changed) {
         this.nodes = nodes;
         this.json = json;
         this.node = on;
         this.id = ConnectionId.random(nodes.random, on.key());
-        this.member = new Member(
+        this.member = changed.apply(new Member(
                 new Member.Ids(id, new ClientId(id.value()), new BundleId(id.value()), MovingNodes.ROOM), role, true,
                 true, role.sends() ? Stream.of(Codec.OPUS, Codec.VP8).map(CodecFormat::standard).toList() : List.of(),
                 Member.Metadata.NONE, "",
                 Optional.of(new Member.Details(
                         new MediaTerms(true, OpusParameters.STANDARD, true, Codec.VP8, VideoParameters.NONE, 500),
                         Capabilities.NONE.withSpotlight(spotlight), SimulcastTerms.STANDARD, JsonText.NONE,
-                        Optional.empty(), ForwardingFilters.NONE)));
+                        Optional.empty(), ForwardingFilters.NONE))));
         ChannelActor.Placed placed = (ChannelActor.Placed) nodes.<ChannelActor.PlaceReply>ask(
                 reply -> new ChannelActor.Place(on.ref, true, false, reply));
         on.actor.tell(new NodeCommand.JoinChannel(member, placed.session(), nodes.spawn(command -> {
@@ -94,6 +103,11 @@ final class MovingClient {
             hear(command);
         }), MediaMeter.NONE));
         nodes.pass(Duration.ofMillis(100));
+    }
+
+    void prefer(ClientPreferences next) {
+        preferences = next;
+        channel.tell(new BranchCommand.Preferred(id, next));
     }
 
     void leave() {
@@ -178,6 +192,11 @@ final class MovingClient {
             focused = now.speakers();
         } else if (command instanceof MemberMove.Described told) {
             whenDescribed.accept(told);
+        } else if (command instanceof ConnectionCommand.Joined joined) {
+            channel = joined.channel();
+            if (!preferences.equals(ClientPreferences.NONE)) {
+                prefer(preferences);
+            }
         } else if (command instanceof MemberMove.Released) {
             unfinished--;
         } else if (command instanceof ConnectionCommand.Ended ended) {

@@ -255,6 +255,11 @@ final class MovingNodes implements AutoCloseable {
         return addressees.get(life);
     }
 
+    /** The coordinator takes that node for one of an older release. */
+    void downgrade(int number) {
+        cluster.older(nodes[number].ref);
+    }
+
     Node keeper() {
         return hubNode;
     }

@@ -31,6 +31,7 @@ import starling.core.messaging.MessagingTerms;
 import starling.core.rights.Sending;
 import starling.core.rtp.RtpHeader;
 import starling.media.engine.DatagramTap;
+import starling.media.engine.MediaActivity;
 import starling.media.engine.MediaCloseReason;
 import starling.media.engine.MediaEvents;
 import starling.media.engine.MediaLoad;
@@ -65,6 +66,9 @@ final class ScriptedMediaNode implements MediaNode {
 
     /** The keys of the nodes where senders that have moved were said to be. */
     final Map<ConnectionId, Integer> located = new ConcurrentHashMap<>();
+    /** The other connections are silent and stable. */
+    final Map<ConnectionId, MediaActivity> activity = new ConcurrentHashMap<>();
+    final Set<ConnectionId> sampled = ConcurrentHashMap.newKeySet();
 
     ScriptedMediaNode() {
         this.endpoint = Optional.empty();
@@ -242,6 +246,13 @@ final class ScriptedMediaNode implements MediaNode {
     @Override
     public CompletionStage<MediaStats> stats(ConnectionId connection) {
         return CompletableFuture.completedFuture(MediaStats.of(Map.of("rtp.total_sent_bytes", 17L)));
+    }
+
+    @Override
+    public CompletionStage<Map<ConnectionId, MediaActivity>> activity(Collection<ConnectionId> connections) {
+        sampled.addAll(connections);
+        return CompletableFuture.completedStage(connections.stream().collect(Collectors.toMap(id -> id,
+                id -> activity.getOrDefault(id, new MediaActivity(false, 0, List.of(), Map.of())))));
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import starling.core.id.ConnectionId;
 
@@ -40,6 +41,13 @@ public record Choice(Taken others, Map<ConnectionId, Taken> senders) {
         public Taken(boolean audio, boolean video, Optional<Integer> encoding, int priority) {
             this(audio, video, encoding, priority, 0);
         }
+
+        private Taken within(Taken limit) {
+            return new Taken(audio && limit.audio, video && limit.video,
+                    Stream.concat(encoding.stream(), limit.encoding.stream()).min(Integer::compare),
+                    priority == 0 ? limit.priority : priority,
+                    IntStream.of(maxFrameRate, limit.maxFrameRate).filter(rate -> rate > 0).min().orElse(0));
+        }
     }
 
     public Choice {
@@ -66,5 +74,16 @@ public record Choice(Taken others, Map<ConnectionId, Taken> senders) {
         Map<ConnectionId, Taken> named = new HashMap<>(senders);
         named.keySet().retainAll(present);
         return new Choice(others, named);
+    }
+
+    /** What both allow. It names the senders of both, and a priority of this one wins. */
+    public Choice within(Choice limit) {
+        if (limit.equals(ALL)) {
+            return this;
+        }
+        Map<ConnectionId, Taken> named = new HashMap<>(senders);
+        named.putAll(limit.senders);
+        named.replaceAll((sender, any) -> of(sender).within(limit.of(sender)));
+        return new Choice(others.within(limit.others), named);
     }
 }

@@ -17,6 +17,8 @@ import starling.core.media.TransportKind;
 
 /** The notify events about connections as JSON text, so that a channel writes each one once and sends it to many. Thread safe. */
 public final class Notify {
+
+    public static final String ACTIVITY_CHANGED = "activity.changed";
     private static final DateTimeFormatter MICROSECONDS = DateTimeFormatter
             .ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 

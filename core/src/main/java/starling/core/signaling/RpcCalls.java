@@ -53,7 +53,8 @@ final class RpcCalls {
         if (method.isEmpty()) {
             return answer(id, RpcError.METHOD_NOT_FOUND, "no such method");
         }
-        if (allowed.stream().flatMap(each -> RpcMethod.of(each).stream()).noneMatch(method.get()::equals)) {
+        if (!method.get().isOpen()
+                && allowed.stream().flatMap(each -> RpcMethod.of(each).stream()).noneMatch(method.get()::equals)) {
             return answer(id, RpcError.NOT_ALLOWED, "rpc_methods of the auth webhook's answer does not name it");
         }
         if (!params.isMissingNode() && !params.isNull() && !Json.countsAsObject(params)) {

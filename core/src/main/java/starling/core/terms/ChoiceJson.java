@@ -67,12 +67,12 @@ public final class ChoiceJson {
                 frameRate.canConvertToExactIntegral() && frameRate.asDouble() >= 1
                         && frameRate.asDouble() <= Taken.MAX_FRAME_RATE,
                 "a whole number from 1 to " + Taken.MAX_FRAME_RATE + "; leave it out for the full frame rate");
-        return new Taken(flag(of, AUDIO), flag(of, VIDEO), encoding, priority.asInt(), frameRate.asInt());
+        return new Taken(flag(of, AUDIO, true), flag(of, VIDEO, true), encoding, priority.asInt(), frameRate.asInt());
     }
 
-    private static boolean flag(Fields of, String key) {
+    static boolean flag(Fields of, String key, boolean ifMissing) {
         expect(of, key, of.any(key).isBoolean(), "true or false");
-        return of.any(key).asBoolean(true);
+        return of.any(key).asBoolean(ifMissing);
     }
 
     private static void expect(Fields of, String key, boolean fits, String expected) {

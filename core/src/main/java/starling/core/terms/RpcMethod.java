@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 /**
  * What a client may call the server for by data channel, if its authentication allows it. Each method is an operation of the HTTP
- * API, with the channel and the connection of the caller.
+ * API, with the channel and the connection of the caller, unless it {@link #isOpen}.
  */
 public enum RpcMethod {
     PUT_SIGNALING_NOTIFY_METADATA("2025.2.0/PutSignalingNotifyMetadata", "Sora_20201124.PutSignalingNotifyMetadata"), //
@@ -27,11 +27,19 @@ public enum RpcMethod {
     GET_MODERATION("starling/GetModeration", "Starling_20261226.GetModeration"), //
     SET_CHANNEL_STATE("starling/SetChannelState", "Starling_20261227.SetChannelState"), //
     START_RECORDING("starling/StartRecording", "Sora_20231220.StartRecording"), //
-    STOP_RECORDING("starling/StopRecording", "Sora_20231220.StopRecording");
+    STOP_RECORDING("starling/StopRecording", "Sora_20231220.StopRecording"), //
+    OBSERVE("starling/Observe"), //
+    SET_MUTED("starling/SetMuted"), //
+    LIMIT_SUBSCRIPTION("starling/LimitSubscription");
 
     private final String name;
     private final String target;
     private final String caller;
+
+    /** An open method. */
+    RpcMethod(String name) {
+        this(name, name);
+    }
 
     RpcMethod(String name, String target) {
         this(name, target, "connection_id");
@@ -49,6 +57,11 @@ public enum RpcMethod {
         return target;
     }
 
+    /** Whether every client may call it. Such a method has no API operation: the connection answers it. */
+    public boolean isOpen() {
+        return name.equals(target);
+    }
+
     /** The operation's parameter that is the caller's connection. */
     public String caller() {
         return caller;
@@ -61,7 +74,8 @@ public enum RpcMethod {
 
     /** The names of those that the original has not: who is given rights may call them, as far as these go. */
     static Stream<String> withRights() {
-        return Arrays.stream(values()).map(method -> method.name).filter(name -> name.startsWith("starling/"));
+        return Arrays.stream(values()).filter(method -> !method.isOpen()).map(method -> method.name)
+                .filter(name -> name.startsWith("starling/"));
     }
 
     /** By either name. */

@@ -38,6 +38,7 @@ import starling.core.spotlight.HeardSpeaker;
         @JsonSubTypes.Type(value = BranchNews.Streaming.class, name = "streaming"),
         @JsonSubTypes.Type(value = BranchNews.Moderation.class, name = "moderation"),
         @JsonSubTypes.Type(value = BranchNews.Sparing.class, name = "sparing"),
+        @JsonSubTypes.Type(value = BranchNews.Activity.class, name = "activity"),
         @JsonSubTypes.Type(value = BranchNews.ToListeners.class, name = "to-listeners"),
         @JsonSubTypes.Type(value = BranchNews.Heard.class, name = "heard"),
         @JsonSubTypes.Type(value = BranchNews.Speaking.class, name = "speaking"),
@@ -206,6 +207,14 @@ public sealed interface BranchNews {
             requireNonNull(json, "json");
         }
     }
+
+    /**
+     * The activity of some connections here, for the nodes with observers. Not numbered.
+     *
+     * @param observing whether it requests the activity of the other nodes for a while
+     */
+    record Activity(ChannelId channel, long life, boolean observing,
+            List<ConnectionActivity> connections) implements BranchNews {}
 
     /** Somebody here has chosen to leave a track out; said again every few seconds while that is so. */
     record Sparing(ChannelId channel, long life) implements BranchNews {

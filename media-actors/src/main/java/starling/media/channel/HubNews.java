@@ -32,6 +32,7 @@ import starling.core.spotlight.HeardSpeaker;
         @JsonSubTypes.Type(value = HubNews.Streaming.class, name = "streaming"),
         @JsonSubTypes.Type(value = HubNews.Moderation.class, name = "moderation"),
         @JsonSubTypes.Type(value = HubNews.Sparing.class, name = "sparing"),
+        @JsonSubTypes.Type(value = HubNews.Activity.class, name = "activity"),
         @JsonSubTypes.Type(value = HubNews.ToListeners.class, name = "to-listeners"),
         @JsonSubTypes.Type(value = HubNews.Heard.class, name = "heard"),
         @JsonSubTypes.Type(value = HubNews.Focus.class, name = "focus"),
@@ -168,6 +169,13 @@ public sealed interface HubNews {
     record Moderation(long life, Moderated moderated) implements HubNews {}
 
     record Focus(long life, long revision, FocusState state) implements OfSpotlight {}
+
+    /**
+     * The activity of some connections on another node. Not numbered.
+     *
+     * @param requested whether this node is to report all its connections now, and their changes for a while
+     */
+    record Activity(long life, boolean requested, List<ConnectionActivity> connections) implements HubNews {}
 
     /** What another branch has told by {@link BranchNews.Sparing}; outside the numbered stream, too. */
     record Sparing(long life) implements HubNews {}

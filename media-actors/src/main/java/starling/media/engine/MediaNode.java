@@ -227,6 +227,11 @@ public interface MediaNode extends AutoCloseable {
         return CompletableFuture.completedStage(Map.of());
     }
 
+    /** Samples these connections; those without media are left out. Speech is detected only in connections that are sampled every few seconds. */
+    default CompletionStage<Map<ConnectionId, MediaActivity>> activity(Collection<ConnectionId> connections) {
+        return CompletableFuture.completedStage(Map.of());
+    }
+
     /** Whether packets or sender reports of this connection have come from another node within 1.5 s. Any thread; cheap. */
     default boolean isArriving(ConnectionId sender) {
         return false;

@@ -2,6 +2,7 @@ package starling.media.features;
 
 import java.util.List;
 import starling.media.feature.ChannelFeature;
+import starling.media.features.activity.LocalActivity;
 import starling.media.features.bitrate.SharedBitRate;
 import starling.media.features.filters.LocalFilters;
 import starling.media.features.moderation.LocalModeration;
@@ -24,6 +25,7 @@ public final class Features {
             LocalSubscriptions.FEATURE, //
             SharedBitRate.FEATURE, //
             ChannelState.FEATURE, //
+            LocalActivity.FEATURE, //
             GetTicketKey.FEATURE);
 
     private Features() {}

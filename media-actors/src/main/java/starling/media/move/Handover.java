@@ -1,5 +1,6 @@
 package starling.media.move;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,6 +10,7 @@ import starling.core.id.ConnectionId;
 import starling.core.media.Choice;
 import starling.core.member.Member;
 import starling.core.signaling.SignalingState;
+import starling.core.terms.ClientPreferences;
 import starling.media.engine.MediaState;
 
 /**
@@ -34,9 +36,11 @@ public record Handover(Member member, Belonging belonging, String to, SignalingS
 
     /** Which simulcast encodings the client wants, and what it takes at all. */
     public record Wishes(BySender<Optional<Integer>> encodings, BySender<Sizes> byFocus,
-            Set<ConnectionId> focused, Choice choice) {
+            Set<ConnectionId> focused, Choice choice,
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<ClientPreferences> preferences) {
         public Wishes {
             choice = choice == null ? Choice.ALL : choice; // from a node that knows no choice yet
+            preferences = preferences == null ? Optional.empty() : preferences;
         }
     }
 

@@ -7,6 +7,7 @@ import starling.core.json.JsonText;
 import starling.core.media.Choice;
 import starling.core.media.TransportKind;
 import starling.core.member.Member;
+import starling.core.terms.ClientPreferences;
 import starling.media.channel.HubNews;
 import starling.media.channel.NodeLife;
 import starling.media.members.EndOrder;
@@ -51,6 +52,9 @@ public interface BranchCommand {
 
     /** A member here takes this from now on, or has brought it along. */
     record Chosen(ConnectionId receiver, Choice choice) implements ToFeatures {}
+
+    /** A client here has changed its preferences, or has migrated here with them. */
+    record Preferred(ConnectionId connection, ClientPreferences preferences) implements ToFeatures {}
 
     /** What are the members here to get? */
     record Explain(CompletableFuture<ExpectedTracks> reply) implements ToFeatures {}

@@ -16,6 +16,8 @@ import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.id.NodeKey;
 import starling.core.id.SessionId;
+import starling.core.json.Fields;
+import starling.core.json.Json;
 import starling.core.json.JsonText;
 import starling.core.media.Choice;
 import starling.core.media.LocalTransport;
@@ -31,6 +33,7 @@ import starling.core.signaling.Placement;
 import starling.core.signaling.RpcError;
 import starling.core.signaling.RpcResult;
 import starling.core.terms.AuthVerdict;
+import starling.core.terms.ClientPreferences;
 import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.ConnectionCommand;
 import starling.media.actor.command.ConnectionState;
@@ -133,6 +136,7 @@ public final class ConnectionEffects {
         if (!state.hasEnded()) {
             joined = Optional.of(answer);
             tellChoice(Choice.ALL);
+            reportPreferences(ClientPreferences.NONE);
         }
         return state == ConnectionState.JOINING ? openMedia(answer.session()) : List.of();
     }
@@ -327,9 +331,37 @@ public final class ConnectionEffects {
     }
 
     private void call(Effect.Call call) {
-        pipe(node.rpc().call(member.orElseThrow(), call.method(), call.params()),
+        pipe(call.method().isOpen()
+                ? CompletableFuture.completedStage(prefer(call))
+                : node.rpc().call(member.orElseThrow(), call.method(), call.params()),
                 new RpcResult.Failed(RpcError.INTERNAL_ERROR, "the call has failed"),
                 result -> protocol.onCalled(call, result, now()));
+    }
+
+    private RpcResult prefer(Effect.Call call) {
+        if (state.isFrozen()) {
+            return new RpcResult.Failed(RpcError.REFUSED, "the connection is migrating to another node; call again");
+        }
+        Fields params = new Fields(call.params());
+        ClientPreferences before = streams.preferences();
+        ClientPreferences next = before.after(call.method(), params);
+        if (params.problem().isPresent()) {
+            return new RpcResult.Failed(RpcError.INVALID_PARAMS, params.problem().get());
+        }
+        if (!next.equals(before)) {
+            Choice subscription = streams.choice();
+            streams.prefer(next);
+            tellChoice(subscription);
+            reportPreferences(before);
+            context.getSelf().tell(new ConnectionCommand.CheckpointDue());
+        }
+        return new RpcResult.Done(Json.object());
+    }
+
+    private void reportPreferences(ClientPreferences reported) {
+        if (!streams.preferences().equals(reported)) {
+            tellChannel(new BranchCommand.Preferred(id, streams.preferences()));
+        }
     }
 
     private <T> void pipe(CompletionStage<T> awaited, T ifFailed, Function<T, List<Effect>> next) {

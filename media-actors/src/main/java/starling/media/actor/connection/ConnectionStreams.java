@@ -16,6 +16,7 @@ import starling.core.member.Member;
 import starling.core.member.Notify;
 import starling.core.member.RemoteTrack;
 import starling.core.member.SimulcastTerms;
+import starling.core.terms.ClientPreferences;
 import starling.media.actor.command.StreamChange;
 import starling.media.engine.EncodingSwitch;
 import starling.media.members.ChoiceCall;
@@ -32,6 +33,9 @@ final class ConnectionStreams {
     private final BlockedTracks blocked;
     private final FormerSenders former = new FormerSenders();
     private Choice choice = Choice.ALL;
+    private ClientPreferences preferences = ClientPreferences.NONE;
+    /** The choice within the client's own limit. */
+    private Choice subscription = Choice.ALL;
     private SimulcastTerms terms;
     private WantedPictures pictures;
     /** As the media knows it. */
@@ -61,6 +65,9 @@ final class ConnectionStreams {
         pictures = WantedPictures.of(handover.member());
         pictures.resume(handover.wishes());
         choice = handover.wishes().choice();
+        preferences = handover.wishes().preferences().orElse(ClientPreferences.NONE);
+        subscription = choice.within(preferences.limit());
+        pictures.limit(preferences.limit());
         blocked.resume(handover.media().orders());
         wanted = handover.media().orders().wanted();
         peersChanged(handover.signaling().peers());
@@ -68,16 +75,32 @@ final class ConnectionStreams {
     }
 
     Handover.Wishes wishes() {
-        return pictures.state();
+        return pictures.state(preferences);
     }
 
     Choice choice() {
-        return choice;
+        return subscription;
+    }
+
+    ClientPreferences preferences() {
+        return preferences;
+    }
+
+    void prefer(ClientPreferences next) {
+        preferences = next;
+        pictures.limit(next.limit());
+        subscribe();
+    }
+
+    private void subscribe() {
+        subscription = choice.within(preferences.limit());
+        blocked.follow(subscription);
+        tellMedia();
     }
 
     /** Before the media is told. */
     void negotiated(NegotiatedMedia tracks) {
-        blocked.negotiated(tracks.sends(), choice);
+        blocked.negotiated(tracks.sends(), subscription);
     }
 
     /** @param tracks all that the client should receive */
@@ -85,7 +108,7 @@ final class ConnectionStreams {
         Set<ConnectionId> before = senders;
         senders = tracks.stream().map(track -> track.source().connection()).collect(Collectors.toSet());
         former.changed(before, senders);
-        blocked.peersChanged(tracks, choice);
+        blocked.peersChanged(tracks, subscription);
         if (pictures.differ()) {
             pictures.retain(senders);
             tellMedia();
@@ -95,7 +118,7 @@ final class ConnectionStreams {
     /** @return the notify event by which the client hears of it, if it does */
     Optional<String> apply(StreamChange change, Instant now) {
         if (change instanceof StreamChange.Blocked kept) {
-            blocked.keepBack(kept.sources(), choice);
+            blocked.keepBack(kept.sources(), subscription);
         } else if (change instanceof StreamChange.Chosen chosen) {
             chosen.reply().complete(choose(chosen.choice()));
         } else if (change instanceof StreamChange.Limited limited) {
@@ -132,9 +155,8 @@ final class ConnectionStreams {
                 .sorted(Comparator.comparing(ConnectionId::value)).toList();
         if (next.isPresent() && missing.isEmpty()) {
             choice = next.get();
-            blocked.follow(choice);
             pictures.choose(choice);
-            tellMedia();
+            subscribe();
         }
         return new ChoiceCall.Outcome(Optional.of(choice.among(senders)), missing);
     }

@@ -11,6 +11,7 @@ import starling.core.media.Choice;
 import starling.core.media.WantedEncodings;
 import starling.core.member.Member;
 import starling.core.member.SpotlightTerms;
+import starling.core.terms.ClientPreferences;
 import starling.media.members.EncodingWish;
 import starling.media.members.PictureWish;
 import starling.media.members.SpotlightWish;
@@ -31,6 +32,7 @@ final class WantedPictures {
     private final boolean spotlight;
     private Set<ConnectionId> focused = Set.of();
     private Choice choice = Choice.ALL;
+    private Choice limit = Choice.ALL;
 
     private WantedPictures(boolean spotlight, Pictures standard) {
         this.spotlight = spotlight;
@@ -47,9 +49,10 @@ final class WantedPictures {
         return new WantedPictures(false, new Pictures(encoding, encoding));
     }
 
-    Handover.Wishes state() {
+    Handover.Wishes state(ClientPreferences preferences) {
         return new Handover.Wishes(encodings.state(Function.identity()),
-                byFocus.state(wish -> new Handover.Sizes(wish.focused(), wish.unfocused())), focused, choice);
+                byFocus.state(wish -> new Handover.Sizes(wish.focused(), wish.unfocused())), focused, choice,
+                Optional.of(preferences).filter(set -> !set.equals(ClientPreferences.NONE)));
     }
 
     void resume(Handover.Wishes state) {
@@ -61,6 +64,11 @@ final class WantedPictures {
 
     void choose(Choice next) {
         choice = next;
+    }
+
+    /** Caps the result of all else. */
+    void limit(Choice next) {
+        limit = next;
     }
 
     /** They have the focus from now on, whether the client gets anything of them or not. */
@@ -87,7 +95,7 @@ final class WantedPictures {
     /** Whether the client may want something else of one than of another. */
     boolean differ() {
         return !focused.isEmpty() || !encodings.senders().isEmpty() || !byFocus.senders().isEmpty()
-                || !choice.senders().isEmpty();
+                || !choice.senders().isEmpty() || !limit.senders().isEmpty();
     }
 
     /** What was wished of others is forgotten. */
@@ -98,27 +106,28 @@ final class WantedPictures {
 
     /** @param senders as with {@link #wish}: nobody else is named */
     WantedEncodings among(Set<ConnectionId> senders) {
-        int common = chosen(choice.others(), encodings.common().orElse(byFocus.common().unfocused()));
+        Choice both = choice.within(limit);
+        int common = chosen(choice.others(), limit.others(), encodings.common().orElse(byFocus.common().unfocused()));
         Set<ConnectionId> special = new HashSet<>(focused);
         special.addAll(encodings.senders());
         special.addAll(byFocus.senders());
-        special.addAll(choice.senders().keySet());
+        special.addAll(both.senders().keySet());
         special.retainAll(senders);
         Map<ConnectionId, Integer> bySender = new HashMap<>();
-        special.forEach(sender -> bySender.put(sender, chosen(choice.of(sender), of(sender))));
+        special.forEach(sender -> bySender.put(sender, chosen(choice.of(sender), limit.of(sender), of(sender))));
         bySender.values().removeIf(encoding -> encoding == common);
         Map<ConnectionId, Integer> priorities = new HashMap<>();
-        special.forEach(sender -> priorities.put(sender, choice.of(sender).priority() - choice.others().priority()));
+        special.forEach(sender -> priorities.put(sender, both.of(sender).priority() - both.others().priority()));
         priorities.values().removeIf(priority -> priority == 0);
-        int commonFrameRate = choice.others().maxFrameRate();
+        int commonFrameRate = both.others().maxFrameRate();
         Map<ConnectionId, Integer> frameRates = new HashMap<>();
-        special.forEach(sender -> frameRates.put(sender, choice.of(sender).maxFrameRate()));
+        special.forEach(sender -> frameRates.put(sender, both.of(sender).maxFrameRate()));
         frameRates.values().removeIf(frameRate -> frameRate == commonFrameRate);
         return new WantedEncodings(common, bySender, priorities, commonFrameRate, frameRates);
     }
 
-    private int chosen(Choice.Taken taken, int otherwise) {
-        int encoding = taken.encoding().orElse(otherwise);
+    private int chosen(Choice.Taken taken, Choice.Taken cap, int otherwise) {
+        int encoding = Math.min(taken.encoding().orElse(otherwise), cap.encoding().orElse(Integer.MAX_VALUE));
         return spotlight || otherwise == WantedEncodings.NONE ? Math.min(encoding, otherwise) : encoding;
     }
 

@@ -46,6 +46,7 @@ import starling.media.engine.DatagramTap;
 import starling.media.engine.EngineSettings;
 import starling.media.engine.LabelStats;
 import starling.media.engine.MachineAddresses;
+import starling.media.engine.MediaActivity;
 import starling.media.engine.MediaAddresses;
 import starling.media.engine.MediaEvents;
 import starling.media.engine.MediaLoad;
@@ -410,6 +411,11 @@ public final class EventLoopMediaNode implements MediaNode {
     @Override
     public CompletionStage<MediaStats> stats(ConnectionId connection) {
         return homes.stats(connection);
+    }
+
+    @Override
+    public CompletionStage<Map<ConnectionId, MediaActivity>> activity(Collection<ConnectionId> connections) {
+        return homes.copy(connections, MediaSession::activity);
     }
 
     @Override

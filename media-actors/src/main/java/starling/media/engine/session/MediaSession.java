@@ -32,6 +32,7 @@ import starling.media.engine.DatagramTap;
 import starling.media.engine.EngineSettings;
 import starling.media.engine.ExpectedMedia;
 import starling.media.engine.LoopCounter;
+import starling.media.engine.MediaActivity;
 import starling.media.engine.MediaCloseReason;
 import starling.media.engine.MediaEvents;
 import starling.media.engine.MediaStats;
@@ -472,6 +473,11 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
         }
         MediaStats here = counters.stats(ice, paths.turnCounters(), tools.nowNanos());
         return move == null ? here : move.total(here);
+    }
+
+    /** Null while media is not up. */
+    public @Nullable MediaActivity activity() {
+        return media == null ? null : media.activity();
     }
 
     /** What the client gets of whom, and why no more. */

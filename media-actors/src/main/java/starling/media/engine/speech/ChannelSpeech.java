@@ -10,6 +10,7 @@ import starling.core.rtp.RtpExtensions;
 import starling.core.rtp.RtpHeader;
 import starling.core.spotlight.FocusCandidate;
 import starling.core.spotlight.HeardSpeaker;
+import starling.core.spotlight.SpeechDetector;
 import starling.core.spotlight.SpeechGate;
 import starling.media.engine.SpeechEvents;
 import starling.media.engine.SpeechOrder;
@@ -86,11 +87,9 @@ final class ChannelSpeech implements TimerWheel.Expiry, SpeechGate.Reports {
 
     /** A packet with sound, in its order: what {@link SpeechGate#onPacket} says of it. */
     int onPacket(Voice voice, PacketBuffer packet, long nowNanos) {
-        if (gate == null) {
+        SpeechDetector detector = voice.detector(nowNanos);
+        if (gate == null && detector == null) {
             return 0;
-        }
-        if (voice.speaker() == null) {
-            voice.speaker(gate.join(voice.connection(), nowNanos));
         }
         byte[] b = packet.bytes;
         int off = packet.offset;
@@ -99,6 +98,15 @@ final class ChannelSpeech implements TimerWheel.Expiry, SpeechGate.Reports {
         boolean flag = told >= 0 && (told & VOICE_FLAG) != 0;
         int level = told < 0 ? told : told & LEVEL;
         int length = RtpHeader.payloadLength(b, off, packet.length);
+        if (detector != null) {
+            detector.onPacket(level, flag, length, nowNanos);
+        }
+        if (gate == null) {
+            return 0;
+        }
+        if (voice.speaker() == null) {
+            voice.speaker(gate.join(voice.connection(), nowNanos));
+        }
         int before = gate.onPacket(voice.speaker(), level, flag, length, nowNanos);
         schedule();
         return before;

@@ -1,10 +1,12 @@
 package starling.media.engine.speech;
 
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import starling.core.buffer.PacketBuffer;
 import starling.core.id.ConnectionId;
 import starling.core.rtp.RtpHeader;
 import starling.core.spotlight.Speaker;
+import starling.core.spotlight.SpeechDetector;
 import starling.core.spotlight.SpeechGate;
 import starling.core.stream.StretchNumbers;
 import starling.media.engine.ConnectionCounter;
@@ -17,6 +19,7 @@ import starling.media.engine.loop.LoopTools;
 public final class Voice {
     /** {@link SpeechGate#onPacket} asks for no more. */
     private static final int KEPT = 3;
+    private static final long DETECTION_NANOS = 5_000_000_000L;
 
     private final ConnectionId connection;
     private final ChannelSpeech channel;
@@ -35,6 +38,8 @@ public final class Voice {
     private long newest = -1;
     /** Null while the channel has no order, or nothing came since. */
     private Speaker speaker;
+    private @Nullable SpeechDetector detector;
+    private long polledNanos;
 
     /** What its connection has come to. */
     public interface Counts {
@@ -92,9 +97,27 @@ public final class Voice {
         return packet.sequence >= 0;
     }
 
-    /** Whether its channel has an order, by which its sound tells who is heard and shown. */
+    /** Whether the client speaks. Detection starts with the first call, and stops a few seconds after the last. */
+    public boolean pollSpeaking(long nowNanos) {
+        polledNanos = nowNanos;
+        if (detector == null) {
+            detector = new SpeechDetector(connection, nowNanos);
+        }
+        return detector.isSpeaking(nowNanos);
+    }
+
+    /** Null unless it was polled lately. */
+    @Nullable
+    SpeechDetector detector(long nowNanos) {
+        if (detector != null && nowNanos - polledNanos >= DETECTION_NANOS) {
+            detector = null;
+        }
+        return detector;
+    }
+
+    /** Whether the node needs its audio to detect speech. */
     public boolean isJudged() {
-        return channel.hasOrder();
+        return channel.hasOrder() || detector(tools.nowNanos()) != null;
     }
 
     /** Whether the others got the last packet. */

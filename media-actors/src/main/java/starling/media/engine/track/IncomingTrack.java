@@ -206,6 +206,11 @@ final class IncomingTrack {
         }
     }
 
+    /** By encoding; empty without simulcast. */
+    List<Integer> frameSizes() {
+        return cap == null ? List.of() : cap.state().sizes();
+    }
+
     boolean isSimulcast() {
         return flow != null;
     }

@@ -1,7 +1,9 @@
 package starling.media.engine.track;
 
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -11,6 +13,7 @@ import org.slf4j.LoggerFactory;
 import starling.core.buffer.PacketBuffer;
 import starling.core.health.FlowHistory;
 import starling.core.health.FlowMemory;
+import starling.core.id.ConnectionId;
 import starling.core.load.VideoShedding;
 import starling.core.media.NegotiatedMedia;
 import starling.core.media.Sparing;
@@ -24,6 +27,7 @@ import starling.core.stream.ReceiveLimit;
 import starling.media.engine.ConnectionCounter;
 import starling.media.engine.ExpectedMedia;
 import starling.media.engine.LoopCounter;
+import starling.media.engine.MediaActivity;
 import starling.media.engine.MediaState;
 import starling.media.engine.ReceivedVideo;
 import starling.media.engine.loop.LoopTools;
@@ -361,6 +365,26 @@ public final class SessionMedia implements IncomingTrack.Feedback {
     public List<ReceivedVideo> videos() {
         return Arrays.stream(outgoing.all()).filter(OutgoingTrack::isVideo).map(OutgoingTrack::video)
                 .filter(video -> !video.sender().equals(session.id())).toList();
+    }
+
+    public MediaActivity activity() {
+        boolean speaking = false;
+        List<Integer> frameSizes = List.of();
+        for (IncomingTrack in : incoming.all()) {
+            if (in.isVideo()) {
+                frameSizes = in.frameSizes();
+            } else {
+                speaking = in.voice().pollSpeaking(tools.nowNanos());
+            }
+        }
+        Map<ConnectionId, MediaActivity.Pause> paused = new HashMap<>();
+        for (OutgoingTrack out : outgoing.all()) {
+            if (out.isVideo() && out.isRequested() && !out.isSubscribed()) {
+                paused.put(out.track().source().connection(),
+                        out.isWanted() ? MediaActivity.Pause.BANDWIDTH : MediaActivity.Pause.OVERLOAD);
+            }
+        }
+        return new MediaActivity(speaking, (int) counters.get(ConnectionCounter.UNSTABLE_LEVEL), frameSizes, paused);
     }
 
     public void addVideoTo(VideoShedding shedding) {

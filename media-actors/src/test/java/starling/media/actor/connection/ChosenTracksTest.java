@@ -26,11 +26,14 @@ import starling.core.media.RtpStream;
 import starling.core.media.SendTrack;
 import starling.core.media.Sparing;
 import starling.core.media.TrackKey;
+import starling.core.media.WantedEncodings;
 import starling.core.member.RemoteTrack;
 import starling.core.member.Role;
 import starling.core.sdp.CodecFormat;
+import starling.core.terms.ClientPreferences;
 import starling.media.actor.command.StreamChange;
 import starling.media.members.ChoiceCall;
+import starling.media.members.EncodingWish;
 
 /** What the media is told of a receiver's choice, beside all else that holds for it. */
 class ChosenTracksTest {
@@ -146,5 +149,39 @@ class ChosenTracksTest {
         }
 
         assertEquals(List.of(BOB), choose(NOTHING, Map.of(ALICE, SOUND, BOB, SOUND)).missing());
+    }
+
+    private void limit(Taken others, Map<ConnectionId, Taken> senders) {
+        streams.prefer(new ClientPreferences(false, Optional.empty(), new Choice(others, senders)));
+    }
+
+    @Test
+    void shouldApplyALimitOnTopOfChoiceAndFiltersAlsoToAnUnknownSender() {
+        peers(ALICE);
+        choose(Taken.ALL, Map.of(ALICE, SOUND));
+        keepBack(new TrackKey(ALICE, MediaKind.AUDIO));
+        limit(NOTHING, Map.of(ALICE, Taken.ALL, BOB, SOUND));
+        peers(ALICE, BOB);
+        assertBlocked(ALICE + "-audio", ALICE + "-video", BOB + "-video");
+
+        assertEquals(Optional.of(Choice.ALL), choose(Taken.ALL, Map.of()).choice());
+        assertBlocked(ALICE + "-audio", BOB + "-video");
+
+        limit(Taken.ALL, Map.of());
+        assertBlocked(ALICE + "-audio");
+    }
+
+    @Test
+    void shouldNeverRaiseResolutionOrFrameRateByALimit() {
+        WantedPictures pictures = WantedPictures.of(WantedPicturesTest.member(false, Role.RECVONLY));
+        Set<ConnectionId> senders = Set.of(ALICE, BOB);
+        pictures.wish(new EncodingWish(new ChannelId("room"), CLIENT, Optional.empty(), Optional.of(1)), senders);
+        pictures.choose(new Choice(new Taken(true, true, Optional.empty(), 0, 15), Map.of()));
+
+        pictures.limit(new Choice(new Taken(true, true, Optional.of(2), 0, 30),
+                Map.of(BOB, new Taken(true, true, Optional.of(0), 3, 7))));
+
+        assertEquals(new WantedEncodings(1, Map.of(BOB, 0), Map.of(BOB, 3), 15, Map.of(BOB, 7)),
+                pictures.among(senders));
     }
 }

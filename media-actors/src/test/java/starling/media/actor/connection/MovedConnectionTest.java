@@ -285,4 +285,23 @@ class MovedConnectionTest extends TwoNodesAndACall {
         assertEquals(1, created(b, second));
         assertOutcome(MoveOutcome.Kind.MOVED, outcome);
     }
+
+    @Test
+    void shouldKeepPreferencesAndRefuseInvalidOrLateChanges() throws InterruptedException {
+        call("");
+        setPreferences();
+        rpc(a, "SetMuted", "{'audio':'no'}");
+        rpc(a, "LimitSubscription", "{'others':{'rid':'r3'}}");
+        assertEquals(3, a.sent(Label.RPC, "\"result\":{}").size());
+        assertEquals(2, a.sent(Label.RPC, "-32602").size());
+
+        b.delayed.add(MoveRequest.Step.HOLD);
+        move(a, b);
+        rpc(a, "SetMuted", "{}");
+        b.deliver();
+        pass(20);
+
+        assertEquals(1, b.sent(Label.RPC, "call again").size());
+        assertPreferencesOn(b);
+    }
 }

@@ -29,6 +29,7 @@ import starling.core.media.WantedEncodings;
 import starling.core.messaging.MessagingChannel;
 import starling.core.messaging.MessagingTerms;
 import starling.core.rights.Sending;
+import starling.media.engine.MediaActivity;
 import starling.media.engine.MediaEvents;
 import starling.media.engine.MediaMoves;
 import starling.media.engine.MediaNode;
@@ -180,6 +181,12 @@ public final class ScriptedMediaNode implements MediaNode {
     @Override
     public CompletionStage<MediaStats> stats(ConnectionId connection) {
         return CompletableFuture.completedFuture(MediaStats.EMPTY);
+    }
+
+    @Override
+    public CompletionStage<Map<ConnectionId, MediaActivity>> activity(Collection<ConnectionId> connections) {
+        return CompletableFuture.completedStage(connections.stream()
+                .collect(Collectors.toMap(id -> id, id -> new MediaActivity(false, 0, List.of(), Map.of()))));
     }
 
     @Override

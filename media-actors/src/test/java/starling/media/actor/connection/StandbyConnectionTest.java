@@ -809,4 +809,16 @@ class StandbyConnectionTest extends TwoNodesAndACall {
         cluster.heal();
         assertEquals(1, reports(a, ChannelReport.ConnectionDestroyed.class));
     }
+
+    @Test
+    void shouldKeepPreferencesInATakeover() throws InterruptedException {
+        callWithStandby();
+        setPreferences();
+        run(600);
+
+        cluster.kill(a);
+        run(9_000);
+
+        assertPreferencesOn(b);
+    }
 }

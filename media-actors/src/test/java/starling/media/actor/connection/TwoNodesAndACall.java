@@ -174,4 +174,23 @@ abstract class TwoNodesAndACall {
         }
         assertFalse(node.registry.hasBranch(MovingNode.ROOM));
     }
+
+    /** @param params JSON with single quotes */
+    final void rpc(MovingNode node, String method, String params) {
+        say(node, Label.RPC, ("{'jsonrpc':'2.0','id':1,'method':'starling/" + method + "','params':" + params + "}")
+                .replace('\'', '"'));
+    }
+
+    final void setPreferences() {
+        rpc(a, "SetMuted", "{'audio':true}");
+        rpc(a, "Observe", "{}");
+        rpc(a, "LimitSubscription", "{'others':{'video':false}}");
+    }
+
+    /** Those of {@link #setPreferences}. */
+    static void assertPreferencesOn(MovingNode node) throws InterruptedException {
+        assertEquals(1, node.sent(Label.NOTIFY, "\"audio_muted\":true").size());
+        ConnectionId sender = enter(node, new TestSocket(), ",\"data_channel_signaling\":false");
+        assertTrue(node.media.calls().contains("block [" + sender + "-video]"), node.media.calls()::toString);
+    }
 }

@@ -15,6 +15,7 @@ import starling.core.media.SendTrack;
 import starling.core.media.WantedEncodings;
 import starling.core.rtp.RtpHeader;
 import starling.core.settings.SenderLimits;
+import starling.media.engine.MediaActivity;
 
 /** Two senders without simulcast, and a receiver of both that tells nothing of its line, which so counts as one of 600 kbit/s. */
 class PausedVideoTest {
@@ -142,5 +143,17 @@ class PausedVideoTest {
         send(5, LARGE);
 
         assertEquals(5 * SECOND, got(2_000).size());
+    }
+
+    @Test
+    void shouldReportAPauseButNoUnsubscribedVideo() {
+        join(true);
+        send(8, LARGE);
+        assertEquals(Map.of(second.id, MediaActivity.Pause.BANDWIDTH), receiver.session().activity().pausedVideo());
+
+        receiver.session().orders().want(new WantedEncodings(2, Map.of(first.id, WantedEncodings.NONE)),
+                node.nowNanos());
+        send(7, LARGE);
+        assertEquals(Map.of(), receiver.session().activity().pausedVideo());
     }
 }

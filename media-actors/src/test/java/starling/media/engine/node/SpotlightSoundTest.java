@@ -439,4 +439,21 @@ class SpotlightSoundTest {
         assertEquals(told.heard.size() + told.candidates, node.counters().get(LoopCounter.HANDLER_FAILED));
         assertTrue(told.candidates > 1 && told.candidates < 5, told.candidates + " times");
     }
+
+    @Test
+    void shouldDetectSpeechWithoutSpotlightOnlyWhileSampledAndForwardEverything() {
+        Talker talker = new Talker(node);
+        SimulatedClient receiver = receiver(node, talker);
+        List<Boolean> samples = new ArrayList<>();
+
+        // Not sampled before; speech; a pause between words; silence; not sampled for 6 s.
+        for (int[] packets : new int[][]{{10, 10}, {10, 10}, {20, 0}, {30, 0}, {300, 10}}) {
+            breathe(talker, packets[0]);
+            speak(talker, packets[1]);
+            samples.add(talker.client.session().activity().speaking());
+        }
+
+        assertEquals(List.of(false, true, true, false, false), samples);
+        assertEquals(400, got(receiver).size());
+    }
 }

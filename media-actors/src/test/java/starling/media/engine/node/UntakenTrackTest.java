@@ -130,4 +130,19 @@ class UntakenTrackTest extends SimulcastRoom {
 
         assertTrue(sender.allowedBps > RESTING_BPS);
     }
+
+    @Test
+    void shouldNotPauseAudioWhileItsActivityIsSampled() {
+        SimulatedClient speaker = node.join(false).sends(Codec.OPUS);
+        spare(speaker, Sparing.PAUSE);
+
+        for (int second = 0; second < 8; second++) {
+            speaker.session().activity();
+            network.run(1_000);
+        }
+        assertEquals(List.of(), speaker.pauses);
+
+        network.run(12_000);
+        assertEquals(List.of(List.of(MediaKind.AUDIO)), speaker.pauses);
+    }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import starling.core.json.Json;
+import starling.core.member.Notify;
 import starling.core.signaling.Label;
 
 /**
@@ -50,6 +51,9 @@ final class ToldOnce {
     /** @param here whether this node tells it, or the one before */
     boolean isNew(Label label, String json, boolean here, long nowNanos) {
         String what = label == Label.NOTIFY ? name(json) : json;
+        if (what.startsWith(Notify.ACTIVITY_CHANGED)) {
+            return here; // this node starts with the whole state, which a late change would overwrite
+        }
         told.removeIf(one -> nowNanos >= one.untilNanos);
         for (int i = 0; i < told.size(); i++) {
             if (told.get(i).here != here && told.get(i).what.equals(what)) {

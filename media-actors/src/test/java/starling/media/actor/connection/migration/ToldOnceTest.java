@@ -95,4 +95,12 @@ class ToldOnceTest {
 
         assertTrue(told.isNew(Label.PUSH, String.valueOf(ToldOnce.MAX_REMEMBERED), THERE, 0));
     }
+
+    @Test
+    void shouldPassActivityOnlyFromThisNode() {
+        String event = event("activity.changed", "", 0);
+
+        assertFalse(told.isNew(Label.NOTIFY, event, THERE, 0));
+        assertTrue(told.isNew(Label.NOTIFY, event, HERE, 0));
+    }
 }
