@@ -225,7 +225,7 @@ final class ClusterSystem {
 
     /** For the bookkeeping of the branch's channel. */
     void tell(BranchNews news) {
-        if (news instanceof BranchNews.Activity && !view.table().nodes().stream().allMatch(MemberNode::knowsActivity)) {
+        if (news instanceof BranchNews.Activity && !view.table().nodes().stream().allMatch(view::knowsActivity)) {
             return; // the coordinator may be on the older node
         }
         boolean aboutState = news instanceof BranchNews.State || news instanceof BranchNews.Summary;

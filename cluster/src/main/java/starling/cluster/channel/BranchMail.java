@@ -30,7 +30,7 @@ final class BranchMail {
     /** Lost if the node is no member. */
     void tell(NodeRef node, HubNews news) {
         view.table().byRef(node).filter(member -> !(news instanceof HubNews.State && member.isFirstRelease()))
-                .filter(member -> !(news instanceof HubNews.Activity) || member.knowsActivity())
+                .filter(member -> !(news instanceof HubNews.Activity) || view.knowsActivity(member))
                 .ifPresent(member -> send(member, new BranchesActor.ToBranch(id, news)));
     }
 

@@ -94,6 +94,11 @@ public final class ClusterView {
         return node.ref().equals(self) ? Optional.of(ownFacts()) : node.facts();
     }
 
+    /** Whether a member reads the messages about activity events. Release 091de297 and older log an error for each. */
+    public boolean knowsActivity(MemberNode node) {
+        return node.ref().equals(self) || node.knowsPendingTakeovers();
+    }
+
     /** Empty if the node has none, or has not reported yet. */
     public String regionOf(String node) {
         return node.equals(self.name())

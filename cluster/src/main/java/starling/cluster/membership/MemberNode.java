@@ -33,11 +33,6 @@ public record MemberNode(NodeName name, NodeRef ref, Address address, boolean se
         return facts.filter(known -> known.sharing().takeovers()).isPresent();
     }
 
-    /** Whether it reads the messages about activity events, which came with the same release. Other nodes log an error for each. */
-    public boolean knowsActivity() {
-        return knowsPendingTakeovers();
-    }
-
     /** Whether it has reported that it takes no new connections, as during a drain. */
     public boolean blocksConnections() {
         return facts.filter(known -> known.mode() == NodeMode.BLOCK_NEW_CONNECTION).isPresent();
