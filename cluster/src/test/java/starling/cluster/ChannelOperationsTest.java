@@ -51,6 +51,7 @@ import starling.core.media.WantedEncodings;
 import starling.core.member.Role;
 import starling.core.settings.ClusterRelaySettings;
 import starling.core.signaling.Placement;
+import starling.media.engine.MediaActivity;
 import starling.media.members.CaptureOrder;
 import starling.media.members.CapturedPart;
 import starling.media.members.ChoiceCall;
@@ -149,6 +150,23 @@ class ChannelOperationsTest {
         assertEquals(List.of(first, toOne, last), pushes(one, told));
         assertEquals(List.of(first, last), pushes(two, told));
         assertEquals(List.of(first, toThree, last), pushes(three, told));
+    }
+
+    @Test
+    @Order(1)
+    void shouldReportASpeakerOfAnotherNode() throws Exception {
+        ConnectionId speaker = new ConnectionId(connect(0, "activity", "sendonly").id("connection_id"));
+        Connected observer = connect(1, "activity", "recvonly");
+        MEDIA.get(0).activity.put(speaker, new MediaActivity(true, 0, List.of(), Map.of()));
+
+        MEDIA.get(1).call(new ConnectionId(observer.id("connection_id")),
+                "{\"jsonrpc\":\"2.0\",\"method\":\"starling/Observe\"}");
+
+        JsonNode speakers;
+        do {
+            speakers = observer.client().await("notify").path("speakers");
+        } while (speakers.isEmpty());
+        assertEquals(speaker.value(), speakers.get(0).asText());
     }
 
     /** Pushes a number, and the next one as long as not all nodes tell whom they have reached. Returns the one of which they did. */

@@ -2,6 +2,7 @@ package starling.cluster;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,7 @@ import starling.core.media.WantedEncodings;
 import starling.core.messaging.MessagingTerms;
 import starling.core.rights.Sending;
 import starling.core.rtp.RtpHeader;
+import starling.core.signaling.Label;
 import starling.media.engine.DatagramTap;
 import starling.media.engine.MediaActivity;
 import starling.media.engine.MediaCloseReason;
@@ -103,6 +105,11 @@ final class ScriptedMediaNode implements MediaNode {
     @Override
     public void locate(ConnectionId connection, OptionalInt nodeKey) {
         nodeKey.ifPresentOrElse(key -> located.put(connection, key), () -> located.remove(connection));
+    }
+
+    /** The client sends this on its {@code rpc} data channel. */
+    void call(ConnectionId connection, String json) {
+        sessions.get(connection).dataChannelMessage(Label.RPC.channel(), json.getBytes(StandardCharsets.UTF_8));
     }
 
     boolean isClosed() {

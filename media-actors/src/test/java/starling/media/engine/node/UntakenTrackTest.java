@@ -145,4 +145,12 @@ class UntakenTrackTest extends SimulcastRoom {
         network.run(12_000);
         assertEquals(List.of(List.of(MediaKind.AUDIO)), speaker.pauses);
     }
+
+    @Test
+    void shouldReportTheSizesOfEncodingsThatNobodyReceives() {
+        send(2);
+
+        assertEquals(List.of(320 << 16 | 180, 640 << 16 | 360, 1280 << 16 | 720),
+                sender.client.session().activity().frameSizes());
+    }
 }
