@@ -10,8 +10,8 @@ import starling.core.rtp.RtpExtensions;
 import starling.core.rtp.RtpHeader;
 import starling.core.spotlight.FocusCandidate;
 import starling.core.spotlight.HeardSpeaker;
-import starling.core.spotlight.SpeechDetector;
 import starling.core.spotlight.SpeechGate;
+import starling.core.spotlight.VoiceActivity;
 import starling.media.engine.SpeechEvents;
 import starling.media.engine.SpeechOrder;
 import starling.media.engine.loop.LoopTools;
@@ -87,7 +87,7 @@ final class ChannelSpeech implements TimerWheel.Expiry, SpeechGate.Reports {
 
     /** A packet with sound, in its order: what {@link SpeechGate#onPacket} says of it. */
     int onPacket(Voice voice, PacketBuffer packet, long nowNanos) {
-        SpeechDetector detector = voice.detector(nowNanos);
+        VoiceActivity detector = voice.detector(nowNanos);
         if (gate == null && detector == null) {
             return 0;
         }

@@ -6,8 +6,8 @@ import starling.core.buffer.PacketBuffer;
 import starling.core.id.ConnectionId;
 import starling.core.rtp.RtpHeader;
 import starling.core.spotlight.Speaker;
-import starling.core.spotlight.SpeechDetector;
 import starling.core.spotlight.SpeechGate;
+import starling.core.spotlight.VoiceActivity;
 import starling.core.stream.StretchNumbers;
 import starling.media.engine.ConnectionCounter;
 import starling.media.engine.loop.LoopTools;
@@ -38,7 +38,7 @@ public final class Voice {
     private long newest = -1;
     /** Null while the channel has no order, or nothing came since. */
     private Speaker speaker;
-    private @Nullable SpeechDetector detector;
+    private @Nullable VoiceActivity detector;
     private long polledNanos;
 
     /** What its connection has come to. */
@@ -101,14 +101,14 @@ public final class Voice {
     public boolean pollSpeaking(long nowNanos) {
         polledNanos = nowNanos;
         if (detector == null) {
-            detector = new SpeechDetector(connection, nowNanos);
+            detector = new VoiceActivity(connection, nowNanos);
         }
         return detector.isSpeaking(nowNanos);
     }
 
     /** Null unless it was polled lately. */
     @Nullable
-    SpeechDetector detector(long nowNanos) {
+    VoiceActivity detector(long nowNanos) {
         if (detector != null && nowNanos - polledNanos >= DETECTION_NANOS) {
             detector = null;
         }
