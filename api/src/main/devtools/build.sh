@@ -1,5 +1,5 @@
 #!/bin/sh
-# Packs the devtools page and sora-js-sdk into TARGET/classes/devtools/. Run by Maven; needs npm.
+# Packs the devtools page and sora-js-sdk into TARGET/classes/devtools/, and starling-client into TARGET/classes/pages/shared/. Run by Maven; needs npm.
 set -eu
 src=$(CDPATH='' cd -- "$(dirname -- "$0")" && pwd)
 target=${1:?usage: build.sh TARGET}
@@ -14,3 +14,7 @@ cp "$src"/*.html "$src"/*.css "$src"/*.js "$src/ja.json" "$out/"
 cp "$src/../pages/shared/icon.svg" "$out/"
 cp "$npm_dir/node_modules/sora-js-sdk/dist/sora.js" "$out/vendor/sora.js"
 cp "$npm_dir/node_modules/sora-js-sdk/LICENSE" "$out/vendor/sora.LICENSE.txt"
+
+client=$src/../../../client
+"$src/../../../../scripts/npm-ci" "$client" "$client"
+node "$client/build.mjs" "$target/classes/pages/shared/starling-client.js"

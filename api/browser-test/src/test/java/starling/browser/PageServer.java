@@ -63,7 +63,8 @@ final class PageServer implements AutoCloseable {
             String path = exchange.getRequestURI().getPath();
             String page = pages.get(path);
             if (page != null) {
-                send(exchange, "text/html", page.getBytes(StandardCharsets.UTF_8));
+                send(exchange, path.endsWith(".js") ? "text/javascript" : "text/html",
+                        page.getBytes(StandardCharsets.UTF_8));
                 return;
             }
             String installed = OLD_SDKS.getOrDefault(path, path);

@@ -20,7 +20,7 @@ import starling.cluster.ClusterNode;
 final class ClientPages {
     private static final String NODES = "nodes.json";
     private static final Set<String> MODULES = Set.of("/reconnect.js", "/e2ee.js", "/e2ee-worker.js", "/e2ee-codecs.js",
-            "/sframe.js");
+            "/sframe.js", "/starling-client.js");
     /** The call page again. Older nodes answer 404 there; their own page would ignore the key and join in the clear. */
     private static final String ENCRYPTED_CALL = "/call/encrypted/";
     private static final RawHeader ANY_ORIGIN = RawHeader.create("Access-Control-Allow-Origin", "*");

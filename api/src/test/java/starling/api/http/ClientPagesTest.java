@@ -68,7 +68,8 @@ class ClientPagesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"/reconnect.js", "/nodes.json", "/e2ee.js", "/e2ee-worker.js", "/e2ee-codecs.js", "/sframe.js"})
+    @CsvSource({"/reconnect.js", "/nodes.json", "/e2ee.js", "/e2ee-worker.js", "/e2ee-codecs.js", "/sframe.js",
+            "/starling-client.js"})
     void shouldServeTheModulesToAnyOriginWithoutPages(String path) {
         HttpResponse response = new ClientPages(false, false, List::of).answer(Uri.create(path)).orElseThrow();
 

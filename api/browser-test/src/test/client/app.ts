@@ -1,0 +1,24 @@
+// An application of the packed starling-client. ClientTest compiles it outside the source tree.
+
+import { type Participant, Room, type RoomOptions } from 'starling-client';
+import type { useParticipants } from 'starling-client/react';
+
+async function start(options: RoomOptions): Promise<ReturnType<typeof useParticipants>> {
+  const room = new Room({ ...options, token: async () => options.token as string });
+  const events: string[] = [];
+  room.on('participantJoined', ({ camera }: Participant) => document.body.append(camera.attach()));
+  room.on('stateChanged', (state) => events.push(state));
+  room.on('message', ({ from, text }) => events.push(`${from?.clientId}: ${text}`));
+  // A failing test prints the page's text.
+  const status = document.body.appendChild(document.createElement('p'));
+  room.on('change', () => {
+    status.textContent = JSON.stringify([events, room.local.connectionId, room.participants]);
+  });
+  // @ts-expect-error: the types must be more than `any`
+  room.on('unknown', () => {});
+  Object.assign(window, { room, events });
+  await room.join();
+  return room.participants;
+}
+
+Object.assign(window, { start });

@@ -1,0 +1,176 @@
+package starling.browser;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** {@code starling-client} in real browsers. Its logic is tested in {@code api/client/test}. */
+@Tag("trial")
+@Tag("pages")
+@Isolated
+@ExtendWith(Stage.Extension.class)
+class ClientTest {
+    private static final Path SOURCES = Directories.module().resolve("src/test/client");
+    private static final String DIRECT = "--allow-loopback-in-peer-connection";
+    private static final String HOST = "127.0.0.184";
+    private static final String PLAYS = """
+            async () => {
+              const receivers = room.peerConnection.getReceivers();
+              const audio = () => receivers.filter(({ track }) => track.kind === 'audio').map((each) => each.getSynchronizationSources()[0]?.rtpTimestamp).join();
+              const [video, before] = [document.querySelector('video'), audio()];
+              let frames = 0;
+              const count = () => ++frames < 15 && video.requestVideoFrameCallback(count);
+              count();
+              window.plays = () => frames === 15 && audio() !== before;
+            }""";
+
+    @TempDir
+    Path dir;
+
+    @Test
+    void shouldHoldACallOfThePackedClientThroughADrainAndACrash(Stage stage) throws Exception {
+        assumeTrue(Files.isExecutable(Browser.Kind.FIREFOX.executable()), "Firefox is not installed");
+        String url = install(stage.pages());
+        Path keys = Files.writeString(dir.resolve("keys"), "test HS256 ABCDEFGHIJKLMNOPQRSTUVWXYZ012345");
+        Cluster cluster = stage.closeAfterTest(
+                Cluster.start("packed", "127.0.184.", "cluster_affinity = false\noverload_protection = false\n"
+                        + "e2ee_allowed = true\ndata_channel_messaging = true\ninvitation_keys_file = " + keys + "\n"));
+        Reader ada = start(Guest.browser(stage, dir, DIRECT).open(url), cluster.node(1), "ada");
+        ada.page().call("() => room.local.microphone.setEnabled(false)");
+        Reader fox = start(stage.launch(Browser.Kind.FIREFOX, "firefox", DIRECT).open(url), cluster.node(1), "fox");
+        List<Reader> both = List.of(ada, fox);
+        plays(fox).until("room.participants[0].microphone.muted && room.participants[0].quality !== 'unknown'");
+        ada.page().call("() => room.local.microphone.setEnabled(true)");
+        fox.until("room.participants[0].speaking");
+        both.forEach(each -> plays(each).page().call("() => { window.first = { ...room.participants[0] }; }"));
+
+        cluster.node(2).operation("Sora_20211215.ChangeMode", "{\"mode\": \"block_new_connection\"}");
+        assertEquals(0, cluster.node(1).drain("--move", 30));
+        both.forEach(each -> assertTrue(plays(each).is("events.join() === 'joining,connected'")));
+
+        assertEquals(2, cluster.node(3).operation("Sora_20171010.GetStatsReport", "").path("total_ongoing_connections")
+                .asInt());
+        cluster.node(2).operation("Sora_20211215.ChangeMode", "{\"mode\": \"normal\"}");
+        cluster.node(3).kill();
+        for (Reader each : both) {
+            each.until("room.participants.length === 1 && room.participants[0].connectionId !== first.connectionId"
+                    + " && room.participants[0].camera.elements[0].srcObject");
+            assertTrue(plays(each).is("room.participants[0].id === first.id"));
+        }
+
+        ada.page().call("""
+                async () => {
+                  await room.send('<b>');
+                  await room.setChannelState({ slide: 3 });
+                  await room.setLocked(true);
+                  await room.mute(room.participants[0]);
+                  await room.setPermissions(room.participants[0], { send_video: false });
+                }""");
+        fox.until("events.includes('ada: <b>') && room.channelState.slide === 3 && room.locked"
+                + " && room.local.microphone.muted && room.local.camera.muted");
+        ada.page().call("() => room.remove(room.participants[0])");
+        fox.until("room.error?.code === 'removed'");
+    }
+
+    @Test
+    void shouldReceiveOnlyWhatIsVisible(Stage stage) throws Exception {
+        NodeProcess node = stage.node("client", HOST, "adapt_to_receivers = false\noverload_protection = false\n");
+        Process senders = LoadProcess.start("client", List.of("--url=" + node.address().signalingUrl(), "--senders=25",
+                "--receivers=0", "--simulcast", "--video-kbps=1500", "--channel-prefix=room", "--seconds=300"));
+        stage.closeAfterTest(senders::destroyForcibly);
+        Page page = stage.page(trials(stage));
+
+        JsonNode full = page.call("downlink", options(node).put("adaptive", false));
+        JsonNode adaptive = page.call("downlink", options(node));
+
+        System.out.println("client: kbit/s in full " + full + ", adaptive " + adaptive);
+        assertTrue(adaptive.get("video").asInt() > 0);
+        assertTrue(adaptive.get("total").asInt() <= 0.15 * full.get("total").asInt());
+    }
+
+    @Test
+    void shouldShowTheRightVideoWithinASecond(Stage stage) throws Exception {
+        ObjectNode options = options(stage.node("client", HOST, ""));
+        Browser browser = Guest.browser(stage, dir, DIRECT);
+        browser.open(trials(stage)).call("join", options);
+        Page viewer = browser.open(trials(stage));
+        viewer.call("join", options.put("role", "recvonly"));
+        plays(new Reader(viewer));
+
+        // After 5 s the node stops what nobody receives at the sender.
+        List<JsonNode> results = List.of(viewer.call("() => switches({ holdMs: 8000 })"),
+                viewer.call("() => switches({ holdMs: 500 })"));
+
+        System.out.println("client: ms until the right video, after 8 s and 0.5 s " + results);
+        results.forEach(result -> result.forEach(millis -> assertTrue(millis.asInt() <= 1000, results::toString)));
+    }
+
+    @Test
+    void shouldLeaveNothingBehind(Stage stage) throws Exception {
+        ObjectNode options = options(stage.node("client", HOST, "")).put("camera", false);
+        stage.page(trials(stage)).call("join", options.deepCopy().put("role", "sendonly"));
+
+        assertEquals("[]", stage.page(trials(stage)).call("leftovers", options).toString());
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "upgrade.from", matches = ".+")
+    void shouldCallThroughAReleasedNode(Stage stage) throws Exception {
+        Cluster cluster = stage.closeAfterTest(Cluster.start(dir.resolve("nodes"), "127.0.184.", "",
+                ReleaseBefore.build(System.getProperty("upgrade.from")), List.of(), 1));
+        String module = stage.pages().add("client.js",
+                Files.readString(Directories.root().resolve("api/target/classes/pages/shared/starling-client.js")));
+        Browser browser = Guest.browser(stage, dir);
+        List<Page> both = List.of(browser.open(trials(stage)), browser.open(trials(stage)));
+
+        both.forEach(each -> each.call("join", options(cluster.node(1)).put("module", module)));
+
+        both.forEach(each -> plays(new Reader(each)).until("room.participants[0].speaking").assertNoErrors());
+    }
+
+    private String install(PageServer pages) throws Exception {
+        Process build = new ProcessBuilder("sh", SOURCES.resolve("install.sh").toString(), dir.toString())
+                .redirectErrorStream(true).start();
+        String output = new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(0, build.waitFor(), output);
+        pages.add("bundle.js", Files.readString(dir.resolve("bundle.js")));
+        pages.add("e2ee-worker.js", Files.readString(dir.resolve("node_modules/starling-client/dist/e2ee-worker.js")));
+        return pages.add("app.html", "<body><script type=module src=bundle.js></script>");
+    }
+
+    private static Reader start(Page page, NodeProcess node, String clientId) throws Exception {
+        String link = CallPageTest.invite(node, "--client-id", clientId, "--rights", "moderate");
+        ObjectNode options = options(node).put("channel", "room").put("token", link.replaceFirst(".*#token=", ""));
+        options.putObject("encryption").put("secret", "0123456789abcdef0123456789abcdef");
+        page.call("async (options) => { await start(options); }", options);
+        return new Reader(page);
+    }
+
+    private static Reader plays(Reader reader) {
+        reader.until("room.peerConnection && document.querySelector('video')?.videoWidth").page().call(PLAYS);
+        return reader.until("plays()");
+    }
+
+    private static String trials(Stage stage) throws Exception {
+        return stage.pages().add("client.html", "<link rel=icon href=data:,><body><script type=module>"
+                + Files.readString(SOURCES.resolve("trials.js")) + "</script>");
+    }
+
+    private static ObjectNode options(NodeProcess node) {
+        return Driver.parameters().put("url", node.address().signalingUrl()).put("channel", "room-0").put("module",
+                node.address().callUrl() + "../starling-client.js");
+    }
+}

@@ -1,0 +1,199 @@
+import Sora, { type ConnectionBase, type ConnectionOptions } from 'sora-js-sdk';
+import { type Cause, Reconnector } from '../../src/main/pages/shared/reconnect.js';
+import { applyEncodings, canSimulcast } from './encodings.js';
+import { type ErrorCode, ignore, notConnected, StarlingError, wrap } from './errors.js';
+import { adapt } from './sdk.js';
+import type { RoomOptions } from './types.js';
+
+const VIDEO_KBPS = 2500;
+const MAX_OFFLINE_MS = 120_000;
+const REQUEST_TIMEOUT_MS = 10_000;
+const MAX_SPOTLIGHT_SWITCHES = 2;
+const RPC_ERRORS: Record<number, ErrorCode> = { [-32000]: 'not-permitted', [-32601]: 'unsupported' };
+
+export interface Offer {
+  connection_id: string;
+  client_id: string;
+  data_channels?: { label: string }[];
+}
+
+export interface LinkOwner {
+  screen: boolean;
+  sdkOptions?: ConnectionOptions;
+  on?: Record<string, (event: never) => void>;
+  tracks(): MediaStreamTrack[];
+  participants(): number;
+  prepare(connection: ConnectionBase): Promise<void>;
+  onTicket(ticket: string): void;
+  onOffer(offer: Offer): void;
+  onConnected?(): void;
+  onLost?(): void;
+  onEnded(error: StarlingError): void;
+}
+
+function errorOf(cause: Cause): StarlingError {
+  const { error, reason, offline, urls } = cause;
+  if (offline) {
+    return new StarlingError('offline', 'the client was offline for longer than maxOfflineMs: call join() again', cause);
+  }
+  if (error instanceof StarlingError) {
+    return error;
+  }
+  if (!reason) {
+    return new StarlingError('unreachable', `no connection to ${urls.join(', ')} (${error ?? 'closed'}): check the URL and the network`, cause);
+  }
+  const isToken = reason.startsWith('INVITATION-') && !reason.startsWith('INVITATION-BUSY');
+  const code = isToken ? 'token' : reason.startsWith('REMOVED') ? 'removed' : error ? 'refused' : 'disconnected';
+  return new StarlingError(code, `the server ${error ? 'refused' : 'ended'} the connection: ${reason}`, cause, reason);
+}
+
+/** A series of SDK connections that send the owner's current tracks. */
+export class Link {
+  /** Shared with the session's other link. */
+  readonly #options: RoomOptions;
+  readonly #owner: LinkOwner;
+  readonly #reconnector: Reconnector<ConnectionBase>;
+  #role: NonNullable<RoomOptions['role']>;
+  #spotlightSwitches = 0;
+  #attempt = new AbortController();
+  #dataChannelsOpen: Promise<void> | undefined;
+  #onSwitched = ignore;
+  #refreshing = Promise.resolve();
+
+  constructor(options: RoomOptions, owner: LinkOwner) {
+    this.#options = options;
+    this.#owner = owner;
+    this.#role = owner.screen ? 'sendonly' : options.role ?? 'sendrecv';
+    this.#reconnector = new Reconnector<ConnectionBase>({
+      urls: options.url,
+      nodesPath: options.nodesPath,
+      maxOfflineMs: options.maxOfflineMs ?? MAX_OFFLINE_MS,
+      ticket: options.ticket,
+      create: (urls) => this.#create(urls),
+      stream: () => new MediaStream(owner.tracks()),
+      on: {
+        ...owner.on,
+        signaling: ({ type, data }: { type: string; data: Offer }) => type === 'onmessage-offer' && this.#onOffer(data),
+        switched: () => this.#onSwitched(),
+      },
+      shouldRetry: ({ reason }) => this.#adjustTo(reason),
+      onTicket: owner.onTicket,
+      onConnected: ({ pc }) => {
+        this.#spotlightSwitches = 0;
+        pc?.addEventListener('signalingstatechange', () => this.refresh(), { signal: this.#attempt.signal });
+        this.refresh();
+        owner.onConnected?.();
+      },
+      onReconnecting: () => {
+        this.#attempt.abort();
+        owner.onLost?.();
+      },
+      onEnded: (cause) => owner.onEnded(errorOf(cause)),
+    });
+  }
+
+  get connection(): ConnectionBase | undefined {
+    return (this.#reconnector.isConnected && this.#reconnector.connection) || undefined;
+  }
+
+  close(): Promise<void> {
+    this.#attempt.abort();
+    return this.#reconnector.close();
+  }
+
+  /** Sends the owner's current tracks. If that fails, the connection is ending or negotiating, and either leads here again. */
+  refresh(): void {
+    this.#refreshing = this.#refreshing.then(() => this.#refresh()).catch(ignore);
+  }
+
+  rpc(method: string, parameters: object): Promise<unknown> {
+    return this.request(method, (connection) => connection.rpc(method, { ...parameters }));
+  }
+
+  /** Runs the action once the data channels are open. Unlike the SDK's promises, the result also settles when the connection ends. */
+  request<T>(name: string, action: (connection: ConnectionBase) => Promise<T>): Promise<T> {
+    const { connection } = this.#reconnector;
+    const { signal } = this.#attempt;
+    if (!connection) {
+      return Promise.reject(notConnected());
+    }
+    const settled = new AbortController();
+    let timer: number;
+    return new Promise<T>((resolve, reject) => {
+      timer = setTimeout(() => reject(new StarlingError('timeout', `${name}: no answer within ${REQUEST_TIMEOUT_MS} ms; it may have run`)), REQUEST_TIMEOUT_MS);
+      signal.addEventListener('abort', () => reject(notConnected()), { signal: settled.signal });
+      this.#dataChannelsOpen?.then(() => action(connection))
+        .then(resolve, (error) => reject(wrap(RPC_ERRORS[error?.code] ?? 'request-failed', name, error)));
+    }).finally(() => {
+      clearTimeout(timer);
+      settled.abort();
+    });
+  }
+
+  async #create(urls: string[]): Promise<ConnectionBase> {
+    this.#attempt = new AbortController();
+    this.#dataChannelsOpen = new Promise((resolve) => {
+      this.#onSwitched = resolve;
+    });
+    const { signal } = this.#attempt;
+    const { channel, token, clientId, name, metadata, spotlight } = this.#options;
+    const { screen, sdkOptions } = this.#owner;
+    const accessToken = await (async () => (typeof token === 'function' ? token() : token))().catch((cause) => {
+      throw wrap('token', 'the token function failed', cause);
+    });
+    signal.throwIfAborted();
+    const connection = Sora.connection(urls)[this.#role](channel, accessToken ? { access_token: accessToken } : null, {
+      clientId,
+      bundleId: clientId,
+      signalingNotifyMetadata: { ...metadata, person: clientId, name: name || undefined, screen: screen || undefined },
+      // Migration needs both.
+      dataChannelSignaling: true,
+      ignoreDisconnectWebSocket: true,
+      ...(this.#role !== 'recvonly' && { videoCodecType: 'VP8', videoBitRate: VIDEO_KBPS, simulcast: canSimulcast() }),
+      ...(spotlight && { spotlight, spotlightFocusRid: 'r1', spotlightUnfocusRid: 'r0' }),
+      ...sdkOptions,
+    });
+    await this.#owner.prepare(connection);
+    adapt(connection, signal);
+    return connection;
+  }
+
+  #onOffer(offer: Offer): void {
+    if (!offer.data_channels?.length) {
+      // The auth webhook has turned them off, so requests fail at once.
+      this.#onSwitched();
+    }
+    this.#owner.onOffer(offer);
+  }
+
+  /** Returns true after a refusal that other options can avoid. */
+  #adjustTo(reason = ''): true | undefined {
+    if (reason === 'SPOTLIGHT-CONFLICT' && this.#spotlightSwitches++ < MAX_SPOTLIGHT_SWITCHES) {
+      this.#options.spotlight = !this.#options.spotlight;
+      return true;
+    }
+    if (reason.startsWith('INVITATION-OTHER-ROLE') && this.#owner.screen && this.#role === 'sendonly') {
+      this.#role = 'sendrecv';
+      return true;
+    }
+    return undefined;
+  }
+
+  async #refresh(): Promise<void> {
+    const { connection } = this;
+    if (!connection?.pc) {
+      return;
+    }
+    const { pc, encodings, spotlight } = connection;
+    for (const track of this.#owner.tracks()) {
+      const sender = pc.getSenders().find((each) => each.track?.kind === track.kind);
+      if (sender && sender.track !== track) {
+        await sender.replaceTrack(track);
+      }
+      // The SDK sets the parameters while it answers a re-offer, and two calls at once fail.
+      if (sender && track.kind === 'video' && pc.signalingState === 'stable') {
+        await applyEncodings(sender, encodings, { screen: this.#owner.screen, spotlight, participants: this.#owner.participants() });
+      }
+    }
+  }
+}

@@ -1,0 +1,200 @@
+import type { ConnectionBase } from 'sora-js-sdk';
+import { DeviceTrack } from './devices.js';
+import { Emitter } from './emitter.js';
+import { notConnected, StarlingError } from './errors.js';
+import { DEFAULT_PERMISSIONS, type LocalParticipant, Participant, type Permissions } from './participant.js';
+import { ScreenTrack } from './screen.js';
+import { Session } from './session.js';
+import type { Kind } from './track.js';
+import type { RoomEvents, RoomOptions, RoomState } from './types.js';
+import { update } from './update.js';
+
+type Client = Pick<Participant, 'clientId'>;
+
+function check({ url, channel, role = 'sendrecv' }: RoomOptions): void {
+  const invalid = (name: string, value: unknown, expected: string) => new StarlingError('invalid-call', `${name}: ${JSON.stringify(value)} (expected: ${expected})`);
+  if (!url?.length || ![url].flat().every((each) => /^wss?:\/\//.test(each))) {
+    throw invalid('url', url, 'wss://HOST/signaling');
+  }
+  if (typeof channel !== 'string' || channel === '') {
+    throw invalid('channel', channel, 'a name');
+  }
+  if (!['sendrecv', 'sendonly', 'recvonly'].includes(role)) {
+    throw invalid('role', role, 'sendrecv, sendonly or recvonly');
+  }
+  if (!globalThis.RTCPeerConnection) {
+    throw new StarlingError('unsupported', 'WebRTC is not available (expected: a browser)');
+  }
+}
+
+/** A call in one channel. Creating it has no side effects, and it can be joined again after it has ended. */
+export class Room extends Emitter<RoomEvents> {
+  readonly state: RoomState = 'idle';
+  /** Why the last join failed or the call ended. */
+  readonly error: StarlingError | undefined;
+  readonly local: LocalParticipant;
+  /** The remote participants. It is a new array whenever one of them has changed. */
+  readonly participants: readonly Participant[] = [];
+  readonly channelState: Readonly<Record<string, unknown>> = {};
+  readonly locked: boolean = false;
+  readonly recording: boolean = false;
+  /** Whether the node carries messages. */
+  readonly canSend: boolean = false;
+  readonly audioBlocked: boolean = false;
+  /** The id of the output device; empty for the default one. */
+  readonly speaker: string = '';
+  /** @internal */
+  session: Session | undefined;
+  #options: RoomOptions;
+  #randomId: string | undefined;
+  #changePending = false;
+
+  constructor(options: RoomOptions) {
+    super();
+    this.#options = options;
+    this.local = Object.assign(new Participant('local'), {
+      camera: new DeviceTrack(this, 'camera', options.camera),
+      microphone: new DeviceTrack(this, 'microphone', options.microphone),
+      screen: new ScreenTrack(this),
+    });
+  }
+
+  /** For statistics. Undefined unless the room is connected. */
+  get peerConnection(): RTCPeerConnection | undefined {
+    return this.connection?.pc ?? undefined;
+  }
+
+  /** @internal */
+  get connection(): ConnectionBase | undefined {
+    return this.session?.link.connection;
+  }
+
+  /** Opens the enabled devices before `join()`, for a preview. Failures are `error` events. */
+  startDevices(): Promise<void> {
+    return DeviceTrack.start(this.#options.role === 'recvonly' ? [] : [this.local.microphone, this.local.camera]);
+  }
+
+  /** Resolves when the client is connected. A device that fails does not prevent that. */
+  async join(options: Partial<Omit<RoomOptions, 'camera' | 'microphone'>> = {}): Promise<void> {
+    if (this.session) {
+      throw new StarlingError('invalid-call', `join() in the state '${this.state}' (expected: leave() first)`);
+    }
+    this.#options = { ...this.#options, ...options };
+    try {
+      check(this.#options);
+    } catch (error) {
+      this.set({ error: error as StarlingError });
+      throw error;
+    }
+    this.#randomId ??= crypto.getRandomValues(new BigUint64Array(2)).reduce((id, part) => id + part.toString(36), '');
+    this.session = new Session(this, { ...this.#options, clientId: this.#options.clientId ?? this.#randomId });
+    this.set({ state: 'joining', error: undefined });
+    await this.session.joined;
+  }
+
+  /** Leaves and releases all devices. A pending `join()` rejects with `aborted`. The room can be joined again at once. */
+  leave(): Promise<void> {
+    return this.end(undefined);
+  }
+
+  /** Sends a message to all current participants, reliably and in order. */
+  async send(content: string | Uint8Array): Promise<void> {
+    await this.#session().send(content);
+  }
+
+  /** Call it from a user gesture while `audioBlocked` is set. */
+  startAudio(): void {
+    this.session?.playback.startAll();
+  }
+
+  setSpeaker(deviceId: string): void {
+    this.set({ speaker: deviceId });
+    this.startAudio();
+  }
+
+  /** Encrypts with the first secret from now on, and decrypts with any of up to four. */
+  setSecrets(secret: string, ...others: string[]): void {
+    this.#session().setSecrets([secret, ...others]);
+    this.#options = { ...this.#options, encryption: { secret } };
+  }
+
+  setChannelState(state: Record<string, unknown>): Promise<void> {
+    return this.#moderate('SetChannelState', { state });
+  }
+
+  mute({ clientId }: Client, kind: Kind = 'audio', { mayUnmute = true } = {}): Promise<void> {
+    return this.#moderate('Mute', { client_id: clientId, kind, may_unmute: mayUnmute });
+  }
+
+  remove({ clientId }: Client, { reason, mayReturn }: { reason?: string; mayReturn?: boolean } = {}): Promise<void> {
+    return this.#moderate('RemoveClient', { client_id: clientId, reason, may_return: mayReturn });
+  }
+
+  setPermissions({ clientId }: Client, permissions: Permissions & { enter?: boolean }): Promise<void> {
+    return this.#moderate('SetRights', { client_id: clientId, rights: permissions });
+  }
+
+  setLocked(locked: boolean): Promise<void> {
+    return this.#moderate('LockChannel', { locked });
+  }
+
+  setRecording(recording: boolean): Promise<void> {
+    return this.#moderate(recording ? 'StartRecording' : 'StopRecording', {});
+  }
+
+  /** Calls any RPC method. A refusal has the server's text. */
+  async rpc(method: string, parameters: object = {}): Promise<unknown> {
+    return this.#session().link.rpc(method, parameters);
+  }
+
+  /** @internal */
+  async end(error: StarlingError | undefined): Promise<void> {
+    const { session, local, state } = this;
+    this.session = undefined;
+    const closed = session?.close(error ?? new StarlingError('aborted', 'leave() was called during join()'));
+    for (const track of [local.camera, local.microphone, local.screen]) {
+      track.stop();
+      track.removeCreatedElements();
+    }
+    update(local, { speaking: false, focused: false, quality: 'unknown', permissions: DEFAULT_PERMISSIONS });
+    this.set({ state: 'idle', error: error ?? this.error, channelState: {}, locked: false, recording: false, canSend: false, audioBlocked: false });
+    if (error && state !== 'joining') {
+      this.emit('ended', error);
+    }
+    await closed;
+  }
+
+  /** @internal */
+  set(fields: Partial<Room>): boolean {
+    if (fields.state && fields.state !== this.state) {
+      this.emit('stateChanged', fields.state);
+    }
+    const changed = update<Room>(this, fields);
+    if (changed) {
+      this.changed();
+    }
+    return changed;
+  }
+
+  /** @internal */
+  changed(): void {
+    if (!this.#changePending) {
+      this.#changePending = true;
+      queueMicrotask(() => {
+        this.#changePending = false;
+        this.emit('change', undefined);
+      });
+    }
+  }
+
+  async #moderate(operation: string, parameters: object): Promise<void> {
+    await this.rpc(`starling/${operation}`, parameters);
+  }
+
+  #session(): Session {
+    if (!this.session) {
+      throw notConnected();
+    }
+    return this.session;
+  }
+}

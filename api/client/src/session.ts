@@ -1,0 +1,280 @@
+import type { ConnectionBase } from 'sora-js-sdk';
+import { Encryption, type Status } from '../../src/main/pages/shared/e2ee.js';
+import { Blanks } from './blanks.js';
+import { Declarations } from './declarations.js';
+import { ignore, StarlingError, wrap } from './errors.js';
+import { Link, type Offer } from './link.js';
+import { Messages } from './messages.js';
+import type { Notify } from './notify.js';
+import { ANNOUNCE_MS, Peer, Peers } from './peers.js';
+import { Playback } from './playback.js';
+import type { Room } from './room.js';
+import { displayName, Roster } from './roster.js';
+import { subscriptionOf } from './subscription.js';
+import type { Kind } from './track.js';
+import type { RoomOptions } from './types.js';
+import { update } from './update.js';
+
+/** This also keeps subscription changes to half of the ten RPC calls that a client has each second. */
+const TICK_MS = 200;
+/** Browsers offer more ICE candidates once a device is open, but an unanswered prompt must not block the join. */
+const DEVICE_WAIT_MS = 3000;
+
+/** Owns everything that exists from one `join()` to its end, and applies the connection's events to the room. */
+export class Session {
+  readonly joined: Promise<void>;
+  readonly link: Link;
+  readonly playback: Playback;
+  readonly #room: Room;
+  readonly #options: RoomOptions;
+  readonly #peers = new Peers();
+  readonly #blanks = new Blanks();
+  readonly #roster: Roster;
+  readonly #messages: Messages;
+  readonly #declarations: Declarations;
+  readonly #encryption: Promise<Encryption> | undefined;
+  readonly #devicesReady: Promise<void>;
+  readonly #ticker = setInterval(() => this.#tick(), TICK_MS);
+  #deviceTimer: number | undefined;
+  #join = { resolve: ignore, reject: ignore as (error: StarlingError) => void };
+  #self = new Peer('');
+  /** The participants stay as they are until a new connection has its list. */
+  #frozenUntilMs = Infinity;
+  #stateVersion = 0;
+
+  constructor(room: Room, options: RoomOptions) {
+    this.#room = room;
+    this.#options = options;
+    this.joined = new Promise((resolve, reject) => {
+      this.#join = { resolve, reject };
+    });
+    this.#devicesReady = new Promise((resolve) => {
+      this.#deviceTimer = setTimeout(resolve, DEVICE_WAIT_MS);
+      void room.startDevices().then(resolve);
+    });
+    this.#encryption = options.encryption ? Encryption.create(options.encryption.secret, { onStatus: (status) => this.#onEncryption(status) }) : undefined;
+    this.#encryption?.catch(ignore);
+    this.#roster = new Roster(room, !!options.encryption);
+    this.#messages = new Messages(options.label);
+    this.playback = new Playback(room);
+    const { microphone, camera } = room.local;
+    this.link = new Link(options, {
+      ...this.#commonToLinks(),
+      screen: false,
+      sdkOptions: { dataChannels: [{ label: this.#messages.label, direction: 'sendrecv', header: [{ type: 'sender_connection_id' }] }] },
+      tracks: () => (options.role === 'recvonly' ? [] : [microphone.media ?? this.#blanks.audio(), camera.media ?? this.#blanks.video()]),
+      on: {
+        notify: (event: Notify) => this.#onNotify(event),
+        track: ({ track, streams }: RTCTrackEvent) => this.#onTrack(streams[0] as MediaStream, track, true),
+        removetrack: ({ track, target }: MediaStreamTrackEvent) => this.#onTrack(target as MediaStream, track, false),
+        message: ({ label, data }: { label: string; data: ArrayBuffer }) => label === this.#messages.label && this.#onMessage(data).catch(ignore),
+      },
+      onOffer: (offer) => this.#onOffer(offer),
+      onConnected: () => this.#onConnected(),
+      onLost: () => this.#onLost(),
+      onEnded: (error) => void room.end(error),
+    });
+    this.#declarations = new Declarations(this.link, () => this.#peers.clearActivity());
+  }
+
+  /** @param error rejects a pending join */
+  async close(error: StarlingError): Promise<void> {
+    this.#join.reject(error);
+    clearInterval(this.#ticker);
+    clearTimeout(this.#deviceTimer);
+    this.#roster.update([], 0);
+    this.playback.close();
+    this.#blanks.close();
+    await this.link.close();
+    this.#encryption?.then((encryption) => encryption.close(), ignore);
+  }
+
+  share(stream: MediaStream, onEnded: (error: StarlingError) => void): Link {
+    return new Link(this.#options, {
+      ...this.#commonToLinks(),
+      screen: true,
+      sdkOptions: { audio: stream.getAudioTracks().length > 0 },
+      tracks: () => stream.getTracks(),
+      onOffer: (offer) => this.#peers.addOwn(offer.connection_id),
+      onEnded,
+    });
+  }
+
+  async send(content: string | Uint8Array): Promise<void> {
+    if (!this.#self.permissions.send_messages) {
+      throw new StarlingError('not-permitted', 'this client lacks the permission send_messages: ask a moderator');
+    }
+    await this.link.request('send', (connection) => this.#messages.send(connection, content));
+  }
+
+  isRestricted(kind: Kind): boolean {
+    return this.#self.isRestricted(kind);
+  }
+
+  /** Lifts a moderator's mute, if that is allowed. */
+  async unmute(kind: Kind): Promise<void> {
+    if (!this.#self.permissions[`send_${kind}`]) {
+      throw new StarlingError('not-permitted', `this client lacks the permission send_${kind}: ask a moderator`);
+    }
+    await this.link.rpc('starling/Unmute', { client_id: this.#room.local.clientId, kind }).catch((error: StarlingError) => {
+      throw error.code === 'request-failed' ? new StarlingError('not-permitted', error.message, error.cause) : error;
+    });
+  }
+
+  setSecrets(secrets: string[]): void {
+    const { encryption } = this.#messages;
+    if (!encryption) {
+      throw new StarlingError('invalid-call', 'setSecrets() without encryption (expected: a room that has joined with the option encryption)');
+    }
+    try {
+      encryption.setSecrets(...secrets);
+    } catch (cause) {
+      throw wrap('encryption', 'setSecrets()', cause);
+    }
+  }
+
+  #commonToLinks() {
+    return {
+      participants: () => this.#room.participants.length + 1,
+      prepare: async (connection: ConnectionBase) => {
+        this.#messages.encryption = await this.#encryption?.catch((cause) => {
+          throw wrap('encryption', 'encryption did not start', cause);
+        });
+        this.#messages.encryption?.protect(connection);
+        await this.#devicesReady;
+      },
+      onTicket: (ticket: string) => {
+        this.#options.ticket = ticket;
+        this.#room.emit('ticket', ticket);
+      },
+    };
+  }
+
+  #onOffer({ connection_id: connectionId, client_id: clientId, data_channels: channels }: Offer): void {
+    this.#self = this.#peers.addOwn(connectionId);
+    update(this.#room.local, { connectionId, clientId });
+    // Events follow for whatever differs from these defaults.
+    this.#room.set({ locked: false, recording: false, channelState: {}, canSend: channels?.some(({ label }) => label === this.#messages.label) ?? false });
+  }
+
+  #onConnected(): void {
+    this.#frozenUntilMs = Math.min(this.#frozenUntilMs, performance.now() + ANNOUNCE_MS);
+    this.#room.set({ state: 'connected' });
+    this.#join.resolve();
+    this.#tick();
+  }
+
+  #onLost(): void {
+    this.#frozenUntilMs = Infinity;
+    this.#stateVersion = 0;
+    this.#peers.clear();
+    this.#declarations.forget();
+    if (this.#room.state === 'connected') {
+      this.#room.set({ state: 'reconnecting' });
+    }
+  }
+
+  #onNotify(event: Notify): void {
+    const room = this.#room;
+    const allowed = [room.local.screen, room.local.camera, room.local.microphone].filter(({ kind }) => !this.isRestricted(kind));
+    this.#peers.onNotify(event);
+    // The server already drops moderated media, but users rely on the device being off too.
+    for (const track of allowed.filter(({ kind }) => this.isRestricted(kind))) {
+      if (track.enabled) {
+        room.emit('moderated', track);
+      }
+      void track.setEnabled(false);
+    }
+    switch (event.event_type) {
+      case 'connection.created':
+        if (event.connection_id === this.#self.id) {
+          update(room.local, { name: displayName(this.#self), metadata: event.metadata });
+          room.changed();
+          this.#frozenUntilMs = 0;
+        }
+        break;
+      case 'activity.changed':
+        if (event.initial) {
+          this.#declarations.forget(['SetMuted', 'LimitSubscription']);
+        }
+        break;
+      case 'network.status':
+        this.#self.activity.unstable_level = event.unstable_level;
+        break;
+      case 'lock.changed':
+        room.set({ locked: event.locked });
+        break;
+      case 'recording.started':
+      case 'recording.stopped':
+        room.set({ recording: event.event_type === 'recording.started' });
+        break;
+      case 'channel_state.changed':
+        // A migration can repeat or reorder these.
+        if (event.version > this.#stateVersion) {
+          this.#stateVersion = event.version;
+          room.set({ channelState: event.state });
+          room.emit('channelStateChanged', event.state);
+        }
+        break;
+    }
+    this.#sync();
+    room.emit('notify', { ...event });
+  }
+
+  #onTrack({ id }: MediaStream, track: MediaStreamTrack, isAdded: boolean): void {
+    const [{ media }, kind] = [this.#peers.get(id), track.kind as Kind];
+    // A track's removal can follow the arrival of its successor.
+    if (isAdded || media[kind] === track) {
+      media[kind] = isAdded ? track : undefined;
+      this.#sync();
+    }
+  }
+
+  async #onMessage(packet: ArrayBuffer): Promise<void> {
+    const { connectionId, data } = await this.#messages.read(packet);
+    this.#peers.get(connectionId).undecryptable.message = !data;
+    if (data && this.#room.session === this) {
+      const from = this.#room.participants.find((participant) => participant.connectionId === connectionId);
+      this.#room.emit('message', { from, connectionId, data, text: new TextDecoder().decode(data) });
+    }
+  }
+
+  #onEncryption({ connectionId, kind, sending, error }: Status): void {
+    if (!sending) {
+      this.#peers.get(connectionId).undecryptable[kind] = error !== null;
+    } else if (error) {
+      this.#room.emit('error', wrap('encryption', `${kind} cannot be encrypted and is not sent`, error));
+    }
+  }
+
+  #tick(): void {
+    const pc = this.link.connection?.pc;
+    if (!pc) {
+      return;
+    }
+    const nowMs = performance.now();
+    const { microphone, camera } = this.#room.local;
+    const { role, adaptive = true } = this.#options;
+    this.#peers.poll(pc, nowMs);
+    this.#sync();
+    this.#declarations.declare('Observe', {}, nowMs);
+    if (role !== 'recvonly') {
+      this.#declarations.declare('SetMuted', { audio: microphone.muted, video: camera.muted }, nowMs);
+    }
+    if (role !== 'sendonly' && adaptive) {
+      this.#declarations.declare('LimitSubscription', subscriptionOf(this.#peers.all(), nowMs), nowMs);
+    }
+  }
+
+  #sync(): void {
+    const nowMs = performance.now();
+    if (nowMs < this.#frozenUntilMs) {
+      return;
+    }
+    this.#roster.update(this.#peers.present(nowMs), nowMs);
+    this.playback.refresh();
+    if (update(this.#room.local, this.#self.status(nowMs))) {
+      this.#room.changed();
+    }
+  }
+}

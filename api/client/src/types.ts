@@ -1,0 +1,71 @@
+import type { StarlingError } from './errors.js';
+import type { Participant } from './participant.js';
+import type { Track } from './track.js';
+
+export interface RoomOptions {
+  /** Signaling URLs. The client discovers the cluster's other nodes by itself. */
+  url: string | string[];
+  channel: string;
+  /** Sent as `metadata.access_token`. A function is called for each connection attempt. */
+  token?: string | (() => string | Promise<string>);
+  /** The token's `name` overrides it. */
+  name?: string;
+  /** Random by default. The token's `sub` overrides it. */
+  clientId?: string;
+  /** For the other participants. `name`, `person` and `screen` are reserved. */
+  metadata?: Record<string, unknown>;
+  /** Default: `sendrecv`. */
+  role?: 'sendrecv' | 'sendonly' | 'recvonly';
+  /** `false` starts with the device off. */
+  camera?: boolean | MediaTrackConstraints;
+  microphone?: boolean | MediaTrackConstraints;
+  /** `false` receives all video in full. */
+  adaptive?: boolean;
+  /** The first participant decides for the channel. */
+  spotlight?: boolean;
+  encryption?: { secret: string };
+  /** The data channel for messages. Default: `#messages`. */
+  label?: string;
+  /** After a longer outage or sleep, the room ends instead of going live again. Default: two minutes. */
+  maxOfflineMs?: number;
+  /** From the event `ticket`, to keep an expired invitation across a reload. */
+  ticket?: string;
+  /** The list of nodes, relative to a signaling URL. Default: `nodes.json`. */
+  nodesPath?: string;
+}
+
+export type RoomState = 'idle' | 'joining' | 'connected' | 'reconnecting';
+
+export interface Message {
+  /** Undefined if the sender is hidden, has left or has not been announced yet. */
+  from: Participant | undefined;
+  connectionId: string;
+  data: Uint8Array;
+  /** `data` as UTF-8. Never use it as HTML. */
+  text: string;
+}
+
+export interface RoomEvents {
+  /** A property of the room, a participant or a track has changed. */
+  change: undefined;
+  stateChanged: RoomState;
+  /** The call has ended after a successful `join()`, and not by `leave()`. */
+  ended: StarlingError;
+  /** A device, the screen share or encryption has failed. The call continues. */
+  error: StarlingError;
+  /** Also for those who were there first. */
+  participantJoined: Participant;
+  participantChanged: Participant;
+  participantLeft: Participant;
+  trackAdded: { track: Track; participant: Participant };
+  trackRemoved: { track: Track; participant: Participant };
+  message: Message;
+  channelStateChanged: Readonly<Record<string, unknown>>;
+  /** A moderator has turned off this local track. */
+  moderated: Track;
+  /** The browser needs a click or `startAudio()` before it plays audio. */
+  audioBlocked: undefined;
+  ticket: string;
+  /** Each notify event of the server, including those that this version does not know. */
+  notify: { event_type: string; [field: string]: unknown };
+}

@@ -1,0 +1,7 @@
+// One process for all tests: `node --test` would start one for each file.
+
+import './room.test.mjs';
+import './participants.test.mjs';
+import './devices.test.mjs';
+import './subscription.test.mjs';
+import './package.test.mjs';

@@ -1,0 +1,107 @@
+import assert from 'node:assert/strict';
+import { advance, click, world } from './browser.mjs';
+import { describe, joined, record, shown, test } from './node.mjs';
+
+test('waits for connection.created when tracks and events come first', async () => {
+  const room = await joined();
+  const events = record(room, 'participantJoined', 'trackAdded');
+  world.node.addTracks('a1');
+  world.node.notify('activity.changed', { connections: [{ connection_id: 'a1', audio_muted: true }] });
+  await advance(500);
+  assert.deepEqual(events, []);
+  world.node.notify('connection.created', describe('a1', 'ada', { name: { not: 'text' } }));
+  await advance(0);
+  const [{ name, microphone, camera }] = room.participants;
+  assert.deepEqual([events, name, microphone.muted, camera.muted], [['participantJoined', 'trackAdded', 'trackAdded'], 'ada', true, false]);
+});
+
+test('ignores the removal of a track that has been replaced', async () => {
+  const room = await joined();
+  const target = await world.node.add('a1');
+  const video = room.participants[0].camera.attach();
+  world.node.addTracks('a1');
+  target.onremovetrack({ target, track: world.node.receivers[1].track });
+  assert.equal(shown(video), 'a1');
+  target.onremovetrack({ target, track: world.node.receivers[3].track });
+  assert.equal(shown(video), undefined);
+});
+
+test('shows senders on a node without notify events', async () => {
+  world.noNotify = true;
+  const room = await joined();
+  world.node.addTracks('a1');
+  await advance(3500);
+  assert.equal(shown(room.participants[0].camera.attach()), 'a1');
+});
+
+test('keeps a participant and its elements through its reconnection and screen share', async () => {
+  const room = await joined();
+  const first = await world.node.add('a1', 'ada');
+  const [[ada], events] = [room.participants, record(room, 'participantJoined', 'participantLeft', 'trackRemoved')];
+  const [camera, screen] = [Object.assign(ada.camera.attach(), { height: 90 }), ada.screen.attach()];
+  first.isSilent = true;
+  await advance(3500);
+  assert.equal(ada.quality, 'lost');
+  await world.node.add('a2', 'ada');
+  await world.node.add('a3', 'ada', { screen: true });
+  await advance(2000);
+  assert.deepEqual([shown(camera), shown(screen), events], ['a2', 'a3', []]);
+  ['a1', 'a3'].forEach((id) => world.node.notify('connection.destroyed', { connection_id: id }));
+  await advance(0);
+  assert.deepEqual([shown(camera), shown(screen), events], ['a2', undefined, ['trackRemoved', 'trackRemoved']]);
+});
+
+test('keeps the participants through its own reconnection, except those who left meanwhile', async () => {
+  const room = await joined();
+  await world.node.add('ada');
+  await world.node.add('ben');
+  const [video, events] = [room.participants[0].camera.attach(), record(room, 'participantJoined', 'participantLeft')];
+  const before = video.srcObject;
+  world.present = [describe('own1'), describe('ada')];
+  world.node.end('SERVER-SHUTDOWN');
+  await advance(1000);
+  world.node.addTracks('ada');
+  assert.deepEqual([events, shown(video), video.srcObject === before], [['participantLeft'], 'ada', false]);
+});
+
+test('does not let a connection with the same ids hide one that still sends', async () => {
+  const room = await joined();
+  await world.node.add('a1', 'ada');
+  await world.node.add('phone', 'ada', { person: 'other' });
+  assert.equal(room.participants.length, 2);
+  await world.node.add('copy', 'ada');
+  await advance(1500);
+  assert.deepEqual(room.participants.map(({ connectionId }) => connectionId), ['a1', 'copy', 'phone']);
+});
+
+test('applies speakers, quality and paused video', async () => {
+  const room = await joined();
+  await world.node.add('ada');
+  const [ada] = room.participants;
+  world.node.notify('activity.changed', {
+    speakers: ['ada', 'own1'], connections: [{ connection_id: 'ada', unstable_level: 3 }], paused_video: [{ connection_id: 'ada' }],
+  });
+  await advance(0);
+  assert.deepEqual([ada.speaking, room.local.speaking], [true, true]);
+  world.node.notify('activity.changed', { speakers: [] });
+  await advance(0);
+  assert.deepEqual([ada.speaking, ada.quality, ada.camera.paused], [false, 'poor', true]);
+  const changes = record(room, 'change');
+  await advance(5000);
+  assert.equal(changes.length, 0);
+});
+
+test('reports blocked autoplay, and plays each track once after a click', async () => {
+  world.blocksAutoplay = true;
+  const room = await joined();
+  const events = record(room, 'audioBlocked');
+  room.setSpeaker('headset');
+  await world.node.add('ada');
+  const [{ microphone }] = room.participants;
+  const own = microphone.attach();
+  await advance(200);
+  assert.deepEqual([events.length, room.audioBlocked], [1, true]);
+  world.blocksAutoplay = false;
+  click();
+  assert.deepEqual([room.audioBlocked, microphone.elements.length, own.plays, own.sinkId], [false, 1, true, 'headset']);
+});
