@@ -46,8 +46,8 @@ async function take(page, name) {
   console.log(`${output}/${name}.jpg`);
 }
 
-/** Everybody in full size, and no words above them. */
-const settled = (page) => page.waitForFunction(() => [...document.querySelectorAll('.tile video')].filter((video) => video.videoWidth >= 640).length === 4
+/** Everybody sharp, and no words above them. */
+const settled = (page) => page.waitForFunction(() => [...document.querySelectorAll('.tile video')].filter((video) => video.videoWidth >= Math.min(640, video.clientWidth / 1.2)).length === 4
   && document.querySelector('[data-speaking]') && !document.getElementById('toast').textContent);
 
 try {

@@ -1,11 +1,10 @@
 // The panel with what people write. Nothing of it is kept anywhere: who comes later reads what is written from then on.
 
+import { client } from './client.js';
 import { label } from './icons.js';
-import { mayWrite } from './moderation.js';
 import { toast } from './notices.js';
 import { byId, h } from './shared/dom.js';
 import { locale, t } from './shared/words.js';
-import * as talk from './talk.js';
 
 const KEPT = 500;
 const [panel, list, button, field] = ['chat', 'said', 'chat-button', 'say-text'].map(byId);
@@ -45,23 +44,24 @@ export function add(who, text, own = false) {
 }
 
 /** Whether the server carries messages between clients. */
-export function offer(offered) {
+function offer(offered) {
   byId('no-chat').hidden = offered;
   byId('say').hidden = !offered;
 }
 
+client.on('stateChanged', (state) => state === 'connected' && offer(client.canSend));
 button.addEventListener('click', () => toggle(panel.hidden));
 panel.addEventListener('keydown', (event) => event.key === 'Escape' && !event.isComposing && toggle(false));
 byId('say').addEventListener('submit', async (event) => {
   event.preventDefault();
   const text = field.value.trim();
-  if (!mayWrite()) {
+  if (!client.local.permissions.send_messages) {
     toast(t('Only a host can allow that.'));
     return;
   }
   try {
     if (text !== '') {
-      await talk.chat(text);
+      await client.send(JSON.stringify({ chat: text }));
       add(t('You'), text, true);
     }
     field.value = '';

@@ -1,16 +1,15 @@
 // The buttons, as things are now.
 
-import * as devices from './devices.js';
+import { client, devices } from './client.js';
 import { icon, label } from './icons.js';
-import * as meeting from './meeting.js';
-import * as moderation from './moderation.js';
 import { toast } from './notices.js';
-import * as people from './people.js';
 import { link, room } from './room.js';
-import * as screen from './screen.js';
 import * as settings from './settings.js';
 import { byId, render } from './shared/dom.js';
+import { confirmed } from './shared/question.js';
 import { t } from './shared/words.js';
+
+const { screen } = client.local;
 
 /** Icon and text while it is on, and while it is off. */
 const SWITCHES = {
@@ -20,16 +19,16 @@ const SWITCHES = {
 
 export function show() {
   for (const [kind, [on, off]] of Object.entries(SWITCHES)) {
-    label(byId(kind), ...(devices.isWanted(kind) ? on : off));
-    byId(kind).toggleAttribute('data-off', !devices.isWanted(kind));
+    label(byId(kind), ...(devices[kind].enabled ? on : off));
+    byId(kind).toggleAttribute('data-off', !devices[kind].enabled);
   }
-  label(byId('screen'), 'screen', screen.track() ? t('Stop sharing') : t('Share screen'));
-  byId('screen').toggleAttribute('data-on', screen.track() !== undefined);
-  label(byId('record'), ...(moderation.isRecorded() ? ['stop', t('Stop recording')] : ['record', t('Record')]));
-  byId('record').hidden = room.encrypted || !moderation.mayRecord(meeting.connection());
+  label(byId('screen'), 'screen', screen.enabled ? t('Stop sharing') : t('Share screen'));
+  byId('screen').toggleAttribute('data-on', screen.enabled);
+  label(byId('record'), ...(client.recording ? ['stop', t('Stop recording')] : ['record', t('Record')]));
+  byId('record').hidden = room.encrypted || !client.local.permissions.moderate;
   byId('encrypted').hidden = !room.encrypted;
-  byId('recording').hidden = !moderation.isRecorded();
-  render(byId('count'), [icon('people', t('People')), new Text(people.count())]);
+  byId('recording').hidden = !client.recording;
+  render(byId('count'), [icon('people', t('People')), new Text(client.participants.length + 1)]);
 }
 
 async function invite() {
@@ -50,31 +49,36 @@ async function invite() {
   }
 }
 
-async function toggleDevice(kind) {
-  if (devices.isWanted(kind)) {
-    devices.turn(kind, false);
-  } else if (await moderation.permits(kind, meeting.connection())) {
-    devices.turn(kind, true);
+/** A failure of the camera or microphone is shown on the user's own tile. */
+function toggle(track) {
+  track.setEnabled(!track.enabled).catch(({ code, message, cause }) => {
+    if (code === 'not-permitted') {
+      toast(t('Only a host can allow that.'));
+    } else if (track === screen) {
+      // To say no is no fault; the browser does not tell it from a system that forbids it.
+      toast(code === 'device-denied' ? t('No screen is shared.') : t('The screen cannot be shared: {why}', { why: cause?.message ?? message }));
+    }
+  });
+}
+
+async function toggleRecording() {
+  const starts = !client.recording;
+  const question = starts
+    ? [t('Record this call?'), t('Audio and video will be saved on the server. All participants will be notified.'), t('Record')]
+    : [t('Stop the recording?'), t('What was recorded stays on the server.'), t('Stop recording')];
+  if (await confirmed(...question)) {
+    await client.setRecording(starts).catch(() => toast(t('The request failed. Try again.')));
   }
 }
 
-async function toggleScreen(name) {
-  if (screen.track()) {
-    screen.stop();
-  } else if (await moderation.permits('video', meeting.connection())) {
-    screen.start(name);
-  }
-}
-
-/** @param name what one is called now */
-export function wire(name) {
+export function wire() {
   for (const kind of Object.keys(SWITCHES)) {
     byId(kind).hidden = room.role === 'recvonly';
-    byId(kind).addEventListener('click', () => toggleDevice(kind));
+    byId(kind).addEventListener('click', () => toggle(devices[kind]));
   }
-  byId('screen').hidden = !screen.canShare;
-  byId('screen').addEventListener('click', () => toggleScreen(name()));
-  byId('record').addEventListener('click', () => moderation.toggleRecording(meeting.connection()));
+  byId('screen').hidden = !navigator.mediaDevices?.getDisplayMedia || room.role === 'recvonly';
+  byId('screen').addEventListener('click', () => toggle(screen));
+  byId('record').addEventListener('click', toggleRecording);
   label(byId('invite'), 'invite', t('Invite'));
   byId('invite').addEventListener('click', invite);
   label(byId('settings-button'), 'settings', t('Devices'));

@@ -1,31 +1,28 @@
 // From the lobby, where one sees oneself, into the call and out of it.
 
+import { client } from './client.js';
 import * as controls from './controls.js';
-import * as devices from './devices.js';
 import * as encryption from './encryption.js';
-import * as meeting from './meeting.js';
+import './meeting.js';
 import { clearNotice, notice, toast } from './notices.js';
-import { room, setEncrypted, setSpotlight } from './room.js';
-import * as screen from './screen.js';
+import { room, setEncrypted, setSpotlight, ticket } from './room.js';
 import { byId } from './shared/dom.js';
-import { isSupported as canEncrypt } from './shared/e2ee.js';
 import { keep, kept } from './shared/kept.js';
+import { canEncrypt } from './shared/starling-client.js';
 import { offerOther, t } from './shared/words.js';
 import * as stage from './stage.js';
-import { ofEnding } from './trouble.js';
+import { ofError } from './trouble.js';
 
 /** Between two looks at who speaks, in ms. */
 const TICK = 200;
 const watches = room.role === 'recvonly';
-/** Counts joins and leaves, so that a join which is still preparing notices that it is outdated. */
-let attempt = 0;
 
 const name = () => room.name ?? byId('name').value.trim();
 /** Of the call: 'connecting', 'connected' or 'lost'; undefined outside it. */
 const setState = (state) => (state ? document.body.setAttribute('data-state', state) : document.body.removeAttribute('data-state'));
 
 function show() {
-  const others = stage.show({ name: name(), marks: meeting.marks(), screen: screen.track() });
+  const others = stage.show(name());
   controls.show();
   if (watches && document.body.dataset.state === 'connected') {
     if (others > 0) {
@@ -36,15 +33,9 @@ function show() {
   }
 }
 
-function openDevices() {
-  const kinds = watches ? [] : ['audio', 'video'].filter((kind) => devices.isWanted(kind) && !devices.trackOf(kind));
-  if (kinds.length > 0) {
-    devices.open(kinds);
-  }
-}
-
 function end(head, text, more) {
-  devices.close();
+  client.leave();
+  toast('');
   setState();
   document.body.dataset.view = 'over';
   document.querySelectorAll('dialog').forEach((dialog) => dialog.close());
@@ -61,40 +52,34 @@ function up() {
   }
 }
 
-async function join() {
+function lost() {
+  setState('lost');
+  notice(t('Reconnecting…'), t('The connection was lost. You will rejoin automatically when the network is back.'));
+}
+
+function fail(error) {
+  if (error.code !== 'aborted') {
+    const { head, text, detail } = ofError(error);
+    end(head, text, { detail, again: error.code === 'offline' ? t('Join again') : t('Try again') });
+  }
+}
+
+function join() {
   keep('name', byId('name').value.trim());
   document.body.dataset.view = 'call';
   setState('connecting');
   clearNotice();
   toast(t('Joining…'), 30_000);
   byId(watches ? 'chat-button' : 'small').focus();
-  const mine = ++attempt;
-  const obstacle = await encryption.prepare();
-  if (mine !== attempt) {
-    return;
-  }
+  const obstacle = encryption.obstacle();
   if (obstacle) {
-    toast('');
     end(...obstacle, { again: t('Try again') });
-    return;
+  } else {
+    client.join({ name: name(), spotlight: room.spotlight, ticket: ticket() }).catch(fail);
   }
-  meeting.join(name(), {
-    up,
-    lost: () => {
-      setState('lost');
-      notice(t('Reconnecting…'), t('The connection was lost. You will rejoin automatically when the network is back.'));
-    },
-    over: (ending) => {
-      toast('');
-      end(...ofEnding(ending), { detail: ending.text, again: ending.word === 'OFFLINE' ? t('Join again') : t('Try again') });
-    },
-  });
 }
 
 function leave() {
-  attempt++;
-  meeting.leave();
-  toast('');
   end(t('You have left the call'), t('Camera and microphone are off.'), { again: t('Join again') });
 }
 
@@ -115,21 +100,20 @@ byId('lobby').addEventListener('submit', (event) => {
   event.preventDefault();
   join();
 });
-byId('again').addEventListener('click', () => {
-  openDevices();
-  join();
-});
+byId('again').addEventListener('click', join);
 byId('leave').addEventListener('click', leave);
 addEventListener('pagehide', () => document.body.dataset.state && leave());
 offerOther(byId('language'));
-controls.wire(name);
-devices.onChange(show);
+controls.wire();
+client.on('change', show);
+client.on('stateChanged', (state) => ({ connected: up, reconnecting: lost })[state]?.());
+client.on('ended', fail);
 setInterval(show, TICK);
 if (!('RTCPeerConnection' in window)) {
   end(t('This browser cannot make calls'), t('Open the link in Chrome, Edge, Firefox or Safari.'));
 } else if (watches) {
   notice(t('You are invited to watch'), t('Nobody sees or hears you.'));
 } else {
-  openDevices();
+  client.startDevices();
 }
 show();

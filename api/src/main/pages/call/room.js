@@ -1,7 +1,7 @@
 // What the page's address says: /call/?channel=NAME, or /call/#token=INVITATION. With neither it makes up a channel that nobody can guess.
 // An encrypted meeting is at /call/encrypted/, with #key=SECRET in the fragment, which browsers never send to a server.
 
-import { randomSecret } from './shared/e2ee.js';
+import { randomSecret } from './shared/starling-client.js';
 import './shared/words.js'; // it reads the address before that is written anew here
 
 /** Without the letters that people take for others. */
@@ -59,7 +59,6 @@ export const room = {
   /** As the invitation has it; then it cannot be changed. */
   name: typeof claims.name === 'string' ? claims.name : undefined,
   role: ['sendrecv', 'sendonly'].find((role) => roles.includes(role)) ?? 'recvonly',
-  roles,
   /** It outlasts a reload, so that a mute and a place in a locked channel do. */
   person: ofTab('person') ?? ofTab('person', random(20)),
   /** A token that says who one is, or gives more than a guest has, is not for passing on. */
@@ -76,7 +75,7 @@ export function link() {
 
 let latestTicket;
 
-/** Returns the session ticket, and stores a new one if given. A screen share and a reloaded page use it too. */
+/** Returns the session ticket, and stores a new one if given. A reloaded page uses it too. */
 export function ticket(renewed) {
   latestTicket = ofTab(`ticket ${room.channel}`, renewed) ?? latestTicket;
   return latestTicket;

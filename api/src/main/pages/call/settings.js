@@ -1,30 +1,40 @@
 // The dialog in which camera, microphone and loudspeaker are chosen, with what they show and hear.
 
-import * as devices from './devices.js';
+import { client, devices } from './client.js';
 import { room } from './room.js';
 import { byId } from './shared/dom.js';
-import { kept } from './shared/kept.js';
+import { keep, kept } from './shared/kept.js';
 import { t } from './shared/words.js';
 import * as sound from './sound.js';
 
 const dialog = byId('settings');
-const inUse = (kind) => devices.trackOf(kind)?.getSettings().deviceId ?? kept(kind);
+const inUse = (kind) => devices[kind].mediaStreamTrack?.getSettings().deviceId ?? kept(kind);
 const LISTS = {
-  videoinput: { chosen: () => inUse('video'), choose: (id) => devices.choose('video', id), offered: room.role !== 'recvonly' },
-  audioinput: { chosen: () => inUse('audio'), choose: (id) => devices.choose('audio', id), offered: room.role !== 'recvonly' },
-  audiooutput: { chosen: sound.chosen, choose: sound.choose, offered: sound.canChoose },
+  videoinput: { chosen: () => inUse('video'), choose: (id) => select('video', id), offered: room.role !== 'recvonly' },
+  audioinput: { chosen: () => inUse('audio'), choose: (id) => select('audio', id), offered: room.role !== 'recvonly' },
+  audiooutput: { chosen: () => client.speaker, choose: (id) => select('speaker', id), offered: sound.canChoose },
 };
 
 let meter;
+/** The devices in use when the lists were filled. */
+let filledFor;
+
+function select(kind, id) {
+  keep(kind, id);
+  if (kind === 'speaker') {
+    client.setSpeaker(id);
+  } else {
+    devices[kind].setDevice(id).catch(() => {}); // the user's own tile shows the failure
+  }
+}
+
+const openTracks = () => Object.values(devices).map(({ mediaStreamTrack }) => mediaStreamTrack?.id).join();
 
 async function fill() {
   if (!dialog.open) {
     return;
   }
-  const camera = devices.trackOf('video');
-  if (byId('preview').srcObject?.getTracks()[0] !== camera) {
-    byId('preview').srcObject = camera && new MediaStream([camera]);
-  }
+  filledFor = openTracks();
   const all = await navigator.mediaDevices?.enumerateDevices() ?? [];
   for (const [kind, { chosen }] of Object.entries(LISTS)) {
     // Browsers name none before they may be used.
@@ -37,8 +47,9 @@ async function fill() {
 
 export function open() {
   dialog.showModal();
+  devices.video.attach(byId('preview'));
   meter = setInterval(() => {
-    byId('level').value = Math.sqrt(sound.levelOf(devices.trackOf('audio')));
+    byId('level').value = Math.sqrt(sound.level());
   }, 100);
   fill();
 }
@@ -52,7 +63,7 @@ byId('level').hidden = room.role === 'recvonly';
 byId('test-sound').addEventListener('click', sound.test);
 dialog.addEventListener('close', () => {
   clearInterval(meter);
-  byId('preview').srcObject = null;
+  devices.video.detach(byId('preview'));
 });
-devices.onChange(fill);
+client.on('change', () => openTracks() !== filledFor && fill());
 navigator.mediaDevices?.addEventListener('devicechange', fill);

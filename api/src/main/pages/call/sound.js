@@ -1,13 +1,15 @@
-// What one hears, by which loudspeaker, and how loud one's own microphone is.
+// The speaker test, and the level of the user's own microphone, which is also needed before joining.
 
-import { byId } from './shared/dom.js';
-import { keep, kept } from './shared/kept.js';
+import { client, devices } from './client.js';
 
 export const canChoose = 'setSinkId' in HTMLMediaElement.prototype;
 
-/** By connection id. Not the tile's video element: that is silent until its first picture, which may never come. */
-const players = new Map();
-let speaker = kept('speaker') ?? '';
+/** About -40 dB. */
+const SPEECH = 0.01;
+/** From one word to the next. */
+const HOLD_MS = 700;
+
+let loudMs = -Infinity;
 let context;
 let listened = {};
 
@@ -15,36 +17,6 @@ let listened = {};
 function audioContext() {
   context ??= new AudioContext();
   return context;
-}
-
-function start(player) {
-  // A loudspeaker that is gone leaves the usual one; what may not play yet is started by the next touch.
-  player.setSinkId?.(speaker).catch(() => {});
-  player.play().catch(() => {});
-}
-
-/** @param tracks by connection id: all that are to be heard */
-export function play(tracks) {
-  for (const [id, player] of players) {
-    if (player.srcObject.getTracks()[0] !== tracks.get(id)) {
-      player.srcObject = null;
-      player.remove();
-      players.delete(id);
-    }
-  }
-  for (const [id, track] of [...tracks].filter(([each]) => !players.has(each))) {
-    const player = Object.assign(new Audio(), { srcObject: new MediaStream([track]) });
-    players.set(id, byId('sounds').appendChild(player));
-    start(player);
-  }
-}
-
-export const chosen = () => speaker;
-
-export function choose(deviceId) {
-  speaker = deviceId;
-  keep('speaker', deviceId);
-  players.forEach(start);
 }
 
 /** Two notes, by the way that the others' voices take. */
@@ -58,11 +30,13 @@ export function test() {
   tone.addEventListener('ended', () => player.pause());
   tone.start();
   tone.stop(audio.currentTime + 1.5);
-  start(player);
+  player.setSinkId?.(client.speaker).catch(() => {});
+  player.play().catch(() => {});
 }
 
 /** Of one's own microphone, 0 to 1, as browsers tell it of the others. */
-export function levelOf(track) {
+export function level() {
+  const track = devices.audio.mediaStreamTrack;
   if (listened.track !== track) {
     listened.source?.disconnect();
     listened = { track };
@@ -79,7 +53,11 @@ export function levelOf(track) {
   return Math.sqrt(listened.samples.reduce((sum, sample) => sum + sample * sample, 0) / listened.samples.length);
 }
 
-addEventListener('click', () => {
-  context?.resume();
-  [...players.values()].filter((player) => player.paused).forEach(start);
-});
+export function isSpeaking() {
+  if (level() > SPEECH) {
+    loudMs = performance.now();
+  }
+  return !devices.audio.muted && performance.now() - loudMs < HOLD_MS;
+}
+
+addEventListener('click', () => context?.resume());

@@ -1,57 +1,49 @@
-// What is to be seen and heard now, from all that is known.
+// The tiles for the room's current state.
 
-import * as devices from './devices.js';
+import { client, nameOf } from './client.js';
 import { problemWith } from './encryption.js';
-import * as people from './people.js';
 import { room } from './room.js';
 import { t } from './shared/words.js';
 import * as sound from './sound.js';
+import { marksOf } from './talk.js';
 import * as tiles from './tiles.js';
 import { ofDevices } from './trouble.js';
 
-function ownTiles({ name, marks, screen }) {
-  const [camera, you] = [devices.trackOf('video'), t('You')];
+function ownTiles(name) {
+  const { camera, screen } = client.local;
   const person = {
     id: 'own',
-    name: name || you,
-    title: name ? t('{name} (you)', { name }) : you,
+    name: name || t('You'),
+    title: name ? t('{name} (you)', { name }) : t('You'),
     track: camera,
-    mirrored: camera?.getSettings().facingMode !== 'environment',
-    marks,
+    mirrored: camera.mediaStreamTrack?.getSettings().facingMode !== 'environment',
+    marks: { ...marksOf(client.local), speaking: sound.isSpeaking() },
     problem: ofDevices(),
   };
   // Large it would show itself for ever.
-  return [person, screen && { id: 'own-screen', name: person.name, title: t('Your screen'), track: screen, screen: true, marks: {} }].filter(Boolean);
+  return [person, screen.enabled && { id: 'own-screen', name: person.name, title: t('Your screen'), track: screen, screen: true, marks: {} }].filter(Boolean);
 }
 
-function tileOf(member, screens) {
-  const { id, screen, stream, said, muted } = member;
-  const [name, problem] = [people.nameFor(id), problemWith(member)];
+function tilesOf(participant, screens) {
+  const { connectionId: id, camera, microphone, screen, speaking, focused } = participant;
+  const [name, problem, marks] = [nameOf(participant), problemWith(participant), marksOf(participant)];
   if (problem) {
-    return { id, name, title: name, marks: {}, problem };
+    return [{ id, name, title: name, marks: {}, problem }];
   }
-  const [track] = stream.getVideoTracks();
-  const isMuted = said.muted || muted.audio || stream.getAudioTracks().length === 0;
-  const noCamera = said.noCamera || muted.video || !track;
-  // Pages of ours always send pictures, if only black ones; a whiteboard of another client may stand still.
-  const badLine = said.badLine || (member.stalled && member.person !== undefined && !muted.video);
-  return {
-    id,
-    name,
-    title: screen ? t('Screen of {name}', { name }) : name,
-    track,
-    screen,
-    large: screens ? screen : member.focused,
-    marks: screen ? {} : { speaking: member.speaking && !isMuted, muted: isMuted, noCamera, badLine },
-    problem: member.unplayable ? t('This browser cannot play this video.') : undefined,
-  };
+  const of = (track) => ({ name, track, problem: track.unsupported ? t('This browser cannot play this video.') : undefined });
+  return [
+    (camera.available || microphone.available) && {
+      ...of(camera), id, title: name, large: !screens && focused, marks: { ...marks, speaking: speaking && !marks.muted, badLine: marks.badLine || camera.paused },
+    },
+    !screen.muted && { ...of(screen), id: `${participant.id} screen`, title: t('Screen of {name}', { name }), screen: true, large: true, marks: {} },
+  ].filter(Boolean);
 }
 
-/** @param own `name`, `marks`, and the track of one's `screen` */
-export function show(own) {
-  const senders = people.present().filter((one) => problemWith(one) || (one.stream?.getTracks().length > 0 && !(one.screen && one.muted.video)));
-  const screens = senders.some(({ screen }) => screen);
-  tiles.show([...(room.role === 'recvonly' ? [] : ownTiles(own)), ...senders.map((member) => tileOf(member, screens))]);
-  sound.play(new Map(people.all().map(({ id, stream }) => [id, stream?.getAudioTracks()[0]]).filter(([, track]) => track)));
-  return senders.length;
+/** Returns the number of the other participants' tiles. */
+export function show(name) {
+  const participants = client.state === 'reconnecting' ? [] : client.participants;
+  const screens = participants.some(({ screen }) => !screen.muted);
+  const others = participants.flatMap((participant) => tilesOf(participant, screens));
+  tiles.show([...(room.role === 'recvonly' ? [] : ownTiles(name)), ...others]);
+  return others.length;
 }

@@ -1,81 +1,62 @@
 // What pages say to each other, as JSON on one label: { chat: TEXT }, or { marks: { muted, noCamera, badLine }, hello: true if it has just come }.
+// The server reports the same as the marks do. They remain for older pages and nodes, and for other clients of this label.
 
-import { decrypt, encrypt } from './encryption.js';
-import { LABEL } from './link.js';
+import * as chat from './chat.js';
+import { client, nameOf } from './client.js';
 
-const ID_BYTES = 26;
 const MAX_CHARS = 2000;
+const MAX_REMEMBERED = 1000;
 /** For each person, in ms: all answer a newcomer, and in a crowd one answer has to do for several. */
 const ANSWER_WAIT = 20;
 
-/** The connection, once its data channel is open. */
-let open = null;
-let marks = {};
+/** By connection id, because a message can precede its sender's announcement. */
+const heard = new Map();
 let told = '';
 let timer = null;
 
-/** WebCrypto may finish out of order. */
-let latest = Promise.resolve();
-
-function inOrder(task) {
-  const result = latest.then(task);
-  latest = result.catch(() => {});
-  return result;
-}
-
-const send = (message) => inOrder(async () => open.sendMessage(LABEL, await encrypt(open.connectionId, new TextEncoder().encode(JSON.stringify(message)))));
-
-/** Says the marks. @param hello asks the others for theirs */
-export function tell(hello) {
-  clearTimeout(timer);
-  timer = null;
-  told = JSON.stringify(marks);
-  send({ marks, hello }).catch(() => {}); // the connection is ending, and the next one says hello
-}
-
-export function begin(connection) {
-  open = connection;
-  tell(true);
-}
-
-export function end() {
-  clearTimeout(timer);
-  timer = null;
-  open = null;
-}
-
-export function setMarks({ muted, noCamera, badLine }) {
-  marks = { muted, noCamera, badLine };
-  if (open && JSON.stringify(marks) !== told) {
-    tell();
-  }
-}
-
-/** Fails if it was not sent. */
-export const chat = (text) => send({ chat: text });
-
-/** What a message says: `from`, and `chat`, `marks` or that it is `undecryptable`. Other clients may send anything. */
-export async function read({ label, data }, people) {
-  if (label !== LABEL) {
-    return {};
-  }
-  const from = new TextDecoder().decode(data.slice(0, ID_BYTES));
-  const plaintext = await inOrder(() => decrypt(from, data.slice(ID_BYTES))).catch(() => null);
-  if (!plaintext) {
-    return { from, undecryptable: true };
-  }
-  let message;
-  try {
-    message = JSON.parse(new TextDecoder().decode(plaintext));
-  } catch {
-    return {};
-  }
-  if (message?.hello && open && Object.values(marks).some(Boolean)) {
-    timer ??= setTimeout(tell, ANSWER_WAIT * people);
-  }
+/** Those of a participant who may not send messages could not be taken back. */
+export function marksOf({ microphone, camera, quality, permissions, connectionId }) {
+  const said = (permissions.send_messages && heard.get(connectionId)) || {};
   return {
-    from,
-    chat: typeof message?.chat === 'string' ? message.chat.slice(0, MAX_CHARS) : undefined,
-    marks: message?.marks && { muted: message.marks.muted === true, noCamera: message.marks.noCamera === true, badLine: message.marks.badLine === true },
+    muted: microphone.muted || said.muted === true,
+    noCamera: camera.muted || said.noCamera === true,
+    badLine: quality === 'poor' || quality === 'lost' || said.badLine === true,
   };
 }
+
+const news = () => JSON.stringify([marksOf(client.local), client.local.permissions]);
+
+/** Says the marks. @param hello asks the others for theirs */
+function tell(hello) {
+  clearTimeout(timer);
+  timer = null;
+  told = news();
+  client.send(JSON.stringify({ marks: marksOf(client.local), hello })).catch(() => {}); // the connection is ending, and the next one says hello
+}
+
+/** Other clients may send anything. */
+function read({ from, connectionId, text }) {
+  let message;
+  try {
+    message = JSON.parse(text) ?? {};
+  } catch {
+    return;
+  }
+  if (message.hello && Object.values(marksOf(client.local)).some(Boolean)) {
+    timer ??= setTimeout(tell, ANSWER_WAIT * client.participants.length);
+  }
+  if (message.chat && typeof message.chat === 'string') {
+    chat.add(nameOf(from), message.chat.slice(0, MAX_CHARS));
+  }
+  if (message.marks) {
+    const { muted, noCamera, badLine } = message.marks;
+    heard.set(connectionId, { muted: muted === true, noCamera: noCamera === true, badLine: badLine === true });
+    if (heard.size > MAX_REMEMBERED) {
+      heard.delete(heard.keys().next().value);
+    }
+  }
+}
+
+client.on('message', read);
+client.on('stateChanged', (state) => (state === 'connected' ? tell(true) : heard.clear()));
+client.on('change', () => client.state === 'connected' && news() !== told && tell());

@@ -14,7 +14,7 @@ const areas = [byId('large'), byId('small')];
 const tiles = new Map();
 
 function make(id) {
-  const video = Object.assign(h('video', { 'aria-hidden': 'true' }), { muted: true, autoplay: true, playsInline: true, disablePictureInPicture: true });
+  const video = Object.assign(h('video', { 'aria-hidden': 'true' }), { disablePictureInPicture: true });
   video.addEventListener('resize', () => video.toggleAttribute('data-upright', video.videoHeight > video.videoWidth));
   const [over, caption] = [h('div'), h('figcaption')];
   return { figure: h('figure', { class: 'tile', 'data-id': id }, video, over, caption), video, over, caption };
@@ -38,8 +38,9 @@ function update({ track, ...seen }) {
   }
   const tile = tiles.get(seen.id);
   if (tile.track !== track) {
+    tile.track?.detach(tile.video);
     tile.track = track;
-    tile.video.srcObject = track ? new MediaStream([track]) : null;
+    track?.attach(tile.video);
   }
   const picture = Boolean(track) && !seen.marks.noCamera && tile.video.videoWidth > 0;
   const drawn = JSON.stringify([seen, picture]);
@@ -54,8 +55,8 @@ function update({ track, ...seen }) {
 export function show(all) {
   const ids = new Set(all.map(({ id }) => id));
   let moved = false;
-  for (const [id, { figure, video }] of [...tiles].filter(([each]) => !ids.has(each))) {
-    video.srcObject = null;
+  for (const [id, { figure, video, track }] of [...tiles].filter(([each]) => !ids.has(each))) {
+    track?.detach(video);
     figure.remove();
     tiles.delete(id);
     moved = true;

@@ -1,6 +1,7 @@
 // What has gone wrong, for people: what it is, and what they can do.
 
-import { problemOf } from './devices.js';
+import { devices } from './client.js';
+import * as endings from './shared/endings.js';
 import { t } from './shared/words.js';
 
 const LATER = [t('The server is not accepting calls right now'), t('Try again in a minute. If the problem continues, contact the person who invited you.')];
@@ -19,13 +20,14 @@ const ENDINGS = {
   'INVITATION-NOT-YET-VALID': [t('It is too early'), t('The invitation is for a later time. Try again then.')],
   'INVITATION-BUSY': LATER,
   'INVALID-CONNECT': [t('This link does not work'), ASK],
+  'ENCRYPTION': [t('Encryption could not be started'), t('Check that you are online, and try again.')],
   'OFFLINE': [t('You were offline for a while'), t('Camera and microphone are off.')],
   'UNANSWERED': [t('The server is not responding'), t('Check that you are online, and try again.')],
   'APPLICATION': [t('You were not allowed to join'), ASK],
 };
 
 /** Its head and text. @param ending as shared/endings.js tells it */
-export function ofEnding({ word, normal, text }) {
+function ofEnding({ word, normal, text }) {
   if (word === 'INVALID-CONNECT' && text.includes('starling_e2ee')) {
     return [t('Encrypted calls are disabled on this server'), t('The operator can enable them with the setting e2ee_allowed.')];
   }
@@ -41,16 +43,25 @@ export function ofEnding({ word, normal, text }) {
   return word === undefined || word === 'SIGNALING-TIMEOUT' ? ENDINGS['MEDIA-NOT-REACHED'] : LATER;
 }
 
+/** Returns `head`, `text` and `detail` for an error that has ended a connection. */
+export function ofError({ code, cause = {} }) {
+  let ending = { word: code.toUpperCase(), text: '' };
+  if (code !== 'offline' && cause.urls) {
+    ending = cause.error ? endings.ofError(cause.error, cause.urls) : endings.ofEvent(cause.event ?? {});
+  }
+  const [head, text] = ofEnding(ending);
+  return { head, text, detail: ending.text };
+}
+
 function ofDevice(problem, device) {
   switch (problem) {
-    case 'InsecureContext':
+    case 'unsupported':
       return t('The camera and microphone work only on https pages. You can still watch and listen.');
-    case 'NotAllowedError':
+    case 'device-denied':
       return t('Access to your {device} is blocked. Allow it in the address bar, then press the red button below.', { device });
-    case 'Ended':
+    case 'device-lost':
       return t('Your camera was disconnected. To use another one, press the red button below.');
-    case 'NotFoundError':
-    case 'OverconstrainedError':
+    case 'device-missing':
       return t('No {device} was found. You can still join.', { device });
     default:
       return t('Your {device} could not be started. Close other programs that use it, then press the red button below.', { device });
@@ -59,7 +70,7 @@ function ofDevice(problem, device) {
 
 /** Undefined if there is nothing to say. */
 export function ofDevices() {
-  const [video, audio] = [problemOf('video'), problemOf('audio')];
+  const [video, audio] = [devices.video.error?.code, devices.audio.error?.code];
   if (video && video === audio) {
     return ofDevice(video, t('camera or microphone'));
   }

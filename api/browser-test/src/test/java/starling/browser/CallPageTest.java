@@ -25,7 +25,7 @@ class CallPageTest {
               const { stream } = new AudioContext().createMediaStreamDestination();
               window.all = [];
               while (all.length < 11) {
-                all.push(Sora.connection(url).sendonly(channel, null, { video: false, signalingNotifyMetadata: all.length ? {} : { person } }));
+                all.push(Sora.connection(url).sendonly(channel, null, { video: false, ...(!all.length && { clientId: person, signalingNotifyMetadata: { person } }) }));
                 await all.at(-1).connect(stream);
               }
             }""";
@@ -48,8 +48,9 @@ class CallPageTest {
 
         Guest grace = Guest.at(browser, link(stage, 2, channel)).join("Grace").sees("Ada");
         grace.seesMarked("Ada", "muted", true);
+        ada.reader().page().call("async () => { window.client = (await import('/call/client.js')).client; }");
         ada.sees("Grace").seesMarked("Grace", "speaking", true).reader().reads("#count", "2")
-                .until("document.querySelector('#sounds audio').currentTime > 0.5").assertUsable().use("#audio");
+                .until("client.participants[0].microphone.elements[0].currentTime > 0.5").assertUsable().use("#audio");
         grace.seesMarked("Ada", "speaking", true).seesMarked("Ada", "muted", false);
         ada.reader().page().call("async () => { window.meeting = await import('/call/meeting.js'); }");
         ada.reader().until("meeting.connection().pc.getSenders().find(({ track }) => track?.kind === 'video')"
@@ -100,7 +101,7 @@ class CallPageTest {
                 .press("Escape");
 
         reader.until("document.activeElement.id === 'settings-button'").page()
-                .call("() => { localStorage.starling_video = 'unplugged'; }");
+                .call("async () => (await import('/call/client.js')).devices.video.setDevice('unplugged')");
         reader.use("#video").use("#settings-button").until(shown.formatted(0)).assertNoErrors();
     }
 
@@ -111,8 +112,8 @@ class CallPageTest {
         ada.sees("Your screen").reader().page().call("""
                 async () => {
                   const { connection } = await import('/call/meeting.js');
-                  const { trackOf } = await import('/call/devices.js');
-                  window.tracks = [trackOf('audio'), trackOf('video'), (await import('/call/screen.js')).track()];
+                  const { microphone, camera, screen } = (await import('/call/client.js')).client.local;
+                  window.tracks = [microphone, camera, screen].map((track) => track.acquire().getTracks()[0]);
                   const { now } = Date;
                   Date.now = () => now() + 3 * 3600_000;
                   connection().callbacks.disconnect({ code: 1006 });
@@ -159,25 +160,24 @@ class CallPageTest {
 
     /** The others come from one page, with sound alone, and one of them says that he is Ada. */
     @Test
-    void shouldSendSmallerPicturesInACrowdAndLetNobodyTakeAnothersPlace(Stage stage) throws Exception {
+    void shouldReceiveSmallerVideoInACrowdAndLetNobodyTakeAnothersPlace(Stage stage) throws Exception {
         Browser browser = Guest.browser(stage, dir);
         String channel = stage.channel();
         Guest ada = Guest.at(browser, link(stage, 1, channel)).join("Ada");
         Guest grace = Guest.at(browser, link(stage, 2, channel)).join("Grace").sees("Ada");
-        ada.reader().page().call("async () => { window.meeting = await import('/call/meeting.js'); }");
-        String sent = "meeting.connection().pc.getSenders().find(({ track }) => track?.kind === 'video').getParameters()"
-                + ".encodings.filter(({ active }) => active).length === ";
-        ada.reader().until(sent + 2);
+        String height = Guest.tiles("Grace") + "[0]?.querySelector('video').videoHeight ";
+        ada.reader().page().emulate(800, 600, false);
+        ada.reader().until(height + "> 180");
 
         Page crowd = browser.open(stage.spread().node(1).address().devtoolsUrl());
         crowd.call(CROWD,
                 Driver.parameters().put("url", stage.spread().signalingUrl(1)).put("channel", channel).put("person",
                         ada.reader().page().call("() => sessionStorage.starling_person").textValue()));
 
-        ada.sees("Grace").reader().reads("#count", "13").until(sent + 1);
+        ada.sees("Grace").reader().reads("#count", "13").until(height + "<= 180");
         grace.sees("Ada").reader().reads("#count", "13");
         crowd.call("() => Promise.all(all.map((one) => one.disconnect()))");
-        ada.reader().until(sent + 2);
+        ada.reader().until(height + "> 180");
         assertEquals("[]", ada.reader().page().call("() => told.filter((text) => text.includes('back'))").toString());
         List.of(ada, grace).forEach(each -> each.reader().use("#leave"));
     }

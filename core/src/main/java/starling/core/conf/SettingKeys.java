@@ -299,7 +299,7 @@ final class SettingKeys {
             "Serves the test client at /devtools/ on the signaling port.");
     static final SettingKey<Boolean> CALL_PAGE = key("call_page", SettingTypes.bool(), "",
             "Serves the meeting page at /call/ on the signaling port. Defaults to the value of devtools. Its chat"
-                    + " and mute indicators need data_channel_messaging.");
+                    + " needs data_channel_messaging.");
     static final SettingKey<String> LOG_DIR = key("log_dir", SettingTypes.path("directory"), "log",
             "Directory of the log files, relative to the node's working directory.");
     static final SettingKey<Integer> LOG_ROTATE_MAX_SIZE = key("log_rotate_max_size",
