@@ -9,6 +9,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,7 @@ public final class WebhookClient implements AutoCloseable {
     private final Semaphore places;
     private final Duration timeout;
     private final Optional<String> authorization;
+    private final WebhookSigner signer;
     private final Map<Object, CompletableFuture<WebhookAnswer>> waiting = new ConcurrentHashMap<>();
 
     /** @throws IOException if a file of the settings cannot be used; the message is one line for the operator */
@@ -60,6 +62,7 @@ public final class WebhookClient implements AutoCloseable {
         this.maxOutstanding = maxOutstanding;
         places = new Semaphore(maxOutstanding);
         timeout = settings.responseTimeout();
+        signer = new WebhookSigner(settings.signingSecrets(), InstantSource.system());
         authorization = settings.basic().map(basic -> "Basic " + Base64.getEncoder()
                 .encodeToString((basic.userId() + ":" + basic.password()).getBytes(StandardCharsets.UTF_8)));
         // The queue holds a few tasks for each outstanding request at most.
@@ -94,9 +97,11 @@ public final class WebhookClient implements AutoCloseable {
      * future himself.
      */
     public CompletableFuture<WebhookAnswer> post(URI url, Map<String, String> headers, ObjectNode body) {
+        byte[] bytes = Json.bytes(body);
         HttpRequest.Builder request = HttpRequest.newBuilder().header("content-type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofByteArray(Json.bytes(body)));
+                .POST(HttpRequest.BodyPublishers.ofByteArray(bytes));
         headers.forEach(request::header);
+        signer.headers(body, bytes).forEach(request::header);
         authorization.ifPresent(value -> request.header("authorization", value));
         HttpClient sender;
         try {

@@ -3,6 +3,7 @@ package starling.api.webhook;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -15,6 +16,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -26,6 +29,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import starling.api.tls.TestPki;
+import starling.core.json.Json;
+import starling.core.settings.SigningSecret;
 import starling.core.settings.WebhookSettings;
 import starling.core.settings.WebhookTlsSettings;
 
@@ -33,6 +38,9 @@ import starling.core.settings.WebhookTlsSettings;
 class WebhookClientTest {
     private static final Duration LONG = Duration.ofSeconds(20);
     private static final ObjectNode BODY = JsonNodeFactory.instance.objectNode().put("channel_id", "\u90e8\u5c4b");
+
+    private static final List<SigningSecret> SECRETS = List.of(new SigningSecret("Abcd".repeat(8)),
+            new SigningSecret("Efgh".repeat(8)));
 
     @TempDir
     Path dir;
@@ -44,7 +52,7 @@ class WebhookClientTest {
         return new WebhookSettings(none.label(), none.authUrl(), true, none.sessionUrl(), none.eventUrl(),
                 none.statsUrl(), false, timeout,
                 Optional.of(new WebhookSettings.BasicAuthentication("sora", "pass:word")),
-                tls);
+                tls, SECRETS);
     }
 
     private static WebhookAnswer post(WebhookClient client, URI url) throws Exception {
@@ -81,6 +89,35 @@ class WebhookClientTest {
         if (receiver != null) {
             receiver.close();
         }
+    }
+
+    @Test
+    void shouldSignTheBytesThatItSends() throws Exception {
+        try (WebhookClient client = client(LONG)) {
+            post(client, receiver.url());
+            post(client, receiver.url());
+
+            WebhookReceiver.Request request = receiver.next();
+            String id = request.headers().getFirst("webhook-id");
+            assertNotEquals(id, receiver.next().headers().getFirst("webhook-id"));
+            Instant at = Instant.ofEpochSecond(Long.parseLong(request.headers().getFirst("webhook-timestamp")));
+            new WebhookSigner(SECRETS, () -> at)
+                    .headers(BODY.deepCopy().put("id", id), request.body().getBytes(StandardCharsets.UTF_8))
+                    .forEach((name, value) -> assertEquals(value, request.headers().getFirst(name)));
+        }
+    }
+
+    @Test
+    void shouldSignARetryWithTheSameIdAndANewTime() {
+        WebhookSigner signer = new WebhookSigner(SECRETS,
+                List.of(Instant.EPOCH, Instant.ofEpochSecond(600)).iterator()::next);
+        ObjectNode event = Json.object().put("id", "E");
+
+        assertEquals("0", signer.headers(event, Json.bytes(event)).get("webhook-timestamp"));
+        assertEquals(Map.of("webhook-id", "E", "webhook-timestamp", "600", "webhook-signature",
+                "v1,IVB0aFU9lRMPnPnl+S2WlUZJyqVW9o+7JCAawuecldk= v1,aCPjmEkbQKez28LaSnjIUrfW0G19MSW+0+CSkF74WGA="),
+                signer.headers(event, Json.bytes(event)));
+        assertEquals(Map.of(), new WebhookSigner(List.of(), Instant::now).headers(event, Json.bytes(event)));
     }
 
     @Test

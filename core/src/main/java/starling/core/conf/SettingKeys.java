@@ -15,6 +15,7 @@ import starling.core.member.SpeechTerms;
 import starling.core.settings.AddressRange;
 import starling.core.settings.MinorityConnections;
 import starling.core.settings.NodeSettings;
+import starling.core.settings.SigningSecret;
 import starling.core.settings.UploadSettings;
 import starling.core.terms.ScalabilityMode;
 
@@ -473,6 +474,10 @@ final class SettingKeys {
     static final SettingKey<String> WEBHOOK_BASIC_AUTHN_PASSWORD = key("webhook_basic_authn_password",
             SettingTypes.secret("password"), "",
             "Password of webhook_basic_authn.");
+    static final SettingKey<List<SigningSecret>> WEBHOOK_SIGNING_SECRET = key("webhook_signing_secret",
+            SettingTypes.signingSecrets(), "",
+            "Signs all webhooks by the Standard Webhooks specification. Each secret adds a signature, which allows"
+                    + " rotation.");
     static final SettingKey<String> WEBHOOK_TLS_VERIFY_CACERT_FILE = key("webhook_tls_verify_cacert_file",
             SettingTypes.path("file"), "",
             "PEM file with the CA certificates that verify webhook servers. Defaults to the machine's trusted CAs.");

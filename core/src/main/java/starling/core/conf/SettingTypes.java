@@ -22,6 +22,7 @@ import starling.core.id.RegionName;
 import starling.core.settings.AddressRange;
 import starling.core.settings.ClusterSecretSettings;
 import starling.core.settings.IpLiteral;
+import starling.core.settings.SigningSecret;
 import starling.core.settings.UploadSettings;
 import starling.core.settings.UrlHost;
 import starling.core.text.Written;
@@ -289,6 +290,11 @@ final class SettingTypes {
 
     static SettingType<String> matching(String form, String expectation) {
         return type(expectation, text -> Optional.of(text).filter(given -> given.matches(form)));
+    }
+
+    static SettingType<List<SigningSecret>> signingSecrets() {
+        return secret(list("different secrets, each whsec_ and the Base64 of 24 to 64 bytes,",
+                "the output of: echo whsec_$(openssl rand -base64 32)", 4, SigningSecret::parse, secret -> secret));
     }
 
     static SettingType<List<String>> clusterSecrets() {

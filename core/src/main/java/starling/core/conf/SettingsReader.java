@@ -181,7 +181,8 @@ public final class SettingsReader {
                 conf.get(SettingKeys.STATS_WEBHOOK_LOG),
                 conf.get(SettingKeys.WEBHOOK_RESPONSE_TIMEOUT), basic, new WebhookTlsSettings(
                         conf.find(SettingKeys.WEBHOOK_TLS_VERIFY_CACERT_FILE), own.map(CertificateFiles::fullChain),
-                        own.map(CertificateFiles::privateKey)));
+                        own.map(CertificateFiles::privateKey)),
+                conf.find(SettingKeys.WEBHOOK_SIGNING_SECRET).orElse(List.of()));
     }
 
     private TlsSettings tls() throws InvalidSettingException {

@@ -2,6 +2,7 @@ package starling.core.settings;
 
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -16,14 +17,15 @@ import java.util.Optional;
  * @param statsLog whether {@code stats_webhook.jsonl} is written
  * @param responseTimeout from the request to the whole answer
  * @param basic how the node names itself; empty: not at all
+ * @param signingSecrets each of them signs every request
  */
 public record WebhookSettings(String label, Optional<URI> authUrl, boolean authLog, Optional<URI> sessionUrl,
         Optional<URI> eventUrl, Optional<URI> statsUrl, boolean statsLog, Duration responseTimeout,
-        Optional<BasicAuthentication> basic, WebhookTlsSettings tls) {
+        Optional<BasicAuthentication> basic, WebhookTlsSettings tls, List<SigningSecret> signingSecrets) {
     /** No URL at all, and otherwise the defaults. */
     public static final WebhookSettings NONE = new WebhookSettings("WebRTC SFU Sora", Optional.empty(), true,
             Optional.empty(), Optional.empty(), Optional.empty(), false, Duration.ofSeconds(5), Optional.empty(),
-            WebhookTlsSettings.SYSTEM);
+            WebhookTlsSettings.SYSTEM, List.of());
 
     /** User and password of basic authentication (RFC 7617); not shown by {@link #toString}. */
     public record BasicAuthentication(String userId, String password) {

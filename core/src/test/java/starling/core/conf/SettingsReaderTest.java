@@ -406,7 +406,8 @@ class SettingsReaderTest {
                 false, Optional.empty(), Optional.of(URI.create("http://127.0.0.1/event")), Optional.empty(),
                 false, Duration.ofSeconds(30),
                 Optional.of(new WebhookSettings.BasicAuthentication("sora", "pass:word")),
-                new WebhookTlsSettings(Optional.of("ca.pem"), Optional.of("own.pem"), Optional.of("own.key"))),
+                new WebhookTlsSettings(Optional.of("ca.pem"), Optional.of("own.pem"), Optional.of("own.key")),
+                List.of()),
                 webhooks);
         assertEquals(WebhookSettings.NONE, read("").webhooks());
         assertEquals(Optional.empty(), read("webhook_basic_authn_user_id = sora").webhooks().basic());
@@ -533,5 +534,19 @@ class SettingsReaderTest {
         assertFalse(loaded.toString().contains("sesame"));
         assertEquals("line 2: webhook_basic_authn_password = *** (expected: each key once, it is in line 1 already)",
                 refusal("webhook_basic_authn_password = a\nwebhook_basic_authn_password = open sesame"));
+    }
+
+    @Test
+    void shouldReadSigningSecretsAndNeverShowThem() throws InvalidSettingException {
+        String secret = "whsec_" + "Abcd".repeat(8);
+        WebhookSettings two = read("webhook_signing_secret = " + secret + ", " + secret + "AA==").webhooks();
+        assertEquals(List.of(24, 25), two.signingSecrets().stream().map(each -> each.key().length).toList());
+        assertFalse(two.toString().contains("Abcd"));
+
+        for (String wrong : List.of("whsec_Abcd", secret.substring(6), secret + "!", secret + ",",
+                secret + "Abcd".repeat(14))) {
+            String refusal = refusal("webhook_signing_secret = " + wrong);
+            assertTrue(refusal.contains("= *** (expected: up to 4") && !refusal.contains("Abcd"), refusal);
+        }
     }
 }
