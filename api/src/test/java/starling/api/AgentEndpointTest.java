@@ -82,15 +82,22 @@ class AgentEndpointTest {
                         signaling_tls_port = %3$d
                         tls_fullchain_file = %4$s
                         tls_privkey_file = %5$s
+                        archive_dir = %6$s
+                        recording_dual_output = true
+                        audio_streaming_url = http://127.0.0.1:%7$d/
+                        default_audio_streaming_language_code = en
                         """.formatted(backend.getAddress().getPort(),
                         Files.writeString(dir.resolve("keys"), "test HS256 " + Tokens.SECRET), tlsPort,
-                        pki.certificate(), pki.key()));
+                        pki.certificate(), pki.key(), dir.resolve("archive"), FreePorts.freePort()));
     }
 
     @AfterAll
     static void stop() {
         node.close();
         backend.stop(0);
+        WEBHOOKS.forEach(body -> Schemas.assertWebhook(body.toString()));
+        WEBHOOKS.stream().filter(body -> body.has("invitation"))
+                .forEach(body -> Schemas.assertValid("claims", body.get("invitation"), Schemas.named("TokenClaims")));
     }
 
     @BeforeEach
@@ -101,6 +108,27 @@ class AgentEndpointTest {
     @AfterEach
     void leave() {
         agents.forEach(agent -> agent.socket.abort());
+    }
+
+    /** {@link #post} and {@link #stop} validate the traffic. */
+    @Test
+    void shouldRecordAndStreamAsTheSchemasSay() throws Exception {
+        TestAgent anna = join("");
+        TestAgent ben = hearing(anna, "");
+        api("Sora_20231220.StartRecording", ",'split_duration':1,'expire_time':600,'metadata':{'n':1}");
+        webhook("archive.started", anna);
+        anna.queue(1, 3_000);
+        webhook("split-archive.available", anna);
+        api("Sora_20221221.StartAudioStreaming", "");
+        webhook("audio-streaming.failed", anna); // no gateway listens
+        for (String target : List.of("Sora_20170529.GetStatsConnection",
+                "Sora_20221221.UnsubscribeAudioStreamingResultPush",
+                "Sora_20221221.SubscribeAudioStreamingResultPush", "Sora_20230628.ListAudioStreamingResultPushState",
+                "Sora_20221221.StopAudioStreaming", "Sora_20231220.StopRecording")) {
+            api(target, ",'connection_id':'" + ben.id + "'");
+        }
+        Await.await("the report", LIMIT,
+                () -> WEBHOOKS.stream().anyMatch(body -> body.path("type").asText().equals("recording.report")));
     }
 
     @ParameterizedTest
@@ -339,6 +367,7 @@ class AgentEndpointTest {
                         .build(),
                 HttpResponse.BodyHandlers.ofString());
         assertEquals(200, answer.statusCode(), answer.body());
+        Schemas.assertResponse(target, 200, answer.body());
         return new JsonMapper().readTree(answer.body());
     }
 }

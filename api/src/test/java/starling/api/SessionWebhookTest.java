@@ -182,6 +182,7 @@ class SessionWebhookTest {
                 .POST(body == null ? HttpRequest.BodyPublishers.noBody() : HttpRequest.BodyPublishers.ofString(body))
                 .build(), HttpResponse.BodyHandlers.ofString());
         assertEquals(200, answer.statusCode(), answer.body());
+        Schemas.assertResponse(target, 200, answer.body());
         return JSON.readTree(answer.body());
     }
 

@@ -20,6 +20,7 @@ import java.util.function.Supplier;
 import starling.api.disk.DiskRoom;
 import starling.api.operation.ApiAnswer;
 import starling.api.operation.TargetDispatcher;
+import starling.api.schema.TypedDescription;
 import starling.cluster.node.NodeStatus;
 
 /**
@@ -65,7 +66,8 @@ final class ReadRoute {
                 NodeStatus now = status.get();
                 yield done(JsonResponse.of(now.ready() ? 200 : 503, describe(request, now)));
             }
-            case "/openapi.json", ClientDescription.PATH, "/metrics", ClusterPage.STATE_PATH -> inside(request);
+            case "/openapi.json", ClientDescription.PATH, TypedDescription.PATH -> inside(request);
+            case "/metrics", ClusterPage.STATE_PATH -> inside(request);
             case RecordingsPage.CHANNELS_PATH, RecordingsPage.NEWEST_PATH, RecordingsPage.FILES_PATH -> inside(request);
             default -> request.getUri().path().startsWith(RecordingsPage.FILE_PATH)
                     ? recordings.file(request)
@@ -84,6 +86,8 @@ final class ReadRoute {
         return switch (request.getUri().path()) {
             case "/openapi.json" -> done(JsonResponse.of(200, description(request)));
             case ClientDescription.PATH -> done(JsonResponse.of(200, ClientDescription.of(description(request))));
+            case TypedDescription.PATH -> done(JsonResponse.of(200,
+                    TypedDescription.of(ClientDescription.of(description(request)), dispatcher::reads)));
             case "/metrics" -> done(HttpResponse.create().withEntity(
                     HttpEntities.create(METRICS_TYPE, metrics.get().getBytes(StandardCharsets.UTF_8))));
             default -> isInsider(request)

@@ -107,7 +107,8 @@ class ApiTokenTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/openapi.json", "/metrics", "/cluster/state.json", "/recordings/channels.json",
+    @ValueSource(strings = {"/openapi.json", "/openapi-typed.json", "/metrics", "/cluster/state.json",
+            "/recordings/channels.json",
             "/recordings/newest.json", "/recordings/files.json"})
     void shouldLetOnlyThemReadWhatItCountsAndKnows(String path) throws Exception {
         assertUnauthorized(read(path, "Bearer wrong"));

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -23,9 +24,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import starling.api.GeneratedFile;
+import starling.api.Schemas;
 import starling.api.http.ClientDescription;
 import starling.api.request.DispatchError;
+import starling.api.schema.TypedDescription;
 import starling.cluster.node.ClusterError;
+import starling.core.terms.AuthAnswer;
+import starling.core.terms.PlayoutDelayReader;
+import starling.core.terms.SessionAnswer;
 
 /** {@code docs/api.md} names every operation and every error; {@code docs/openapi.json} has what each one takes. */
 class ApiDocumentTest {
@@ -58,6 +64,22 @@ class ApiDocumentTest {
     void shouldDescribeEveryOperationForGenerators() throws IOException {
         assertWritten(Path.of("../docs/openapi-client.json"),
                 ClientDescription.of(OpenApiDocument.of(new Catalogue().operations)));
+    }
+
+    @Test
+    void shouldDescribeEveryResponseAndWebhook() throws IOException {
+        TargetDispatcher dispatcher = new Catalogue().dispatcher;
+        assertWritten(Path.of("../docs/openapi-typed.json"),
+                TypedDescription.of(ClientDescription.of(dispatcher.description()), dispatcher::reads));
+    }
+
+    @Test
+    void shouldDescribeExactlyTheItemsThatNodesReadFromWebhookReplies() {
+        Set<String> auth = new HashSet<>(AuthAnswer.KNOWN);
+        auth.addAll(PlayoutDelayReader.KEYS);
+        Map.of("AuthReply", auth, "SessionReply", SessionAnswer.KNOWN).forEach((name, items) -> assertEquals(items,
+                Schemas.named(name).get("properties").propertyStream().map(Map.Entry::getKey)
+                        .collect(Collectors.toSet())));
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import starling.api.FakeChannels;
 import starling.api.FakeControl;
+import starling.api.Schemas;
 import starling.api.upload.UploadCounts;
 import starling.api.webhook.WebhookCounters;
 import starling.cluster.ClusterNode;
@@ -20,10 +21,17 @@ final class Catalogue {
     final FakeControl control = new FakeControl();
     final List<Operation> operations = TargetDispatcher.catalogue(new Alone(), channels, control,
             new WebhookCounters(), () -> UploadCounts.NONE);
-    private final TargetDispatcher dispatcher = new TargetDispatcher(operations);
+    final TargetDispatcher dispatcher = new TargetDispatcher(operations);
 
     ApiAnswer answer(String target, Optional<byte[]> body) {
-        return dispatcher.call(target, body).toCompletableFuture().join();
+        return validated(dispatcher, target, body);
+    }
+
+    /** Calls an operation and checks its response against the schema. */
+    static ApiAnswer validated(TargetDispatcher dispatcher, String target, Optional<byte[]> body) {
+        ApiAnswer answer = dispatcher.call(target, body).toCompletableFuture().join();
+        Schemas.assertResponse(target, answer.status(), answer.body().toString());
+        return answer;
     }
 
     /** The same with where it comes from. */

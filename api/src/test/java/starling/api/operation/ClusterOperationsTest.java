@@ -197,7 +197,7 @@ class ClusterOperationsTest {
     }
 
     private String call(String target, String body) {
-        return dispatcher.call(target, Optional.ofNullable(body).map(String::getBytes)).toCompletableFuture().join()
+        return Catalogue.validated(dispatcher, target, Optional.ofNullable(body).map(String::getBytes))
                 .body().toString().replace('"', '\'');
     }
 }

@@ -30,8 +30,8 @@ class ModerationOperationTest {
 
     private ApiAnswer call(String operation, String more) {
         String body = ("{'channel_id':'room'" + more + "}").replace('\'', '"');
-        return api.call("Starling_20261226." + operation, Optional.of(body.getBytes(StandardCharsets.UTF_8)))
-                .toCompletableFuture().join();
+        return Catalogue.validated(api, "Starling_20261226." + operation,
+                Optional.of(body.getBytes(StandardCharsets.UTF_8)));
     }
 
     private String decided() {

@@ -36,7 +36,7 @@ public final class RequestFuzz {
         Optional<byte[]> body = end + 1 >= input.length
                 ? Optional.empty()
                 : Optional.of(Arrays.copyOfRange(input, end + 1, input.length));
-        if (CATALOGUE.answer(target, body).status() >= 500) {
+        if (CATALOGUE.dispatcher.call(target, body).toCompletableFuture().join().status() >= 500) {
             throw new AssertionError("see API-OPERATION-FAILED above");
         }
     }

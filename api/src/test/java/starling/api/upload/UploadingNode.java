@@ -1,6 +1,7 @@
 package starling.api.upload;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import starling.api.Schemas;
 import starling.core.conf.InvalidSettingException;
 import starling.core.conf.SettingsReader;
 import starling.core.json.JsonText;
@@ -75,6 +77,9 @@ final class UploadingNode {
     }
 
     List<String> toldFiles() {
+        // The webhook adds these four fields.
+        told.forEach(event -> Schemas.assertWebhook(event.<ObjectNode>deepCopy().put("timestamp", "").put("version", "")
+                .put("label", "").put("node_name", "").toString()));
         return told.stream().map(event -> event.path("filename").asText()).toList();
     }
 

@@ -40,6 +40,7 @@ import starling.core.media.TransportKind;
 import starling.core.member.Capabilities;
 import starling.core.member.ChannelCounts;
 import starling.core.member.CloseReason;
+import starling.core.member.FocusedMember;
 import starling.core.member.ForwardingFilters;
 import starling.core.member.MediaTerms;
 import starling.core.member.Member;
@@ -357,6 +358,18 @@ class ChannelWebhooksTest {
     }
 
     @Test
+    void shouldReportTheFocus() throws Exception {
+        try (EventReceiver receiver = new EventReceiver(body -> 200)) {
+            start(Optional.of(receiver.url()), Duration.ofSeconds(5));
+            Member member = member("room");
+
+            tell(new ChannelReport.FocusChanged(facts(member, LATER), new FocusedMember(member, true, false, 1)));
+
+            assertEquals("spotlight.focused", receiver.next().type());
+        }
+    }
+
+    @Test
     void shouldTellOfRecordingsWhereTheSettingSays() throws Exception {
         settings = SettingsReader
                 .read("recording_webhook = session\nsession_webhook_url = http://127.0.0.1/", "1").settings()
@@ -365,9 +378,9 @@ class ChannelWebhooksTest {
             start(Optional.of(receiver.url()), Duration.ofSeconds(5));
 
             tell(recorded("recording.started"));
-            EventReceiver.Told started = receiver.next();
+            EventReceiver.Told started = receiver.nextUnchecked();
             tell(recorded("archive.started"));
-            EventReceiver.Told archive = receiver.next();
+            EventReceiver.Told archive = receiver.nextUnchecked();
 
             assertEquals("recording.started", started.headers().getFirst("sora-session-webhook-type"));
             assertEquals("S", started.headers().getFirst("sora-session-id"));

@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import starling.api.Schemas;
 
 /** An application's backend: keeps what it is told and answers as its behaviour says. */
 public final class EventReceiver implements AutoCloseable {
@@ -49,6 +50,15 @@ public final class EventReceiver implements AutoCloseable {
     }
 
     public Told next() throws InterruptedException {
+        Told next = nextUnchecked();
+        if (next.body().has("node_name")) { // tests of the queues send other bodies
+            Schemas.assertWebhook(next.text());
+        }
+        return next;
+    }
+
+    /** For an event with incomplete data, which the schema would reject. */
+    Told nextUnchecked() throws InterruptedException {
         Told next = told.poll(20, TimeUnit.SECONDS);
         if (next == null) {
             throw new AssertionError("nothing was told for 20 s");

@@ -65,7 +65,7 @@ class InvitedQuestionsTest {
 
         Overrides terms = assertInstanceOf(AuthVerdict.Allowed.class, verdict(ADA, true)).overrides();
 
-        JsonNode asked = receiver.next().json();
+        JsonNode asked = receiver.poll().json();
         assertEquals("ada gold", asked.get("client_id").asText() + " " + asked.at("/invitation/plan").asText());
         assertEquals("lovelace", terms.clientId().orElseThrow().value());
         assertEquals("{\"n\":1.10,\"name\":\"Ada\"}", terms.metadata().notified().toString());
@@ -96,7 +96,7 @@ class InvitedQuestionsTest {
     @Test
     void shouldLeaveOnlyTokensOfOthersToTheWebhookWhenNoneIsRequired() throws Exception {
         assertEquals(new AuthVerdict.Allowed(Overrides.NONE), verdict(ADA + "A", false));
-        assertFalse(receiver.next().json().has("invitation"));
+        assertFalse(receiver.poll().json().has("invitation"));
 
         assertInstanceOf(AuthVerdict.Refused.class, verdict(OLD, false));
         assertNull(receiver.poll());

@@ -21,6 +21,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
+import starling.api.Schemas;
 
 /** An application's backend: keeps what it is asked and answers as the test says. */
 public final class WebhookReceiver implements AutoCloseable {
@@ -115,6 +116,9 @@ public final class WebhookReceiver implements AutoCloseable {
         Request request = requests.poll(20, TimeUnit.SECONDS);
         if (request == null) {
             throw new AssertionError("no request");
+        }
+        if (request.body().contains("\"node_name\":")) { // tests of the transport send other bodies
+            Schemas.assertWebhook(request.body());
         }
         return request;
     }

@@ -40,7 +40,7 @@ public record AuthAnswer(AuthVerdict verdict, String problem, List<String> ignor
     public static final String REGIONS = "starling_regions";
     public static final String REGIONS_EXPECTED = "expected a list of 1 to 32 names such as eu-west";
     private static final int MAX_REGIONS = 32;
-    private static final Set<String> KNOWN = Set.of("allowed", "reason", "client_id", "bundle_id", "audio",
+    public static final Set<String> KNOWN = Set.of("allowed", "reason", "client_id", "bundle_id", "audio",
             "audio_codec_type", "audio_bit_rate", "audio_opus_params", "video", "video_codec_type", "video_bit_rate",
             "video_vp9_params", "video_av1_params", "video_h264_params", "video_h265_params", "metadata",
             "event_metadata", "signaling_notify_metadata", "signaling_notify_metadata_ext", "signaling_notify",

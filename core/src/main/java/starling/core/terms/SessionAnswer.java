@@ -28,7 +28,7 @@ public record SessionAnswer(SessionTerms terms, Optional<RecordingTerms> recordi
     private static final String METADATA = "session_metadata";
     private static final String STREAMING = "audio_streaming";
     private static final String RECORDING = "recording";
-    private static final Set<String> KNOWN = Set.of(MAX_CONNECTIONS, METADATA, SpotlightTerms.NUMBER, FilterReader.ONE,
+    public static final Set<String> KNOWN = Set.of(MAX_CONNECTIONS, METADATA, SpotlightTerms.NUMBER, FilterReader.ONE,
             FilterReader.MANY, STREAMING, STREAMING + "_auto",
             RECORDING, RECORDING + "_expire_time", RECORDING + "_split_duration", RECORDING + "_split_only",
             RECORDING + "_metadata", RECORDING + "_format");
