@@ -2,6 +2,7 @@
 import sys
 
 import by_header
+import typed
 from openapi_client import ApiClient, ApiException, Configuration, StarlingApi
 from openapi_client import CreateChannelForwardingFilterRequest, DisconnectConnectionRequest, PushChannelRequest
 from urllib3 import Retry
@@ -41,3 +42,8 @@ print("redirected", push(connect(other, access_token=token, retries=Retry(remove
 plain = by_header.DefaultApi(by_header.ApiClient(by_header.Configuration(host=owner, access_token=token)))
 request = by_header.Sora20160711PushChannelRequest(channel_id=channel, data={"n": 3})
 print("by header", plain.sora20160711_push_channel("Sora_20160711.PushChannel", request)["data"]["n"])
+
+checked = typed.StarlingApi(typed.ApiClient(typed.Configuration(host=owner, access_token=token)))
+filters = checked.list_forwarding_filters(typed.ListForwardingFiltersRequest(channel_id=channel))
+assert filters.channel_forwarding_filters[0].rules[0][0].values == ["video"]
+assert checked.get_stats_report().cluster.raft_term > 0

@@ -20,8 +20,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** OpenAPI Generator makes clients of both descriptions; the backends in {@code resources/client} call two nodes with them. */
+/** OpenAPI Generator makes clients of all descriptions; the backends in {@code resources/client} call two nodes with them. */
 @Tag("slow")
+@Tag("trial")
+@Tag("signaling")
 class GeneratedClientTest {
     private static final String TOKEN = "token-of-the-generated-clients";
     /** Maven puts them there. */
@@ -35,18 +37,19 @@ class GeneratedClientTest {
     @BeforeAll
     static void startNodesAndGenerate() throws Exception {
         cluster = new TestCluster(dir, 2, "cluster_affinity = false\napi_token = " + TOKEN + "\n");
-        for (String file : List.of("openapi.json", "openapi-client.json")) {
+        for (String file : List.of("openapi.json", "openapi-client.json", "openapi-typed.json")) {
             HttpClient.newHttpClient().send(HttpRequest.newBuilder(URI.create(node(1) + "/" + file))
                     .header("authorization", "Bearer " + TOKEN).build(),
                     HttpResponse.BodyHandlers.ofFile(dir.resolve(file)));
         }
         String typescript = "useSingleRequestParameter: false";
-        // One process for all four takes half the time.
+        // One process for all takes half the time.
         run(Path.of(System.getProperty("java.home"), "bin/java").toString(), "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC", "-jar", GENERATOR.toString(), "batch", "--fail-fast", "--threads", "1",
                 order("typescript-fetch", "openapi-client.json", "client", typescript),
                 order("typescript-fetch", "openapi.json", "by_header", typescript),
                 order("python", "openapi-client.json", "python", ""),
+                order("python", "openapi-typed.json", "python", "packageName: typed"),
                 order("python", "openapi.json", "python", "packageName: by_header"));
     }
 
