@@ -26,6 +26,8 @@
     <module>core/bench</module>
     <module>core/lint</module>
     <module>api/fuzz</module>
+    <!-- After api, whose node its tests start. -->
+    <module>api/server</module>
     <!-- Last: scripts/test starts the linter once this is compiled. -->
     <module>api/browser-test</module>
     <!-- Last, so that its nodes use the start cache that the browser tests train. -->
@@ -59,6 +61,7 @@
     <picocli.version>4.7.7</picocli.version>
     <junit.version>6.1.3</junit.version>
     <archunit.version>1.4.1</archunit.version>
+    <standardwebhooks.version>1.3.0</standardwebhooks.version>
     <jmh.version>1.37</jmh.version>
     <jazzer.version>0.30.0</jazzer.version>
     <ffmpeg.version>8.0.1-1.5.13</ffmpeg.version>

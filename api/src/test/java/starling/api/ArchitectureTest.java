@@ -56,6 +56,7 @@ class ArchitectureTest {
             entry("api/browser-test", Set.of("core", "load", "partition", "testing", "api")),
             entry("api/partition-test", Set.of("partition", "api", "load")),
             entry("api/fuzz", Set.of("api")),
+            entry("api/server", Set.of()),
             entry("core/lint", Set.of()));
 
     static List<DependencyRule> rules() throws IOException {

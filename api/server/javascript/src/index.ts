@@ -1,0 +1,5 @@
+export type * from './generated.js'
+export { ApiError } from './api-error.js'
+export { StarlingApi, type ApiOptions } from './api.js'
+export { TokenSigner } from './tokens.js'
+export { WebhookError, WebhookVerifier, type WebhookHeaders } from './webhooks.js'
