@@ -270,4 +270,12 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- For api/server/example/run. Other builds do not download Spring Boot. -->
+      <id>example</id>
+      <modules><module>api/server/example/spring</module></modules>
+    </profile>
+  </profiles>
 </project>

@@ -75,6 +75,7 @@ async function followTutorial() {
   let tabs = [];
   let output = '';
   for (const section of readFileSync(`${ROOT}/docs/tutorial.md`, 'utf8').split(/^## (?=\d)/m).slice(1)) {
+    if (!section.includes('```sh')) continue; // the example application has a trial of its own
     for (const [, language, block] of section.matchAll(/^```(sh|text)\n(.*?)\n```$/gms)) {
       if (language === 'text') {
         for (const line of block.split('\n')) assert(output.replace(/ +/g, ' ').includes(line.replace(/ +/g, ' ')), `expected "${line}" in:\n${output}`);

@@ -57,6 +57,7 @@ class ArchitectureTest {
             entry("api/partition-test", Set.of("partition", "api", "load")),
             entry("api/fuzz", Set.of("api")),
             entry("api/server", Set.of()),
+            entry("api/server/example/spring", Set.of("starling-server")),
             entry("core/lint", Set.of()));
 
     static List<DependencyRule> rules() throws IOException {
