@@ -271,7 +271,11 @@ export class Session {
     if (nowMs < this.#frozenUntilMs) {
       return;
     }
+    const before = this.#room.participants.length;
     this.#roster.update(this.#peers.present(nowMs), nowMs);
+    if (this.#room.participants.length !== before) {
+      this.link.refresh(); // spotlight encodings depend on the count
+    }
     this.playback.refresh();
     if (update(this.#room.local, this.#self.status(nowMs))) {
       this.#room.changed();

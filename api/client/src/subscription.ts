@@ -26,7 +26,8 @@ function neededLevel(peer: Peer, nowMs: number): number {
 /** Returns the parameters of `LimitSubscription` that fit each video to its elements. */
 export function subscriptionOf(peers: Peer[], nowMs: number): object {
   const senders = peers.filter(({ media }) => media.video).map((peer) => {
-    const level = neededLevel(peer, nowMs);
+    // Only a frame that decrypts clears keyMismatch, and pages hide the video until then.
+    const level = Math.max(neededLevel(peer, nowMs), peer.undecryptable.video ? SMALL : 0);
     peer.subscribed ??= { level: SMALL, neededMs: nowMs };
     if (level >= peer.subscribed.level || nowMs - peer.subscribed.neededMs >= LOWER_AFTER_MS) {
       peer.subscribed = { level, neededMs: nowMs };

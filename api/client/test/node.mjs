@@ -64,6 +64,7 @@ class RTCPeerConnection extends Resource {
   createAnswer = this.createOffer;
   setLocalDescription = () => {};
   setRemoteDescription = () => {};
+  addTransceiver = () => {};
   getSenders = () => this.senders;
   getReceivers = () => this.receivers;
   getTransceivers = () => this.senders.map((sender) => ({ sender, mid: sender.track.kind, currentDirection: null }));

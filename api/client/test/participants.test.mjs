@@ -105,3 +105,13 @@ test('reports blocked autoplay, and plays each track once after a click', async 
   click();
   assert.deepEqual([room.audioBlocked, microphone.elements.length, own.plays, own.sinkId], [false, 1, true, 'headset']);
 });
+
+test('sends smaller spotlight video when it joins a large meeting', async () => {
+  world.present = Array.from({ length: 25 }, (_, i) => describe(`other${i}`));
+  await joined({ spotlight: true });
+  const scale = () => world.node.senders.find(({ track }) => track.kind === 'video').encodings[0].scaleResolutionDownBy;
+  assert.equal(scale(), 8);
+  world.node.notify('connection.destroyed', { connection_id: 'other0' });
+  await advance(0);
+  assert.equal(scale(), 4);
+});

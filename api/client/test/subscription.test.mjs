@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { advance, delay, newDocument, world } from './browser.mjs';
-import { describe, joined, test } from './node.mjs';
+import { describe, joined, OPTIONS, outcome, test } from './node.mjs';
 
 const calls = () => world.node.callsOf('LimitSubscription');
 
@@ -94,4 +94,28 @@ test('has one call in flight, repeats a refused one, and drops senders that left
 test('sets no limit with adaptive: false', async () => {
   await joined({ adaptive: false });
   assert.deepEqual(calls(), []);
+});
+
+test('keeps hidden video until it decrypts again', async () => {
+  class Worker {
+    postMessage = () => {};
+    terminate = () => {};
+
+    constructor() {
+      world.report = (data) => this.onmessage({ data });
+      setTimeout(world.report);
+    }
+  }
+  Object.assign(globalThis, { Worker, location: { origin: 'null' }, RTCEncodedVideoFrame: Object, RTCRtpScriptTransform: Object });
+  // Support for encryption is detected when the module loads.
+  const { Room } = await import('../dist/index.js?encrypting');
+  const room = new Room({ ...OPTIONS, role: 'recvonly', encryption: { secret: 'x'.repeat(32) } });
+  world.rooms.push(room);
+  assert.ifError(await outcome(room.join()));
+  await world.node.add('ada');
+  world.report({ connectionId: 'ada', kind: 'video', error: 'no secret fits' });
+  await expectAfter(3000, 'r0');
+  assert.equal(room.participants[0].keyMismatch, true);
+  world.report({ connectionId: 'ada', kind: 'video', error: null });
+  await expectAfter(1500, 'none');
 });
