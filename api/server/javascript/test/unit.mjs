@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
-import { createServer } from 'node:http'
+import { createServer, request as httpRequest } from 'node:http'
+import https from 'node:https'
 import test from 'node:test'
 import { inspect } from 'node:util'
 import { Webhook } from 'standardwebhooks'
@@ -46,7 +47,7 @@ test('skips nodes that are down, broken or outside the cluster, and stays with t
 })
 
 test('repeats a read but no command whose outcome is unknown', async (t) => {
-  for (const answer of [crash, json(502), json(400, { error_type: 'ClusterNodeUnreachable' })]) {
+  for (const answer of [crash, json(502), json(500, { error_type: 'HandlerException' }), json(400, { error_type: 'ClusterNodeUnreachable' })]) {
     const [bad, good] = await Promise.all([mock(t, answer), mock(t)])
     await assert.rejects(push(client(bad, good)), { mayHaveRun: true, message: /may have run/ })
     assert.equal(good.calls.length, 0)
@@ -76,6 +77,15 @@ test('follows redirects only to nodes of the cluster, and not forever', async (t
   assert.deepEqual(owner.calls, [`Bearer ${token}`])
   owner.answer = redirect(first)
   await assert.rejects(push(client(first)), /loop/)
+})
+
+test('does not follow a redirect from https to http', async (t) => {
+  t.mock.method(https, 'request', (url, options) => httpRequest(url.replace('https', 'http'), { ...options, agent: false }))
+  const owner = await mock(t)
+  const first = await mock(t, redirect(owner))
+  first.peers = [owner]
+  await assert.rejects(push(client({ url: first.url.replace('http', 'https') })), { code: 'BadRedirect' })
+  assert.deepEqual(owner.calls, [])
 })
 
 test('does not choose the node to drain', async (t) => {

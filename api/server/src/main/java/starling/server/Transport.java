@@ -96,7 +96,7 @@ final class Transport {
                 node + ": a redirect loop (expected: each node's own URL in its cluster_api_url)");
     }
 
-    private boolean isListed(String from, String to) throws Failure {
+    boolean isListed(String from, String to) throws Failure {
         if (!isNodeUrl(to) || from.startsWith("https:") && !to.startsWith("https:")) {
             return false;
         }

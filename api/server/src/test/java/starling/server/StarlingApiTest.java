@@ -111,13 +111,14 @@ class StarlingApiTest {
         Mock bad = new Mock();
         Mock good = new Mock();
         Map.<String, HttpHandler>of("Unreachable", HttpExchange::close, "BadResponse", json(502, "<html>"),
+                "HandlerException", json(500, "{'error_type':'HandlerException'}"),
                 "ClusterNodeUnreachable", json(400, "{'error_type':'ClusterNodeUnreachable'}"))
                 .forEach((code, answer) -> {
                     bad.answer = answer;
                     assertPushFails(client(bad, good), code, true);
                     client(bad, good).getModeration(new GetModerationRequest("room"));
                 });
-        assertEquals(List.of(6, 3), List.of(bad.calls.size(), good.calls.size()));
+        assertEquals(List.of(8, 4), List.of(bad.calls.size(), good.calls.size()));
     }
 
     @Test
@@ -154,6 +155,17 @@ class StarlingApiTest {
 
         owner.redirectTo(first);
         assertTrue(assertPushFails(client(first), "BadRedirect", false).contains("loop"));
+    }
+
+    @Test
+    void shouldNotFollowARedirectFromHttpsToHttp() throws Exception {
+        Mock node = new Mock();
+        String url = node.url + "/";
+        node.nodes = json(200, "[{'cluster_api_url':'" + url + "'}]");
+        Transport transport = new Transport(List.of(url), TOKEN, Duration.ofMinutes(1));
+
+        assertTrue(transport.isListed(url, url));
+        assertFalse(transport.isListed(url.replace("http", "https"), url));
     }
 
     @Test
