@@ -12,6 +12,7 @@ final class ShownText {
     private static final Pattern USER_INFO = Pattern.compile("://[^/?#\\s]*@");
     private static final Pattern SECRET_PARAMETER = Pattern
             .compile("([?&;][^=&;\\s]*(?:password|secret|token|key)[^=&;\\s]*=)[^&;\\s]*", Pattern.CASE_INSENSITIVE);
+    private static final Pattern SIGNING_SECRET = Pattern.compile("(?<=whsec_)[A-Za-z0-9+/]+");
 
     private ShownText() {}
 
@@ -29,6 +30,7 @@ final class ShownText {
     static String of(String text) {
         String open = SECRET_PARAMETER.matcher(USER_INFO.matcher(text).replaceAll("://" + MASK + "@"))
                 .replaceAll("$1" + MASK);
+        open = SIGNING_SECRET.matcher(open).replaceAll(MASK);
         String cut = open.length() <= LENGTH ? open : open.substring(0, LENGTH) + "...";
         return CONTROL.matcher(cut).replaceAll("?");
     }

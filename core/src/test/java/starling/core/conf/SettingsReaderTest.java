@@ -537,6 +537,13 @@ class SettingsReaderTest {
     }
 
     @Test
+    void shouldNotShowASigningSecretOnALineOfItsOwn() throws InvalidSettingException {
+        String secret = "whsec_" + "Ab+/".repeat(8);
+        assertEquals("whsec_***", SettingsReader.read(secret + "AA==", "2026.1.0").unknownKeys().get(0).name());
+        assertEquals("line 1: whsec_*** (expected: key = value)", refusal(secret));
+    }
+
+    @Test
     void shouldReadSigningSecretsAndNeverShowThem() throws InvalidSettingException {
         String secret = "whsec_" + "Abcd".repeat(8);
         WebhookSettings two = read("webhook_signing_secret = " + secret + ", " + secret + "AA==").webhooks();
