@@ -19,6 +19,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import starling.cluster.channel.ChannelActor;
+import starling.cluster.channel.FiltersChanged;
 import starling.core.id.BundleId;
 import starling.core.id.ConnectionId;
 import starling.core.media.Choice;
@@ -138,6 +140,21 @@ class ActivityEventsTest {
 
         assertEquals(1, events(anna).size(), events(anna)::toString);
         assertEquals("true", last(mutes(hidden, screen)));
+    }
+
+    @Test
+    void shouldNotRevealWhoSpeaksBehindAFilter() {
+        MovingClient anna = observe(enter(0));
+        MovingClient ben = observe(enter(1));
+        play(anna, SPEAKING);
+        assertEquals("[\"" + anna.id + "\"]", latest(ben, "speakers"));
+
+        nodes.<FiltersChanged>ask(reply -> new ChannelActor.ChangeFilters(nodes.node(0).ref,
+                MovingMembersTest.blocking("audio", anna), reply));
+        nodes.pass(SECOND);
+
+        assertEquals("[]", latest(ben, "speakers"));
+        assertEquals("[\"" + anna.id + "\"]", latest(anna, "speakers"));
     }
 
     @Test

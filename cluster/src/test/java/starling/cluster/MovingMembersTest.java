@@ -462,7 +462,7 @@ class MovingMembersTest {
         return facts.collect(Collectors.toMap(each -> each.member().connectionId(), ConnectionFacts::created));
     }
 
-    private static FilterChange blocking(String kind, MovingClient sender) {
+    static FilterChange blocking(String kind, MovingClient sender) {
         return FilterChange.create(FilterReader.parse("""
                 [{"action":"block","rules":[[{"field":"kind","operator":"is_in","values":["%s"]},
                 {"field":"connection_id","operator":"is_in","values":["%s"]}]]}]""".formatted(kind, sender.id))

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -22,6 +23,7 @@ import starling.media.channel.ConnectionActivity;
 import starling.media.engine.MediaActivity;
 import starling.media.feature.LocalChannel;
 import starling.media.feature.Participant;
+import starling.media.features.filters.LocalFilters;
 
 /** Sends {@code activity.changed} to the clients on this node that have asked for it: first the whole state, then its changes. */
 @NullMarked
@@ -104,10 +106,15 @@ final class Observers {
     /** Returns what the observer lacks, and notes it as sent. */
     private Event advance(Observer observer, List<ConnectionId> changed, @Nullable MediaActivity sample) {
         boolean initial = observer.initial;
-        List<ConnectionId> speaking = knownTo(observer, speakers).limit(MAX_SPEAKERS).toList();
+        // Applications separate breakout rooms by filters.
+        LocalFilters filters = channel.part(LocalFilters.class);
+        ConnectionId own = observer.client.id();
+        List<ConnectionId> speaking = knownTo(observer, speakers)
+                .filter(other -> other.id().equals(own) || !filters.blocksAudio(own, other)).map(Participant::id)
+                .limit(MAX_SPEAKERS).toList();
         Map<ConnectionId, MediaActivity.Pause> paused = sample == null ? observer.paused : sample.pausedVideo();
         Event event = new Event(initial, initial || !speaking.equals(observer.speakers) ? speaking : null,
-                knownTo(observer, initial ? statuses.keySet() : changed).toList(),
+                knownTo(observer, initial ? statuses.keySet() : changed).map(Participant::id).toList(),
                 initial || !paused.equals(observer.paused) ? paused : null);
         observer.initial = false;
         observer.speakers = speaking;
@@ -115,11 +122,11 @@ final class Observers {
         return event;
     }
 
-    private Stream<ConnectionId> knownTo(Observer observer, Collection<ConnectionId> ids) {
-        return ids.stream().filter(id -> {
-            Participant other = channel.participants().announced(id);
-            return other != null && (id.equals(observer.client.id()) || observer.client.member().knows(other.member()));
-        });
+    private Stream<Participant> knownTo(Observer observer, Collection<ConnectionId> ids) {
+        return ids.stream()
+                .flatMap(id -> Optional.<Participant>ofNullable(channel.participants().announced(id)).stream())
+                .filter(other -> other.id().equals(observer.client.id())
+                        || observer.client.member().knows(other.member()));
     }
 
     private String write(Event event) {

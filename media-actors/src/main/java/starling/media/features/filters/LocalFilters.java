@@ -181,6 +181,13 @@ public final class LocalFilters implements LocalPart {
         return Paused.DONE;
     }
 
+    /** Whether a forwarding filter keeps the sender's audio from this client. */
+    public boolean blocksAudio(ConnectionId receiver, Participant sender) {
+        Own own = receivers.get(receiver);
+        return ForwardingFilters.blocks(own == null ? ForwardingFilters.NONE : own.filters, common.value(),
+                sender.member().clientId(), new TrackKey(sender.id(), MediaKind.AUDIO));
+    }
+
     private boolean isChangeable(ConnectionId receiver) {
         return participants.here(receiver) != null && !exported.contains(receiver);
     }
