@@ -129,7 +129,9 @@ class ClientTest {
     @Test
     @EnabledIfSystemProperty(named = "upgrade.from", matches = ".+")
     void shouldCallThroughAReleasedNode(Stage stage) throws Exception {
-        Cluster cluster = stage.closeAfterTest(Cluster.start("client-upgrade", "127.0.184.", "cluster_affinity = false\noverload_protection = false\n", ReleaseBefore.build(System.getProperty("upgrade.from"))));
+        Cluster cluster = stage.closeAfterTest(
+                Cluster.start("client-upgrade", "127.0.184.", "cluster_affinity = false\noverload_protection = false\n",
+                        ReleaseBefore.build(System.getProperty("upgrade.from"))));
         String module = stage.pages().add("client.js",
                 Files.readString(Directories.root().resolve("api/target/classes/pages/shared/starling-client.js")));
         Browser browser = Guest.browser(stage, dir);
@@ -139,15 +141,15 @@ class ClientTest {
 
         both.forEach(each -> plays(new Reader(each)).until("room.participants[0].speaking").assertNoErrors());
 
-// During an upgrade, with the channel's coordinator on the released node.
-both.get(1).call("() => room.leave()");
-cluster.node(2).kill();
-cluster.restart(2, Directories.root());
-cluster.node(1).awaitConnected(cluster.size());
-Page upgraded = browser.open(trials(stage));
-upgraded.call("join", options(cluster.node(2)));
-plays(new Reader(upgraded)).until("room.local.quality !== 'unknown'").assertNoErrors();
-plays(new Reader(both.get(0))).assertNoErrors();
+        // During an upgrade, with the channel's coordinator on the released node.
+        both.get(1).call("() => room.leave()");
+        cluster.node(2).kill();
+        cluster.restart(2, Directories.root());
+        cluster.node(1).awaitConnected(cluster.size());
+        Page upgraded = browser.open(trials(stage));
+        upgraded.call("join", options(cluster.node(2)));
+        plays(new Reader(upgraded)).until("room.local.quality !== 'unknown'").assertNoErrors();
+        plays(new Reader(both.get(0))).assertNoErrors();
     }
 
     private String install(PageServer pages) throws Exception {
