@@ -7,12 +7,16 @@ import { update } from './update.js';
 
 /** Packets of an old connection can still be in the jitter buffer when its successor appears. */
 const OVERLAP_MS = 1000;
+/** Longer than the interval of silent audio packets, plus that of our polling. */
+const SILENT_MS = 700;
 
 /**
  * Omits connections that their client has replaced; the server notices their end only later. Anyone can claim to be that client on a node without
- * authentication, so a connection that still delivers packets stays.
+ * authentication, so a connection that still delivers packets stays, and its supposed successor waits until the overlap is over.
  */
-function withoutReplaced(peers: Peer[]): Peer[] {
+function withoutReplaced(all: Peer[], nowMs: number): Peer[] {
+  const peers = all.filter((peer, i) => peer.person === undefined || nowMs > peer.announcedMs + OVERLAP_MS + SILENT_MS
+    || all.slice(0, i).every((earlier) => nowMs > earlier.lastPacketMs + SILENT_MS));
   return peers.filter((peer, i) => {
     const next = peers[i + 1];
     return !next || peer.person === undefined || peer.lastPacketMs > next.announcedMs + OVERLAP_MS;
@@ -47,8 +51,8 @@ export class Roster {
     let changed = false;
     this.#participants = new Map();
     for (const [key, connections] of clients) {
-      const mains = withoutReplaced(connections.filter((peer) => !peer.isScreen));
-      const screens = withoutReplaced(connections.filter((peer) => peer.isScreen));
+      const mains = withoutReplaced(connections.filter((peer) => !peer.isScreen), nowMs);
+      const screens = withoutReplaced(connections.filter((peer) => peer.isScreen), nowMs);
       for (const [i, peer] of [...mains, ...screens.slice(mains.length)].entries()) {
         const id = i === 0 ? key : `${key}/${peer.id}`;
         const participant = before.get(id) ?? new Participant(id);

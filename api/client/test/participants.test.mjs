@@ -69,8 +69,12 @@ test('does not let a connection with the same ids hide one that still sends', as
   await world.node.add('a1', 'ada');
   await world.node.add('phone', 'ada', { person: 'other' });
   assert.equal(room.participants.length, 2);
+  await advance(400);
   await world.node.add('copy', 'ada');
-  await advance(1500);
+  for (let tick = 0; tick < 10; tick++) {
+    assert.equal(room.participants[0].connectionId, 'a1');
+    await advance(200);
+  }
   assert.deepEqual(room.participants.map(({ connectionId }) => connectionId), ['a1', 'copy', 'phone']);
 });
 
