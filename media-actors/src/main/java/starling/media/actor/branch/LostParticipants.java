@@ -43,10 +43,12 @@ public final class LostParticipants {
 
     /** Whether a removed node may still bring participants back into the session. */
     synchronized boolean mayReturn(ChannelId channel, SessionId session, Predicate<String> hasRejoined, long nowNanos) {
-        edit(channel, table -> table.replaceAll((id, each) -> each.session().equals(session) && hasRejoined.test(each.node().node())
-                ? new Lost(each.member(), session, each.node(),
-                        nowNanos + Math.min(each.untilNanos() - nowNanos, REJOIN_NANOS))
-                : each));
+        edit(channel,
+                table -> table
+                        .replaceAll((id, each) -> each.session().equals(session) && hasRejoined.test(each.node().node())
+                                ? new Lost(each.member(), session, each.node(),
+                                        nowNanos + Math.min(each.untilNanos() - nowNanos, REJOIN_NANOS))
+                                : each));
         return !nodesOf(channel, (member, in) -> in.equals(session), nowNanos).isEmpty();
     }
 

@@ -69,7 +69,8 @@ public final class Turnstile {
         CompletableFuture<Placement> answer = asked.thenCompose(placement -> placement);
         long leftNanos = JOIN_NANOS - socket.ticket().map(queue::waitedNanos).orElse(0L);
         if (leftNanos < SignalingLimits.STANDARD.placed().toNanos()) { // otherwise the protocol's own deadline comes first
-            answer.completeOnTimeout(new Placement.Refused(CloseReason.CHANNEL_UNAVAILABLE), leftNanos, TimeUnit.NANOSECONDS);
+            answer.completeOnTimeout(new Placement.Refused(CloseReason.CHANNEL_UNAVAILABLE), leftNanos,
+                    TimeUnit.NANOSECONDS);
         }
         // A cancellation does not reach the stages that a future depends on by itself.
         var unused = answer.whenComplete((placement, left) -> {
