@@ -17,22 +17,20 @@ import akka.stream.TLSProtocol.SslTlsInbound;
 import akka.stream.TLSProtocol.SslTlsOutbound;
 import akka.stream.javadsl.BidiFlow;
 import akka.stream.javadsl.Flow;
-import akka.stream.javadsl.Source;
 import akka.stream.javadsl.TLSPlacebo;
 import akka.util.ByteString;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
-import starling.api.internals.AkkaInternals;
 import starling.api.websocket.SocketLoan;
 
 /**
@@ -80,31 +78,36 @@ final class HttpPort {
             ConnectionGuard.Limits limits, Entrance entrance, @Nullable Supplier<SSLContext> tls,
             Function<HttpRequest, CompletionStage<HttpResponse>> route) {
         HttpPort port = new HttpPort(system, settings, limits, entrance, tls, route);
-        return AkkaInternals.start(system, settings.getSocketOptions()).thenApply(akka -> {
-            try {
-                port.binding = Acceptor.bind(address, settings.getBacklog(), entrance,
-                        (socket, first, exchange) -> akka.adopt(socket,
-                                (tcp, actor) -> port.accept(first.isEmpty() ? tcp : tcp.prepend(Source.single(first)),
-                                        new TcpLoan(socket, actor), exchange)));
-            } catch (IOException e) {
-                throw new CompletionException(e);
-            }
-            system.getWhenTerminated().thenRun(port::unbind);
-            return port;
-        });
+        try {
+            SocketPoller poller = new SocketPoller("sockets-" + address.getPort());
+            system.getWhenTerminated().thenRun(poller::close);
+            port.binding = Acceptor.bind(address, settings.getBacklog(), entrance,
+                    (socket, first, exchange) -> CompletableFuture
+                            .runAsync(() -> port.accept(socket, new SocketStage(socket, first, poller, limits.idle()), exchange),
+                                    system.executionContext())
+                            .exceptionally(failure -> {
+                                SocketStage.reset(socket);
+                                system.executionContext().reportFailure(failure);
+                                return null;
+                            }));
+        } catch (IOException e) {
+            return CompletableFuture.failedStage(e);
+        }
+        system.getWhenTerminated().thenRun(port::unbind);
+        return CompletableFuture.completedStage(port);
     }
 
     InetSocketAddress address() {
         return binding.address();
     }
 
-    private void accept(Flow<ByteString, ByteString, NotUsed> tcp, TcpLoan plain, Exchange exchange) {
-        InetSocketAddress remote = (InetSocketAddress) plain.socket().socket().getRemoteSocketAddress();
+    private void accept(SocketChannel socket, SocketStage tcp, Exchange exchange) {
+        InetSocketAddress remote = (InetSocketAddress) socket.socket().getRemoteSocketAddress();
         ConnectionGuard guard = new ConnectionGuard(remote.getAddress(), exchange, limits,
                 entrance);
         BidiFlow<ByteString, ByteString, ByteString, ByteString, NotUsed> bytes = BidiFlow.fromGraph(guard);
-        TlsStage encryption = tls == null ? null : new TlsStage(tls.get(), plain);
-        SocketLoan loan = encryption == null ? plain : encryption;
+        TlsStage encryption = tls == null ? null : new TlsStage(tls.get(), tcp);
+        SocketLoan loan = encryption == null ? tcp : encryption;
         if (encryption != null) {
             bytes = bytes.atop(BidiFlow.fromGraph(encryption))
                     // TLS waits with its goodbye for who reads nothing, when the guard has long ended: only Akka's own timeout ends that.
@@ -115,7 +118,7 @@ final class HttpPort {
                 .mapAsync(1, request -> answer(request.addAttribute(AttributeKeys.remoteAddress, peer)
                         .addAttribute(Exchange.ATTRIBUTE, exchange).addAttribute(SocketLoan.ATTRIBUTE, loan), exchange))
                 .join(http);
-        tcp.join(server.join(bytes)).run(materializer);
+        Flow.fromGraph(tcp).join(server.join(bytes)).run(materializer);
         // Only a guard that runs will ever end.
         connections.add(guard);
         var unused = guard.ended().thenRun(() -> connections.remove(guard));
