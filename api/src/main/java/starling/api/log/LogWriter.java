@@ -30,6 +30,8 @@ final class LogWriter implements AutoCloseable {
     private static final long TELL_LOST_NANOS = 10_000_000_000L;
     /** How often a file that fails is tried again, and lines that were lost are looked at. */
     private static final long LOOK_MILLIS = 100;
+    /** A pause after the queue has run empty, so that the ten lines of a join do not each wake the thread. */
+    private static final long BATCH_MILLIS = 20;
 
     /** @param size of the text, roughly */
     private record Line(JsonlFile file, Supplier<byte[]> text, int size) {}
@@ -132,6 +134,9 @@ final class LogWriter implements AutoCloseable {
                     flush(file, now);
                 }
                 tellLost(now);
+                if (queue.isEmpty() && !closing) {
+                    Thread.sleep(BATCH_MILLIS);
+                }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
