@@ -83,7 +83,9 @@ final class HttpPort {
             system.getWhenTerminated().thenRun(poller::close);
             port.binding = Acceptor.bind(address, settings.getBacklog(), entrance,
                     (socket, first, exchange) -> CompletableFuture
-                            .runAsync(() -> port.accept(socket, new SocketStage(socket, first, poller, limits.idle()), exchange),
+                            .runAsync(
+                                    () -> port.accept(socket, new SocketStage(socket, first, poller, limits.idle()),
+                                            exchange),
                                     system.executionContext())
                             .exceptionally(failure -> {
                                 SocketStage.reset(socket);

@@ -115,7 +115,10 @@ final class SocketStage extends GraphStage<FlowShape<ByteString, ByteString>> im
     }
 
     private final class Logic extends TimerGraphStageLogic
-            implements InHandler, OutHandler, SocketPoller.Listener {
+            implements
+                InHandler,
+                OutHandler,
+                SocketPoller.Listener {
         private final AsyncCallback<Runnable> onStage = createAsyncCallback(Runnable::run);
         private ByteString unsent = ByteString.emptyByteString();
         private boolean closing;
