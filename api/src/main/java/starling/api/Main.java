@@ -10,6 +10,7 @@ import starling.api.start.NodeStart;
 import starling.api.start.RunningProcess;
 import starling.api.start.StartException;
 import starling.api.start.Version;
+import starling.media.engine.CipherWarmUp;
 
 /** One node as a process. A mistake of the operator is one line on standard error and exit code 2, what may pass by itself 1. */
 public final class Main {
@@ -27,6 +28,7 @@ public final class Main {
     /** Runs until the process is told to end. */
     public static void main(String[] args) {
         Locale.setDefault(Locale.ROOT); // for the libraries; our own code names its locale
+        CipherWarmUp.start();
         Optional<RunningProcess> running = Optional.empty();
         try {
             running = new Main(System.out, new EventLoopNodeStart()).start(args);
