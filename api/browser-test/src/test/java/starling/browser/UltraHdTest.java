@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * H.264 in 4K at 60 frames a second goes from a WHIP sender through a node to Chromium. Two cores can neither encode nor decode that live, so the
+ * H.264 in 4K at 60 frames a second goes from a WHIP sender through a node that has just started to Chromium. Two cores can neither encode nor decode that live, so the
  * sender loops a file, and Chromium hashes each frame and decodes only the key frames.
  */
 @Tag("trial")
@@ -30,13 +30,17 @@ class UltraHdTest {
     private static final int FPS = 60;
     private static final int FILM_SECONDS = 2;
     private static final int FRAMES = 10 * FPS;
-    /** A new JVM may be overloaded, and pause the video, until it has compiled the media path. */
-    private static final int WARM_UP_FRAMES = 10 * FPS;
+    private static final double MAX_PAUSE_MILLIS = 200;
     /** Sorts, because a frame that needed a retransmission completes after later ones. */
     private static final String FROM_KEY_FRAME = """
-            ({ skip }) => {
+            () => {
               received.sort((a, b) => (a.timestamp - b.timestamp) | 0);
-              return received.slice(received.findIndex(({ type }, i) => i >= skip && type === 'key'));
+              return received.slice(received.findIndex(({ type }) => type === 'key'));
+            }""";
+    private static final String LONGEST_PAUSE = """
+            () => {
+              const times = received.map(({ millis }) => millis).sort((a, b) => a - b);
+              return Math.max(...times.slice(1).map((time, i) => time - times[i]));
             }""";
     private static final String PLAY = """
             async ({ url }) => {
@@ -83,16 +87,19 @@ class UltraHdTest {
 
         stage.closeAfterTest(Obs.publish(url.formatted("whip"), FPS, List.of(film)));
 
-        viewer.until("received.length > " + (WARM_UP_FRAMES + slices.size() + FRAMES + FPS));
-        JsonNode frames = viewer.page().call(FROM_KEY_FRAME, Driver.parameters().put("skip", WARM_UP_FRAMES));
+        viewer.until("received.length > " + (slices.size() + FRAMES + FPS));
+        JsonNode frames = viewer.page().call(FROM_KEY_FRAME);
         for (int i = 0; i <= FRAMES; i++) {
             byte[] hash = MessageDigest.getInstance("SHA-256").digest(slices.get(i % slices.size()));
             assertEquals(Base64.getEncoder().encodeToString(hash), frames.get(i).get("hash").textValue(), "frame " + i);
         }
         double fps = 1e3 * FRAMES
                 / (frames.get(FRAMES).get("millis").asDouble() - frames.get(0).get("millis").asDouble());
-        System.out.printf(Locale.ROOT, "4K: %.1f frames/s, %.1f Mbit/s, key frames of %d bytes%n", fps, mbps,
-                slices.get(0).length);
+        double pause = viewer.page().call(LONGEST_PAUSE).asDouble();
+        System.out.printf(Locale.ROOT,
+                "4K: %.1f frames/s, %.1f Mbit/s, key frames of %d bytes, longest pause %.0f ms%n", fps, mbps,
+                slices.get(0).length, pause);
+        assertTrue(pause <= MAX_PAUSE_MILLIS, "longest pause: " + pause + " ms");
         assertEquals(FPS, fps, 0.1 * FPS);
         assertEquals("3840x2160", viewer.page().call("() => `${video.videoWidth}x${video.videoHeight}`").textValue());
     }

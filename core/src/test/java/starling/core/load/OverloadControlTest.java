@@ -61,7 +61,7 @@ class OverloadControlTest {
         }
         now += extraNanos;
         if (meter.onTurn(began, now, arrival > began, datagrams)) {
-            int percent = control.onWindow(meter.overloadedWindows(), meter.second().busyPercent(), shed.any(), now);
+            int percent = control.onWindow(meter.warmOverloadedWindows(), meter.second().busyPercent(), shed.any(), now);
             if (percent != ShedControl.NO_CHANGE) {
                 shed(percent);
             }
@@ -72,7 +72,7 @@ class OverloadControlTest {
         VideoShedding shedding = new VideoShedding();
         tracks.forEach(track -> shedding.add(List.of(track)));
         shed = shedding.apply(percent);
-        if (percent < 100 && meter.overloadedWindows() == ShedControl.OVERLOAD_WINDOWS) {
+        if (percent < 100 && meter.warmOverloadedWindows() == ShedControl.OVERLOAD_WINDOWS) {
             cutSeconds.add(now / SECOND);
         }
     }
@@ -108,6 +108,19 @@ class OverloadControlTest {
         turn(0);
 
         assertTrue(meter.second().busyPercent() > 50 && meter.second().lateNanos() >= SECOND, meter.second()::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, false", "10, true"})
+    void shouldRideOutASlowSecondOnlyWhileTheLoopIsCold(int warmSeconds, boolean cut) {
+        datagramsPerPortion = 100;
+        run(warmSeconds);
+        video(150);
+        run(1);
+        video(20);
+        run(5);
+
+        assertEquals(cut, !cutSeconds.isEmpty());
     }
 
     @Test
