@@ -25,6 +25,9 @@ public final class MemoryRelease {
             MemoryRelease release = new MemoryRelease();
             var thread = Executors.newSingleThreadScheduledExecutor(Threads.daemon("memory-release"));
             thread.execute(System::gc);
+            SoftHeapLimit.ofThisJvm().ifPresent(limit -> {
+                var unused = thread.scheduleWithFixedDelay(limit::onSecond, 0, 1, TimeUnit.SECONDS);
+            });
             var unused = thread.scheduleWithFixedDelay(() -> {
                 if (release.isDue(connections.getAsInt())) {
                     System.gc();

@@ -30,12 +30,12 @@ final class NackTracker {
     /** What is due this soon is asked for in the same packet. */
     private static final long SLACK_NANOS = 2 * MILLIS;
 
-    private final long[] seqs = new long[MAX_MISSING];
-    private final long[] missingSince = new long[MAX_MISSING];
-    private final long[] askedAt = new long[MAX_MISSING];
-    private final long[] dueAt = new long[MAX_MISSING];
-    private final int[] tries = new int[MAX_MISSING];
-    private final long[] batch = new long[MAX_MISSING];
+    private long[] seqs = {};
+    private long[] missingSince = {};
+    private long[] askedAt = {};
+    private long[] dueAt = {};
+    private int[] tries = {};
+    private long[] batch = {};
     private final RoundTrip roundTrip = new RoundTrip(INITIAL_ROUND_TRIP_NANOS);
     private final boolean adaptive;
     private final boolean urgent;
@@ -67,6 +67,9 @@ final class NackTracker {
             nextDeadlineNanos = Long.MAX_VALUE;
             keyFrameWanted = true;
             return;
+        }
+        if (to - from + size > seqs.length) {
+            grow((int) Math.min(MAX_MISSING, 2 * (to - from + size)));
         }
         long due = nowNanos + patienceNanos;
         for (long seq = from; seq < to; seq++) {
@@ -230,6 +233,16 @@ final class NackTracker {
         System.arraycopy(dueAt, index + 1, dueAt, index, behind);
         System.arraycopy(tries, index + 1, tries, index, behind);
         size--;
+    }
+
+    /** Room for all would take 22 KB, and most streams never miss more than a few packets. */
+    private void grow(int capacity) {
+        seqs = Arrays.copyOf(seqs, capacity);
+        missingSince = Arrays.copyOf(missingSince, capacity);
+        askedAt = Arrays.copyOf(askedAt, capacity);
+        dueAt = Arrays.copyOf(dueAt, capacity);
+        tries = Arrays.copyOf(tries, capacity);
+        batch = new long[capacity];
     }
 
     private void move(int from, int to) {

@@ -1,0 +1,49 @@
+package starling.api.metrics;
+
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Chooses the heap size that a concurrent collector aims for: what survived the last collection, and headroom for garbage. The headroom
+ * grows while collections are frequent, as in a wave of joins, and shrinks afterwards.
+ */
+@NullMarked
+final class HeapTarget {
+    private static final long MIN_HEADROOM_BYTES = 32L << 20;
+    /** Collections that follow each other sooner cost more CPU than the memory is worth. */
+    private static final int MIN_INTERVAL_SECONDS = 5;
+    private static final int MAX_COLLECTING_PERCENT = 20;
+    /** Half the headroom halves the interval, which must stay above the minimum. */
+    private static final int SHRINK_INTERVALS = 3;
+
+    private final long minBytes;
+    private final long maxBytes;
+    private long headroomBytes = MIN_HEADROOM_BYTES;
+    private long survivedBytes;
+private long minIntervalSeconds = MIN_INTERVAL_SECONDS;
+private long quietSeconds = MIN_INTERVAL_SECONDS;
+
+    HeapTarget(long minBytes, long maxBytes, long usedBytes) {
+this.survivedBytes = usedBytes;
+        this.minBytes = minBytes;
+        this.maxBytes = maxBytes;
+    }
+
+    void onCollection(long durationMillis, long survived) {
+        survivedBytes = survived;
+        minIntervalSeconds = Math.max(MIN_INTERVAL_SECONDS, durationMillis * 100 / MAX_COLLECTING_PERCENT / 1000);
+        if (quietSeconds < minIntervalSeconds) {
+            headroomBytes = Math.min(maxBytes, 2 * headroomBytes);
+        }
+        quietSeconds = 0;
+    }
+
+    /** Returns the target in bytes. */
+    long onSecond() {
+        if (++quietSeconds % (SHRINK_INTERVALS * minIntervalSeconds) == 0) {
+            headroomBytes = Math.max(MIN_HEADROOM_BYTES, headroomBytes / 2);
+        }
+        // Shenandoah starts early by a share of its target, and many builds also subtract 5 % of the whole heap for evacuation.
+        long reserveBytes = survivedBytes / 4 + maxBytes / 20;
+        return Math.max(minBytes, Math.min(maxBytes, survivedBytes + reserveBytes + headroomBytes));
+    }
+}

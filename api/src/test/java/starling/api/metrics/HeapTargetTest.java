@@ -1,0 +1,32 @@
+package starling.api.metrics;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import org.junit.jupiter.api.Test;
+
+class HeapTargetTest {
+    private final HeapTarget target = new HeapTarget(128L << 20, 1000L << 20, 0);
+
+    @Test
+    void shouldFollowWhatSurvivesWithinTheOperatorsHeapSizes() {
+        assertEquals(128, mibAfterCollection(100, 20, 10));
+        assertEquals(332, mibAfterCollection(100, 200, 10));
+        assertEquals(1000, mibAfterCollection(100, 900, 10));
+    }
+
+    @Test
+    void shouldGrowWhileCollectionsAreFrequentOrLongAndShrinkAfterwards() {
+        assertEquals(182, mibAfterCollection(100, 80, 1));
+        assertEquals(214, mibAfterCollection(100, 80, 10));
+        assertEquals(278, mibAfterCollection(3_000, 80, 20));
+        assertEquals(182, mibAfterCollection(100, 80, 60));
+    }
+
+    private long mibAfterCollection(long durationMillis, long survivedMib, int secondsLater) {
+        target.onCollection(durationMillis, survivedMib << 20);
+        for (int i = 1; i < secondsLater; i++) {
+            target.onSecond();
+        }
+        return target.onSecond() >> 20;
+    }
+}
