@@ -20,6 +20,8 @@ import java.nio.channels.ByteChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,7 +44,8 @@ final class SocketStage extends GraphStage<FlowShape<ByteString, ByteString>> im
     private final SocketChannel socket;
     private final SocketPoller poller;
     private final Duration closeTimeout;
-    private @Nullable SelectionKey key;
+    private final CompletableFuture<Void> started = new CompletableFuture<>();
+private @Nullable SelectionKey key;
     private ByteString received;
     /** These two decide whether the poller may read. Guarded by this. */
     private boolean readWanted;
@@ -59,8 +62,12 @@ final class SocketStage extends GraphStage<FlowShape<ByteString, ByteString>> im
         this.received = first;
     }
 
-    @Override
-    public synchronized ByteChannel begin() {
+    CompletionStage<Void> started() {
+return started;
+}
+
+@Override
+public synchronized ByteChannel begin() {
         lent = true;
         return socket;
     }
@@ -131,7 +138,8 @@ final class SocketStage extends GraphStage<FlowShape<ByteString, ByteString>> im
 
         @Override
         public void preStart() {
-            setKeepGoing(true);
+            started.complete(null);
+setKeepGoing(true);
             try {
                 socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
                 key = poller.register(socket, this);
