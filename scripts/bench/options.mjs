@@ -7,6 +7,7 @@ import { PARTS } from './beside.mjs';
 export const HELP = `usage: compare [options]                       Starling beside the floor, Janus and mediasoup (about 25 minutes)
        compare --against DIR [options]         this build beside another one (about 15 minutes)
        compare --parts start [--against DIR]   a node's first minutes (about 13 minutes; with --against twice that)
+       compare --parts cold [--against DIR]    a node under load from its first second (about 10 minutes, or twice that)
 
 Needs root and a build (mvn -pl api -am package -DskipTests). Runs the SFU on core 0 and the load generator on core 1, both
 with high priority, in a separate network namespace.
@@ -46,6 +47,12 @@ memory and CPU, and the CPU per forwarded packet over time. With --against DIR, 
   --subs N --sec S     receivers, and length of a window (default 10 and 6)
   --transports A       direct, turn or tcp (default direct)
 
+--parts cold is the same, but the clients join as soon as the node is ready. It compares the CPU per packet, compilers included,
+from 10 to 40 s of media with the last 30 s, and reports the longest delay and the resident memory.
+  --load A             fanout or calls (default fanout)
+  --warm S             seconds of media (default 180, at least 70)
+  --starts, --cores, --subs and --transports as above; the node keeps its cores (default 0,1), and there are 100 receivers
+
   --out DIR            keep JSON lines, logs and the table there (default: a new directory under ${tmpdir()})
   --no-prefer          run with normal priority
 Environment: STARLING_JAVA_OPTS for the measured node.`;
@@ -58,15 +65,17 @@ const DEFAULTS = {
   },
   against: { limit: 10, subs: '100', transports: 'direct,turn', rounds: 5, warm: 90, sec: 3 },
   start: { starts: 3, cores: '0', idle: 60, at: '15,30,60,100,180', subs: '10', sec: 6, transports: 'direct' },
+  cold: { starts: 3, cores: '0,1', load: 'fanout', warm: 180, subs: '100', transports: 'direct' },
 };
-const CHOICES = { parts: Object.keys(PARTS), transports: ['direct', 'turn', 'tcp'] };
+const CHOICES = { parts: Object.keys(PARTS), load: ['fanout', 'calls'], transports: ['direct', 'turn', 'tcp'] };
 const NUMBERS = ['subs', 'stairs', 'at', 'cores'];
 const AT_LEAST_ONE = ['subs', 'rounds', 'starts', 'runs']; // nothing would be measured, and nothing found wrong
 const CAN_BE_LEFT_OUT = ['prefer', 'floor', 'janus', 'mediasoup', 'starling'];
 
-/** The options with their defaults, and which of the three comparisons is meant as `mode`. Throws what is wrong. */
+/** The options with their defaults, and which comparison is meant as `mode`. Throws what is wrong. */
 export function parse(args) {
-  const mode = args[args.indexOf('--parts') + 1] === 'start' ? 'start' : args.includes('--against') ? 'against' : 'beside';
+  const part = args[args.indexOf('--parts') + 1], alone = part === 'start' || part === 'cold';
+  const mode = alone ? part : args.includes('--against') ? 'against' : 'beside';
   const o = { ...ALWAYS, ...DEFAULTS[mode], mode };
   for (let i = 0; i < args.length; i++) {
     const name = args[i].replace(/^--/, ''), no = name.replace(/^no-/, '');
@@ -78,10 +87,12 @@ export function parse(args) {
   }
   for (const name of NUMBERS) for (const v of o[name]?.split(',') ?? []) number(name, v);
   for (const name in CHOICES) for (const v of o[name] ? o[name].split(',') : []) {
-    if (mode === 'start' && name === 'parts') break;
-    if (!CHOICES[name].includes(v)) throw new Error(`--${name} ${v}: expected ${CHOICES[name].join(', ')}${name === 'parts' ? '; or start, alone' : ''}`);
+    if (alone && name === 'parts') break;
+    if (!CHOICES[name].includes(v)) throw new Error(`--${name} ${v}: expected ${CHOICES[name].join(', ')}${name === 'parts' ? '; or start or cold, alone' : ''}`);
   }
-  if (mode === 'start' && /,/.test(o.subs + o.transports)) throw new Error('--parts start takes one number of receivers and one transport');
+  if (alone && /,/.test(o.subs + o.transports)) throw new Error(`--parts ${mode} takes one number of receivers and one transport`);
+  if (o.load?.includes(',')) throw new Error(`--load ${o.load}: expected only one`);
+  if (mode === 'cold' && o.warm < 70) throw new Error(`--warm ${o.warm}: expected at least 70`);
   if (o.against && !existsSync(join(o.against, 'scripts/starling'))) throw new Error(`--against ${o.against}: no checkout of Starling`);
   for (const name of ['against', 'out', 'mediasoup']) if (o[name]) o[name] = resolve(o[name]);
   return o;

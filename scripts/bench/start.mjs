@@ -3,6 +3,7 @@
 import { execFileSync } from 'node:child_process';
 import { appendFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { PARTS } from './beside.mjs';
 import { describe } from './build.mjs';
 import { clock, median, range } from './figures.mjs';
 import { http, sleep } from './lib.mjs';
@@ -41,28 +42,45 @@ async function oneStart(o, processes, root, address, name) {
     figures['ready, s'] = since();
     const pid = worker(p.pid, 'java'), readyCpu = cpuSeconds(pid), ready = since();
     figures['CPU until ready, s'] = readyCpu;
+    const node = { url, pid, address, name };
+    if (o.mode === 'cold') return { ...figures, ...await cold(o, processes, node) };
 
     await sleep(Math.max(1, o.idle - since()) * 1000);
     figures[`idle until ${o.idle} s, % of a core`] = ((cpuSeconds(pid) - readyCpu) / (since() - ready)) * 100;
     figures[`resident after ${o.idle} s, MiB`] = residentMib(pid);
 
     execFileSync('taskset', ['-a', '-p', '-c', '0', String(pid)], { stdio: 'ignore' }); // the other core is the generator's
-    for (const w of await load(o, processes, { url, pid, address, name })) figures[`µs per packet after ${w.at} s of load`] = w.sfu.us_per_pkt;
+    for (const w of await load(o, processes, node, ['--subs', o.subs, '--kbps', 1000, '--warm', 1, '--sec', o.sec, '--at', o.at])) {
+      figures[`µs per packet after ${w.at} s of load`] = w.sfu.us_per_pkt;
+      if (w.delivered < 1) console.log(`  ${name}: ${(w.delivered * 100).toFixed(2)} % delivered after ${w.at} s of load`);
+    }
     return figures;
   } finally {
     await processes.stop(p);
   }
 }
 
-async function load(o, processes, { url, pid, address, name }) {
+async function cold(o, processes, node) {
+  const windows = await load(o, processes, node, [...PARTS[o.load](o)[0], '--warm', 0, '--sec', 10, '--runs', Math.ceil(o.warm / 10)]);
+  const first = windows.slice(1, 4), last = windows.slice(-3), mean = (list, f) => list.reduce((sum, w) => sum + f(w.sfu), 0) / list.length;
+  const cost = (list) => mean(list, (sfu) => sfu.us_per_pkt), compilers = (list) => mean(list, (sfu) => 100 * sfu.jit_s / sfu.cpu_s);
+  return {
+    'µs per packet, 10 to 40 s': cost(first), 'compilers then, %': compilers(first),
+    'µs per packet, last 30 s': cost(last), 'compilers at the end, %': compilers(last),
+    'cold to warm': cost(first) / cost(last),
+    'longest delay, ms': Math.max(...windows.map((w) => w.lat_video_us.max / 1000)),
+    'delivered in the worst 10 s, %': Math.min(...windows.map((w) => 100 * w.delivered)),
+    'resident at the end, MiB': windows.at(-1).sfu.rss_kb / 1024,
+  };
+}
+
+async function load(o, processes, { url, pid, address, name }, args) {
   const rows = join(processes.out, `load-${name}-${pid}.jsonl`);
-  const p = processes.generator(['--sfu', 'sora', '--url', url, '--pid', pid, '--transport', o.transports, '--bind', address, '--subs', o.subs,
-    '--kbps', 1000, '--warm', 1, '--sec', o.sec, '--at', o.at, '--life', 3600, '--out', rows], ['ignore', 'ignore', 'inherit']);
+  const p = processes.generator(['--sfu', 'sora', '--url', url, '--pid', pid, '--transport', o.transports, '--bind', address,
+    ...args, '--life', 3600, '--out', rows], ['ignore', 'ignore', 'inherit']);
   const code = await new Promise((r) => p.on('exit', r));
   if (code !== 0) throw new Error(`bench.mjs ended with ${code}`);
-  const windows = readFileSync(rows, 'utf8').trim().split('\n').map((line) => JSON.parse(line));
-  for (const w of windows) if (w.delivered < 1) console.log(`  ${name}: ${(w.delivered * 100).toFixed(2)} % delivered after ${w.at} s of load`);
-  return windows;
+  return readFileSync(rows, 'utf8').trim().split('\n').map((line) => JSON.parse(line));
 }
 
 /** Of the process and of those it has waited for: what scripts/starling asks before it becomes the node counts, too. */
