@@ -64,6 +64,7 @@ import starling.media.engine.messaging.MessageRoutes;
 import starling.media.engine.relay.RelayNode;
 import starling.media.engine.relay.RelayWatch;
 import starling.media.engine.route.LoopExchange;
+import starling.media.engine.route.RingBudget;
 import starling.media.engine.session.DtlsPool;
 import starling.media.engine.session.MediaSession;
 import starling.media.engine.speech.SpeechTable;
@@ -517,6 +518,11 @@ public final class EventLoopMediaNode implements MediaNode {
         @Override
         public SharedBudget sentPackets() {
             return memory.sentPackets;
+        }
+
+        @Override
+        public RingBudget rings() {
+            return memory.rings;
         }
 
         @Override

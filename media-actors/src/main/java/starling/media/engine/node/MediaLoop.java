@@ -82,7 +82,7 @@ final class MediaLoop implements Runnable {
         this.tools = new LoopTools(index, thread, counters, host.newRandom(), this::wakeUp, nowNanos);
         this.sources = new SourceTable(tools, host.sentPackets(), new ReceiverFeedback(
                 host.settings().senders().weakestKbps(), host.settings().senders().fecMaxReceivers()));
-        this.exchange = new LoopExchange(tools, sources, host, host.settings().loops());
+        this.exchange = new LoopExchange(tools, sources, host, host.rings());
         this.sources.fetchFrom(exchange);
         this.streams = new TcpPort(selector, counters);
         this.selected = this::onSelected;

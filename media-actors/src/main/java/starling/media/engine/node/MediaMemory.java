@@ -2,11 +2,14 @@ package starling.media.engine.node;
 
 import starling.core.health.FlowSpace;
 import starling.core.limit.SharedBudget;
+import starling.media.engine.route.RingBudget;
 
 /** How much of the heap may hold what clients send, on all loops together. */
 final class MediaMemory {
     /** What was sent in the last second, to be sent again. */
     private static final int SENT_PACKETS_PART = 4;
+    /** Packets queued between loops. */
+    private static final int RINGS_PART = 4;
     /** Messages of data channels. */
     private static final int MESSAGES_PART = 8;
     /** What clients say to each other until all have got it. */
@@ -23,10 +26,12 @@ final class MediaMemory {
     final SharedBudget unreadMessages;
     final long maxWaitingBytes;
     final FlowSpace flows;
+    final RingBudget rings;
 
     /** @param historySeconds how far back it is remembered what flowed */
     MediaMemory(long heapBytes, int historySeconds) {
         flows = new FlowSpace(historySeconds, heapBytes / FLOWS_PART / Long.BYTES);
+        rings = new RingBudget(heapBytes / RINGS_PART);
         sentPackets = new SharedBudget(heapBytes / SENT_PACKETS_PART);
         messages = new SharedBudget(heapBytes / MESSAGES_PART);
         unreadMessages = new SharedBudget(heapBytes / UNREAD_PART);

@@ -23,13 +23,13 @@ public final class LoopExchange implements SourceTable.Origin {
 
     /**
      * @param sources of this loop
-     * @param loops of the node
+     * @param budget of the node
      */
-    public LoopExchange(LoopTools tools, SourceTable sources, Directory directory, int loops) {
+    public LoopExchange(LoopTools tools, SourceTable sources, Directory directory, RingBudget budget) {
         this.tools = tools;
         this.sources = sources;
         this.directory = directory;
-        this.rings = new LoopRings(tools, loops);
+        this.rings = new LoopRings(tools, budget);
     }
 
     /** Any thread: the way in for other loops. */

@@ -12,14 +12,8 @@ import starling.media.engine.loop.PacketPool;
  * refuses the packet; the producer counts it.
  */
 final class LoopRing {
-    private static final int MAX_CAPACITY = 1024;
-    /** What a loop may receive in one duty cycle: less would lose packets of a single burst. */
-    private static final int MIN_CAPACITY = 64;
-    /** A quarter of the heap may wait between loops, more only where so many rings are at the least capacity. */
-    private static final int HEAP_PART = 4;
-    private static final int BUFFER_BYTES = PacketBuffer.HEADROOM + PacketBuffer.MAX_DATAGRAM + PacketBuffer.TAILROOM;
-
     private final PacketPool pool;
+    private final RingBudget budget;
     private final int capacity;
     private final int mask;
     private final PacketBuffer[] packets;
@@ -28,6 +22,8 @@ final class LoopRing {
     private final AtomicLong tail = new AtomicLong();
     /** The producer's: up to here it has taken back what the consumer left. */
     private long takenBack;
+    /** The producer's: packets borrowed from the budget. */
+    private int borrowed;
 
     /** Somebody on the consumer's loop. */
     interface Addressee {
@@ -39,19 +35,14 @@ final class LoopRing {
      * @param pool the producer's
      * @param capacity packets that may wait
      */
-    LoopRing(PacketPool pool, int capacity) {
+    LoopRing(PacketPool pool, int capacity, RingBudget budget) {
         this.pool = pool;
+        this.budget = budget;
         this.capacity = capacity;
         int length = Integer.highestOneBit(2 * capacity - 1);
         this.mask = length - 1;
         this.packets = new PacketBuffer[length];
         this.addressees = new Addressee[length];
-    }
-
-    /** How many packets may wait in each ring of a node, all of whose loops may have one to each other. */
-    static int capacity(int loops, long heapBytes) {
-        long rings = Math.max(1, (long) loops * (loops - 1));
-        return (int) Math.max(MIN_CAPACITY, Math.min(MAX_CAPACITY, heapBytes / HEAP_PART / rings / BUFFER_BYTES));
     }
 
     /** Producer's thread: copies the packet for somebody on the other loop; false when full. */
@@ -62,6 +53,14 @@ final class LoopRing {
             return false;
         }
         takeBack(h);
+        if (t - h == RingBudget.BASE_CAPACITY + borrowed) {
+            if (!budget.borrow()) {
+                return false;
+            }
+            borrowed += RingBudget.BASE_CAPACITY;
+        } else if (borrowed > 0 && t - h < RingBudget.BASE_CAPACITY / 2) {
+            releaseBudget();
+        }
         PacketBuffer copy = pool.take();
         copy.copy(packet);
         int slot = (int) t & mask;
@@ -69,6 +68,12 @@ final class LoopRing {
         addressees[slot] = to;
         tail.setRelease(t + 1);
         return true;
+    }
+
+    /** Producer's thread: the backlog is gone, or the ring ends. */
+    void releaseBudget() {
+        budget.release(borrowed);
+        borrowed = 0;
     }
 
     private void takeBack(long end) {

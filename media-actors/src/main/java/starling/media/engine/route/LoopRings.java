@@ -14,7 +14,7 @@ final class LoopRings {
     private static final int AT_ONCE = 64;
 
     private final LoopTools tools;
-    private final int capacity;
+    private final RingBudget budget;
     private final Map<LoopRings, Way> outbound = new HashMap<>();
     private final List<LoopRing> inbound = new ArrayList<>();
 
@@ -27,16 +27,15 @@ final class LoopRings {
         }
     }
 
-    /** @param loops of the node */
-    LoopRings(LoopTools tools, int loops) {
+    LoopRings(LoopTools tools, RingBudget budget) {
         this.tools = tools;
-        this.capacity = LoopRing.capacity(loops, Runtime.getRuntime().maxMemory());
+        this.budget = budget;
     }
 
     /** One more source goes to the other loop, through this ring. */
     LoopRing join(LoopRings there) {
         Way way = outbound.computeIfAbsent(there, other -> {
-            LoopRing ring = new LoopRing(tools.packets(), capacity);
+            LoopRing ring = new LoopRing(tools.packets(), RingBudget.CAPACITY, budget);
             other.tools.commands().tell(() -> other.add(ring));
             return new Way(ring);
         });
@@ -49,6 +48,7 @@ final class LoopRings {
         Way way = outbound.get(there);
         if (--way.sources == 0) {
             outbound.remove(there);
+            way.ring.releaseBudget();
             there.tools.commands().tell(() -> there.remove(way.ring));
         }
     }

@@ -24,6 +24,7 @@ public final class DtlsPool implements AutoCloseable {
     /** Of the handshake that a thread of the pool runs. */
     private static final ThreadLocal<Seniority> SENIORITY = new ThreadLocal<>();
     private static final int THREADS = 128;
+    private static final int THREADS_PER_PERMIT = 16;
     private static final int WAITING = 4096;
     private static final long STACK_BYTES = 512 << 10;
     /** A client that answers at all has answered by then, whatever its network. */
@@ -55,7 +56,7 @@ public final class DtlsPool implements AutoCloseable {
     private final HandshakeQueue queue;
 
     public DtlsPool(int permits) {
-        this(permits, THREADS, PATIENCE_NANOS);
+        this(permits, Math.max(THREADS, THREADS_PER_PERMIT * permits), PATIENCE_NANOS);
     }
 
     /**

@@ -40,6 +40,7 @@ import starling.media.engine.loop.LoopCounters;
 import starling.media.engine.messaging.MessageRoutes;
 import starling.media.engine.relay.RelayNode;
 import starling.media.engine.route.LoopExchange;
+import starling.media.engine.route.RingBudget;
 import starling.media.engine.session.DtlsPool;
 import starling.media.engine.tap.ConnectionTap;
 import starling.media.engine.wire.ClientPorts;
@@ -298,6 +299,11 @@ final class SimulatedNode implements LoopHost, AutoCloseable {
     @Override
     public SharedBudget sentPackets() {
         return sentPackets;
+    }
+
+    @Override
+    public RingBudget rings() {
+        return new RingBudget(1 << 28);
     }
 
     /** The same numbers in each run: they say when reports are sent, and with that what a simulated line carries when. */

@@ -16,6 +16,8 @@ import starling.media.engine.loop.LoopTools;
 
 /** Loops of one node without threads, sockets and clients: their sources, fed by hand, and what goes between them. */
 final class ConnectedLoops {
+    /** That of a heap of 1 GiB. */
+    final RingBudget budget = new RingBudget(1 << 28);
     private final Random random = new Random(1);
     private final Map<ConnectionId, LoopExchange> homes = new HashMap<>();
     private final List<LoopTools> tools = new ArrayList<>();
@@ -33,7 +35,7 @@ final class ConnectedLoops {
             LoopTools lent = new LoopTools(i, Thread.currentThread(), new LoopCounters(), () -> {}, 1);
             tools.add(lent);
             tables.add(new SourceTable(lent, sentPackets, new ReceiverFeedback(weakestKbps, 8)));
-            exchanges.add(new LoopExchange(lent, tables.get(i), homes::get, loops));
+            exchanges.add(new LoopExchange(lent, tables.get(i), homes::get, budget));
             tables.get(i).fetchFrom(exchanges.get(i));
         }
     }

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import starling.core.buffer.PacketBuffer;
 import starling.core.media.MediaKind;
 import starling.media.engine.LoopCounter;
@@ -85,7 +85,7 @@ class LoopRingTest {
 
     @Test
     void shouldHandOverWhatStillWaitsInARingThatEnds() {
-        LoopRing ring = new LoopRing(new PacketPool(), 1024);
+        LoopRing ring = new LoopRing(new PacketPool(), 1024, two.budget);
         two.rings(1).add(ring);
         for (int sequence = 1; sequence <= 1024; sequence++) {
             assertTrue(ring.offer(this::take, packet(sequence)));
@@ -119,7 +119,7 @@ class LoopRingTest {
 
     @Test
     void shouldRefuseWhatIsTooMuchAndGoOnWhenThereIsRoom() {
-        LoopRing ring = new LoopRing(new PacketPool(), 100);
+        LoopRing ring = new LoopRing(new PacketPool(), 100, two.budget);
         for (int i = 0; i < 100; i++) {
             assertTrue(ring.offer(this::take, packet(i)));
         }
@@ -133,7 +133,7 @@ class LoopRingTest {
 
     @Test
     void shouldLoseOnlyThePacketWhoseHandlingFails() {
-        LoopRing ring = new LoopRing(new PacketPool(), 16);
+        LoopRing ring = new LoopRing(new PacketPool(), 16, two.budget);
         ring.offer((packet, now) -> {
             throw new StackOverflowError("planted");
         }, packet(1));
@@ -173,7 +173,7 @@ class LoopRingTest {
     @Test
     void shouldCarryEachPacketAsItWasBetweenThreads() throws Exception {
         int packets = 20_000;
-        LoopRing ring = new LoopRing(new PacketPool(), 64);
+        LoopRing ring = new LoopRing(new PacketPool(), 64, two.budget);
         int[] whole = new int[1];
         LoopRing.Addressee reader = (packet, now) -> {
             whole[0] += isWhole(packet) ? 1 : 0;
@@ -212,9 +212,35 @@ class LoopRingTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 1024, 1024", "2, 1024, 1024", "16, 1024, 514", "24, 1024, 223", "24, 4096, 893", "44, 1024, 65",
-            "64, 1024, 64", "64, 4096, 122", "256, 1024, 64"})
-    void shouldShareAQuarterOfTheHeapButLeaveRoomForABurstInEachRing(int loops, long heapMebibytes, int expected) {
-        assertEquals(expected, LoopRing.capacity(loops, heapMebibytes << 20));
+    @ValueSource(ints = {2, 16, 64})
+    void shouldCarryAKeyFrameToAllOtherLoopsHoweverManyThereAre(int loops) {
+        ConnectedLoops node = new ConnectedLoops(loops);
+        Source source = node.publish(0, MediaKind.AUDIO);
+        IntStream.range(1, loops).forEach(to -> node.sources(to).subscribe(source.key()));
+        node.turn();
+
+        IntStream.rangeClosed(1, 500).forEach(sequence -> node.send(0, source, sequence));
+        node.turn(0);
+
+        assertEquals(500L * (loops - 1), node.tools(0).counters().get(LoopCounter.CROSS_LOOP_PACKETS));
+    }
+
+    @Test
+    void shouldLendTheBudgetToAnotherRingOnceABacklogIsGone() {
+        RingBudget budget = new RingBudget(1 << 20);
+        LoopRing first = new LoopRing(new PacketPool(), 1024, budget);
+        LoopRing second = new LoopRing(new PacketPool(), 1024, budget);
+        long burst = fill(first);
+        assertTrue(burst > 400 && burst < 600, "packets in 1 MiB: " + burst);
+        assertEquals(64, fill(second));
+
+        first.drain(consumer, 1024);
+        first.offer(this::take, packet(0));
+
+        assertEquals(burst - 64, fill(second));
+    }
+
+    private long fill(LoopRing ring) {
+        return IntStream.range(0, 2_000).filter(i -> ring.offer(this::take, packet(i))).count();
     }
 }
