@@ -1,6 +1,6 @@
 import Sora, { type ConnectionBase, type ConnectionOptions } from 'sora-js-sdk';
 import { type Cause, Reconnector } from '../../src/main/pages/shared/reconnect.js';
-import { applyEncodings, canSimulcast } from './encodings.js';
+import { type Audience, applyEncodings, canSimulcast } from './encodings.js';
 import { type ErrorCode, ignore, notConnected, StarlingError, wrap } from './errors.js';
 import { adapt } from './sdk.js';
 import type { RoomOptions } from './types.js';
@@ -22,7 +22,7 @@ export interface LinkOwner {
   sdkOptions?: ConnectionOptions;
   on?: Record<string, (event: never) => void>;
   tracks(): MediaStreamTrack[];
-  participants(): number;
+  audience: Audience;
   prepare(connection: ConnectionBase): Promise<void>;
   onTicket(ticket: string): void;
   onOffer(offer: Offer): void;
@@ -82,6 +82,10 @@ export class Link {
         this.#spotlightSwitches = 0;
         pc?.addEventListener('signalingstatechange', () => this.refresh(), { signal: this.#attempt.signal });
         this.refresh();
+        if (owner.screen && this.#role === 'sendrecv') {
+          // The main connection already receives everything.
+          this.rpc('starling/LimitSubscription', { others: { audio: false, video: false } }).catch(ignore);
+        }
         owner.onConnected?.();
       },
       onReconnecting: () => {
@@ -192,7 +196,7 @@ export class Link {
       }
       // The SDK sets the parameters while it answers a re-offer, and two calls at once fail.
       if (sender && track.kind === 'video' && pc.signalingState === 'stable') {
-        await applyEncodings(sender, encodings, { screen: this.#owner.screen, spotlight, participants: this.#owner.participants() });
+        await applyEncodings(sender, encodings, { ...this.#owner.audience, screen: this.#owner.screen, spotlight });
       }
     }
   }

@@ -7,6 +7,8 @@ const MAX_PEERS = 5000;
 const MAX_OWN_IDS = 16;
 /** Tracks and events can precede `connection.created`. With `signaling_notify = false` it never comes. */
 export const ANNOUNCE_MS = 3000;
+/** A current node has reported a new connection's quality by then. */
+const REPORT_MS = 5000;
 const FORGET_MS = 30_000;
 const LOST_MS = 3000;
 /** About -40 dB: quiet speech is above it, and a room with noise suppression below. */
@@ -73,6 +75,11 @@ export class Peer {
 
   isMuted(kind: Kind): boolean {
     return this.isRestricted(kind) || !!this.activity[`${kind}_muted`];
+  }
+
+  /** Whether its node seems to lack activity events, and therefore subscription limits too. */
+  isOnOlderNode(nowMs: number): boolean {
+    return !!this.person && this.activity.unstable_level === undefined && nowMs - this.announcedMs > REPORT_MS;
   }
 
   status(nowMs: number): Pick<Participant, 'speaking' | 'quality' | 'focused' | 'permissions'> {

@@ -29,6 +29,7 @@ export class Session {
   readonly #options: RoomOptions;
   readonly #peers = new Peers();
   readonly #blanks = new Blanks();
+  readonly #audience = { participants: 1, camerasInFull: 0 };
   readonly #roster: Roster;
   readonly #messages: Messages;
   readonly #declarations: Declarations;
@@ -36,6 +37,7 @@ export class Session {
   readonly #devicesReady: Promise<void>;
   readonly #ticker = setInterval(() => this.#tick(), TICK_MS);
   #deviceTimer: number | undefined;
+  #trackTimer: number | undefined;
   #join = { resolve: ignore, reject: ignore as (error: StarlingError) => void };
   #self = new Peer('');
   /** The participants stay as they are until a new connection has its list. */
@@ -82,6 +84,7 @@ export class Session {
     this.#join.reject(error);
     clearInterval(this.#ticker);
     clearTimeout(this.#deviceTimer);
+    clearTimeout(this.#trackTimer);
     this.#roster.update([], 0);
     this.playback.close();
     this.#blanks.close();
@@ -135,7 +138,7 @@ export class Session {
 
   #commonToLinks() {
     return {
-      participants: () => this.#room.participants.length + 1,
+      audience: this.#audience,
       prepare: async (connection: ConnectionBase) => {
         this.#messages.encryption = await this.#encryption?.catch((cause) => {
           throw wrap('encryption', 'encryption did not start', cause);
@@ -226,7 +229,9 @@ export class Session {
     // A track's removal can follow the arrival of its successor.
     if (isAdded || media[kind] === track) {
       media[kind] = isAdded ? track : undefined;
-      this.#sync();
+      // One offer can bring hundreds of tracks. A microtask would run after each of them.
+      clearTimeout(this.#trackTimer);
+      this.#trackTimer = setTimeout(() => this.#sync());
     }
   }
 
@@ -271,10 +276,12 @@ export class Session {
     if (nowMs < this.#frozenUntilMs) {
       return;
     }
-    const before = this.#room.participants.length;
-    this.#roster.update(this.#peers.present(nowMs), nowMs);
-    if (this.#room.participants.length !== before) {
-      this.link.refresh(); // spotlight encodings depend on the count
+    const peers = this.#peers.present(nowMs);
+    this.#roster.update(peers, nowMs);
+    const cameras = peers.filter(({ media, isScreen }) => media.video && !isScreen);
+    const camerasInFull = cameras.some((peer) => peer.isOnOlderNode(nowMs)) ? cameras.length + 1 : 0;
+    if (update(this.#audience, { participants: this.#room.participants.length + 1, camerasInFull })) {
+      this.link.refresh();
     }
     this.playback.refresh();
     if (update(this.#room.local, this.#self.status(nowMs))) {

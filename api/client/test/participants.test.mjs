@@ -21,8 +21,10 @@ test('ignores the removal of a track that has been replaced', async () => {
   const video = room.participants[0].camera.attach();
   world.node.addTracks('a1');
   target.onremovetrack({ target, track: world.node.receivers[1].track });
+  await advance(0);
   assert.equal(shown(video), 'a1');
   target.onremovetrack({ target, track: world.node.receivers[3].track });
+  await advance(0);
   assert.equal(shown(video), undefined);
 });
 
@@ -61,6 +63,7 @@ test('keeps the participants through its own reconnection, except those who left
   world.node.end('SERVER-SHUTDOWN');
   await advance(1000);
   world.node.addTracks('ada');
+  await advance(0);
   assert.deepEqual([events, shown(video), video.srcObject === before], [['participantLeft'], 'ada', false]);
 });
 
@@ -118,4 +121,32 @@ test('sends smaller spotlight video when it joins a large meeting', async () => 
   world.node.notify('connection.destroyed', { connection_id: 'other0' });
   await advance(0);
   assert.equal(scale(), 4);
+});
+
+test('updates the participants once for all tracks of an offer', async () => {
+  world.present = [describe('ada'), describe('ben')];
+  const changes = record(await joined(), 'change');
+  // Browsers run microtasks between the events.
+  await world.node.addTracks('ada');
+  await world.node.addTracks('ben');
+  await advance(0);
+  assert.equal(changes.length, 1);
+});
+
+test('omits large encodings in a crowd while a participant is on an older node', async () => {
+  await joined();
+  const active = () => world.node.senders.find(({ track }) => track.kind === 'video').encodings.filter((encoding) => encoding.active).length;
+  const counts = [];
+  for (let i = 0; i < 12; i++) {
+    await world.node.add(`other${i}`);
+    if (i > 0) {
+      world.node.notify('activity.changed', { connections: [{ connection_id: `other${i}`, unstable_level: 0 }] });
+    }
+    await advance(2000);
+    counts.push(active());
+  }
+  assert.equal(counts.join(''), '333222222221');
+  world.node.notify('connection.destroyed', { connection_id: 'other0' });
+  await world.node.add('unreported');
+  assert.equal(active(), 3);
 });

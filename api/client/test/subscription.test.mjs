@@ -119,3 +119,10 @@ test('keeps hidden video until it decrypts again', async () => {
   world.report({ connectionId: 'ada', kind: 'video', error: null });
   await expectAfter(1500, 'none');
 });
+
+test('receives nothing on a screen share whose token allows only sendrecv', async () => {
+  world.refuse = ({ role }) => role === 'sendonly' && 'INVITATION-OTHER-ROLE';
+  const room = await joined();
+  assert.ifError(await outcome(room.local.screen.setEnabled(true), 2000));
+  assert.deepEqual(calls(), [{ others: { audio: false, video: false } }]);
+});
