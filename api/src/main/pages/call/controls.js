@@ -17,6 +17,10 @@ const SWITCHES = {
   video: [['camera', t('Stop video')], ['noCamera', t('Start video')]],
 };
 
+const mayRecord = () => client.local.permissions.moderate && client.connection?.rpcMethods.includes('starling/StartRecording');
+/** A screen share with its own client id is listed as a participant. One that shows no screen must not listen uncounted. */
+const isPerson = (participant) => participant.metadata?.screen !== true || participant.screen.muted;
+
 export function show() {
   for (const [kind, [on, off]] of Object.entries(SWITCHES)) {
     label(byId(kind), ...(devices[kind].enabled ? on : off));
@@ -25,10 +29,10 @@ export function show() {
   label(byId('screen'), 'screen', screen.enabled ? t('Stop sharing') : t('Share screen'));
   byId('screen').toggleAttribute('data-on', screen.enabled);
   label(byId('record'), ...(client.recording ? ['stop', t('Stop recording')] : ['record', t('Record')]));
-  byId('record').hidden = room.encrypted || !client.local.permissions.moderate;
+  byId('record').hidden = room.encrypted || !mayRecord();
   byId('encrypted').hidden = !room.encrypted;
   byId('recording').hidden = !client.recording;
-  render(byId('count'), [icon('people', t('People')), new Text(client.participants.length + 1)]);
+  render(byId('count'), [icon('people', t('People')), new Text(client.participants.filter(isPerson).length + 1)]);
 }
 
 async function invite() {

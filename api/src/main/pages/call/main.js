@@ -46,6 +46,8 @@ function end(head, text, more) {
 function up() {
   const first = document.body.dataset.state === 'connecting';
   setState('connected');
+  // The first participant has decided on spotlight, whatever this page's link said.
+  setSpotlight(client.connection?.spotlight ?? room.spotlight);
   clearNotice();
   if (!byId('toast').hasChildNodes() || byId('toast').textContent === t('Joining…')) {
     toast(first ? t('You are in the call.') : t('You are back in the call.'), 2500);

@@ -19,8 +19,12 @@ let hasList = false;
 /** The SDK's connection, for tests and the browser's console. */
 export const connection = () => client.connection;
 
-function announce(text) {
-  if (hasList && client.state === 'connected' && client.participants.length < ANNOUNCED) {
+/** Whether it is another participant's screen share that has its own client id. */
+const isShare = ({ id, metadata }) => metadata?.screen === true
+  && client.participants.some((other) => other.id !== id && other.metadata?.person === metadata.person);
+
+function announce(participant, text) {
+  if (hasList && client.state === 'connected' && client.participants.length < ANNOUNCED && !isShare(participant)) {
     toast(text);
   }
 }
@@ -28,8 +32,8 @@ function announce(text) {
 client.on('stateChanged', (state) => {
   hasList &&= state === 'connected';
 });
-client.on('participantJoined', (participant) => announce(t('{name} has joined.', { name: nameOf(participant) })));
-client.on('participantLeft', (participant) => announce(t('{name} has left.', { name: nameOf(participant) })));
+client.on('participantJoined', (participant) => announce(participant, t('{name} has joined.', { name: nameOf(participant) })));
+client.on('participantLeft', (participant) => announce(participant, t('{name} has left.', { name: nameOf(participant) })));
 client.on('moderated', ({ source }) => toast(MODERATED[source], 10_000));
 client.on('error', (error) => {
   if (error.code === 'encryption') {

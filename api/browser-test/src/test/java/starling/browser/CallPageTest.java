@@ -192,6 +192,7 @@ class CallPageTest {
         grace.reader().use("#audio");
 
         grace.join("Grace").sees("Ada").reader().reads("#large b", "Ada");
+        assertTrue(grace.reader().is("location.search.endsWith('&spotlight=1')"), "the link to pass on");
 
         // By what the node is to send: a busy browser makes its larger picture as small as the other.
         String id = ada.sees("Grace").reader().page()
@@ -201,6 +202,39 @@ class CallPageTest {
                 "{\"channel_id\": \"" + channel + "\", \"connection_id\": \"" + id + "\"}")
                 .at("/downlink/video/0/request_rid").asText().equals("r1"));
         assertTrue(ada.reader().is("document.getElementById('large').hidden"));
+        List.of(ada, grace).forEach(each -> each.reader().use("#leave"));
+    }
+
+    @Test
+    void shouldOfferRecordingOnlyWithItsRpcMethod(Stage stage) throws Exception {
+        String channel = stage.channel();
+        Reader ada = Guest.at(Guest.browser(stage, dir), link(stage, 1, channel)).join("Ada").reader();
+        String id = ada.page().call("async () => (window.local = (await import('/call/client.js')).client.local).clientId").textValue();
+
+        stage.spread().node(1).operation("Starling_20261226.SetRights",
+                "{\"channel_id\": \"%s\", \"client_id\": \"%s\", \"rights\": {\"moderate\": true}}".formatted(channel, id));
+
+        assertTrue(ada.until("local.permissions.moderate").is("document.getElementById('record').hidden"));
+        ada.use("#leave");
+    }
+
+    @Test
+    void shouldNotCountAScreenShareWithAnotherClientId(Stage stage) throws Exception {
+        Browser browser = Guest.browser(stage, dir);
+        String channel = stage.channel();
+        Guest ada = Guest.at(browser, link(stage, 1, channel)).join("Ada");
+        Guest grace = Guest.at(browser, link(stage, 1, channel)).join("Grace").sees("Ada");
+        // An auth webhook can assign an id to each connection.
+        ada.reader().page().call("""
+                () => {
+                  const { send } = WebSocket.prototype;
+                  WebSocket.prototype.send = function (text) { send.call(this, text.replace('"client_id":"', '$&other')); };
+                }""");
+
+        ada.reader().use("#screen");
+
+        Reader viewer = grace.reader().sees("#large [data-screen]");
+        assertEquals("[\"2\"]", viewer.page().call("() => [document.getElementById('count').lastChild.data, ...told.filter((text) => text.includes('has joined'))]").toString());
         List.of(ada, grace).forEach(each -> each.reader().use("#leave"));
     }
 
