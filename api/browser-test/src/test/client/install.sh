@@ -9,6 +9,7 @@ cd "${1:?usage: install.sh DIR}"
 echo '{"type": "module"}' >package.json
 npm pack --loglevel=error "$client" "$tools/sora-js-sdk"
 npm install --offline --no-audit --loglevel=error ./*.tgz
+cmp "$client/../../LICENSE" node_modules/starling-client/LICENSE
 ln -s "$tools/@types" node_modules/
 cp "$here/app.ts" .
 "$tools/.bin/tsc" --strict --module nodenext --target es2022 --skipDefaultLibCheck app.ts

@@ -148,6 +148,7 @@ class InstalledPackagesTest {
         String archive = Commands.run(project, "npm", "pack", "--silent", Commands.NPM_PACKAGE).strip();
         Files.writeString(project.resolve("package.json"), "{}");
         Commands.run(project, "npm", "install", "--offline", "./" + archive);
+        assertTrue(Files.exists(project.resolve("node_modules/starling-server/LICENSE")));
         Files.copy(Commands.NPM_PACKAGE.resolve("test/driver.mts"), project.resolve("driver.mts"));
         Commands.run(project, Commands.NPM_PACKAGE.resolve("node_modules/.bin/tsc"), "--strict", "--module", "nodenext",
                 "driver.mts");
