@@ -209,10 +209,13 @@ class CallPageTest {
     void shouldOfferRecordingOnlyWithItsRpcMethod(Stage stage) throws Exception {
         String channel = stage.channel();
         Reader ada = Guest.at(Guest.browser(stage, dir), link(stage, 1, channel)).join("Ada").reader();
-        String id = ada.page().call("async () => (window.local = (await import('/call/client.js')).client.local).clientId").textValue();
+        String id = ada.page()
+                .call("async () => (window.local = (await import('/call/client.js')).client.local).clientId")
+                .textValue();
 
         stage.spread().node(1).operation("Starling_20261226.SetRights",
-                "{\"channel_id\": \"%s\", \"client_id\": \"%s\", \"rights\": {\"moderate\": true}}".formatted(channel, id));
+                "{\"channel_id\": \"%s\", \"client_id\": \"%s\", \"rights\": {\"moderate\": true}}".formatted(channel,
+                        id));
 
         assertTrue(ada.until("local.permissions.moderate").is("document.getElementById('record').hidden"));
         ada.use("#leave");
@@ -225,16 +228,19 @@ class CallPageTest {
         Guest ada = Guest.at(browser, link(stage, 1, channel)).join("Ada");
         Guest grace = Guest.at(browser, link(stage, 1, channel)).join("Grace").sees("Ada");
         // An auth webhook can assign an id to each connection.
-        ada.reader().page().call("""
-                () => {
-                  const { send } = WebSocket.prototype;
-                  WebSocket.prototype.send = function (text) { send.call(this, text.replace('"client_id":"', '$&other')); };
-                }""");
+        ada.reader().page()
+                .call("""
+                        () => {
+                          const { send } = WebSocket.prototype;
+                          WebSocket.prototype.send = function (text) { send.call(this, text.replace('"client_id":"', '$&other')); };
+                        }""");
 
         ada.reader().use("#screen");
 
         Reader viewer = grace.reader().sees("#large [data-screen]");
-        assertEquals("[\"2\"]", viewer.page().call("() => [document.getElementById('count').lastChild.data, ...told.filter((text) => text.includes('has joined'))]").toString());
+        assertEquals("[\"2\"]", viewer.page().call(
+                "() => [document.getElementById('count').lastChild.data, ...told.filter((text) => text.includes('has joined'))]")
+                .toString());
         List.of(ada, grace).forEach(each -> each.reader().use("#leave"));
     }
 

@@ -93,12 +93,12 @@ class ClientTest {
         stage.closeAfterTest(senders::destroyForcibly);
         Page page = stage.page(trials(stage));
 
-        JsonNode full = page.call("downlink", options(node).put("adaptive", false));
         JsonNode adaptive = page.call("downlink", options(node));
 
-        System.out.println("client: kbit/s in full " + full + ", adaptive " + adaptive);
+        System.out.println("client: kbit/s " + adaptive);
         assertTrue(adaptive.get("video").asInt() > 0);
-        assertTrue(adaptive.get("total").asInt() <= 0.15 * full.get("total").asInt());
+        // The senders' rate is the baseline, because a browser on two cores cannot receive that much.
+        assertTrue(adaptive.get("total").asInt() <= 0.15 * 25 * 1500, adaptive::toString);
     }
 
     @Test
