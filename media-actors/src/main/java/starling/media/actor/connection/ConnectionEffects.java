@@ -186,8 +186,8 @@ public final class ConnectionEffects {
 
     /** @param told what the branch knows */
     private void tellChoice(Choice told) {
-        if (!streams.choice().equals(told)) {
-            joined.ifPresent(in -> in.channel().tell(new BranchCommand.Chosen(id(), streams.choice())));
+        if (!streams.subscription().equals(told)) {
+            joined.ifPresent(in -> in.channel().tell(new BranchCommand.Chosen(id(), streams.subscription())));
         }
     }
 
@@ -238,7 +238,7 @@ public final class ConnectionEffects {
 
     /** The client may have to be told of it. */
     List<Effect> change(StreamChange change) {
-        Choice before = streams.choice();
+        Choice before = streams.subscription();
         Optional<String> event = streams.apply(change, node.clocks().instant());
         tellChoice(before);
         if (change instanceof StreamChange.Focused focused) {
@@ -349,7 +349,7 @@ public final class ConnectionEffects {
             return new RpcResult.Failed(RpcError.INVALID_PARAMS, params.problem().get());
         }
         if (!next.equals(before)) {
-            Choice subscription = streams.choice();
+            Choice subscription = streams.subscription();
             streams.prefer(next);
             tellChoice(subscription);
             reportPreferences(before);

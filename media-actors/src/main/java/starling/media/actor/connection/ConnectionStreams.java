@@ -32,10 +32,6 @@ final class ConnectionStreams {
     private final Supplier<Sparing> sparing;
     private final BlockedTracks blocked;
     private final FormerSenders former = new FormerSenders();
-    private Choice choice = Choice.ALL;
-    private ClientPreferences preferences = ClientPreferences.NONE;
-    /** The choice within the client's own limit. */
-    private Choice subscription = Choice.ALL;
     private SimulcastTerms terms;
     private WantedPictures pictures;
     /** As the media knows it. */
@@ -64,10 +60,6 @@ final class ConnectionStreams {
         terms = handover.member().simulcast();
         pictures = WantedPictures.of(handover.member());
         pictures.resume(handover.wishes());
-        choice = handover.wishes().choice();
-        preferences = handover.wishes().preferences().orElse(ClientPreferences.NONE);
-        subscription = choice.within(preferences.limit());
-        pictures.limit(preferences.limit());
         blocked.resume(handover.media().orders());
         wanted = handover.media().orders().wanted();
         peersChanged(handover.signaling().peers());
@@ -75,32 +67,30 @@ final class ConnectionStreams {
     }
 
     Handover.Wishes wishes() {
-        return pictures.state(preferences);
+        return pictures.state();
     }
 
-    Choice choice() {
-        return subscription;
+    Choice subscription() {
+        return pictures.subscription();
     }
 
     ClientPreferences preferences() {
-        return preferences;
+        return pictures.preferences();
     }
 
     void prefer(ClientPreferences next) {
-        preferences = next;
-        pictures.limit(next.limit());
+        pictures.prefer(next);
         subscribe();
     }
 
     private void subscribe() {
-        subscription = choice.within(preferences.limit());
-        blocked.follow(subscription);
+        blocked.follow(subscription());
         tellMedia();
     }
 
     /** Before the media is told. */
     void negotiated(NegotiatedMedia tracks) {
-        blocked.negotiated(tracks.sends(), subscription);
+        blocked.negotiated(tracks.sends(), subscription());
     }
 
     /** @param tracks all that the client should receive */
@@ -108,7 +98,7 @@ final class ConnectionStreams {
         Set<ConnectionId> before = senders;
         senders = tracks.stream().map(track -> track.source().connection()).collect(Collectors.toSet());
         former.changed(before, senders);
-        blocked.peersChanged(tracks, subscription);
+        blocked.peersChanged(tracks, subscription());
         if (pictures.differ()) {
             pictures.retain(senders);
             tellMedia();
@@ -118,7 +108,7 @@ final class ConnectionStreams {
     /** @return the notify event by which the client hears of it, if it does */
     Optional<String> apply(StreamChange change, Instant now) {
         if (change instanceof StreamChange.Blocked kept) {
-            blocked.keepBack(kept.sources(), subscription);
+            blocked.keepBack(kept.sources(), subscription());
         } else if (change instanceof StreamChange.Chosen chosen) {
             chosen.reply().complete(choose(chosen.choice()));
         } else if (change instanceof StreamChange.Limited limited) {
@@ -150,15 +140,14 @@ final class ConnectionStreams {
      */
     private ChoiceCall.Outcome choose(Optional<Choice> next) {
         List<ConnectionId> missing = next.stream().flatMap(named -> named.senders().keySet().stream())
-                .filter(sender -> !senders.contains(sender) && !choice.senders().containsKey(sender)
+                .filter(sender -> !senders.contains(sender) && !pictures.choice().senders().containsKey(sender)
                         && !former.has(sender))
                 .sorted(Comparator.comparing(ConnectionId::value)).toList();
         if (next.isPresent() && missing.isEmpty()) {
-            choice = next.get();
-            pictures.choose(choice);
+            pictures.choose(next.get());
             subscribe();
         }
-        return new ChoiceCall.Outcome(Optional.of(choice.among(senders)), missing);
+        return new ChoiceCall.Outcome(Optional.of(pictures.choice().among(senders)), missing);
     }
 
     private void tellMedia() {

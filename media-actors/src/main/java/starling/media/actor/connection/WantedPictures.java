@@ -32,7 +32,8 @@ final class WantedPictures {
     private final boolean spotlight;
     private Set<ConnectionId> focused = Set.of();
     private Choice choice = Choice.ALL;
-    private Choice limit = Choice.ALL;
+    private ClientPreferences preferences = ClientPreferences.NONE;
+    private Choice subscription = Choice.ALL;
 
     private WantedPictures(boolean spotlight, Pictures standard) {
         this.spotlight = spotlight;
@@ -49,7 +50,7 @@ final class WantedPictures {
         return new WantedPictures(false, new Pictures(encoding, encoding));
     }
 
-    Handover.Wishes state(ClientPreferences preferences) {
+    Handover.Wishes state() {
         return new Handover.Wishes(encodings.state(Function.identity()),
                 byFocus.state(wish -> new Handover.Sizes(wish.focused(), wish.unfocused())), focused, choice,
                 Optional.of(preferences).filter(set -> !set.equals(ClientPreferences.NONE)));
@@ -60,15 +61,31 @@ final class WantedPictures {
         byFocus.resume(state.byFocus(), wish -> new Pictures(wish.focused(), wish.unfocused()));
         focus(state.focused());
         choose(state.choice());
+        state.preferences().ifPresent(this::prefer);
+    }
+
+    Choice choice() {
+        return choice;
+    }
+
+    ClientPreferences preferences() {
+        return preferences;
+    }
+
+    /** The choice within the client's own limit. */
+    Choice subscription() {
+        return subscription;
     }
 
     void choose(Choice next) {
         choice = next;
+        subscription = next.within(preferences.limit());
     }
 
-    /** Caps the result of all else. */
-    void limit(Choice next) {
-        limit = next;
+    /** Its limit caps the result of all else. */
+    void prefer(ClientPreferences next) {
+        preferences = next;
+        choose(choice);
     }
 
     /** They have the focus from now on, whether the client gets anything of them or not. */
@@ -95,7 +112,7 @@ final class WantedPictures {
     /** Whether the client may want something else of one than of another. */
     boolean differ() {
         return !focused.isEmpty() || !encodings.senders().isEmpty() || !byFocus.senders().isEmpty()
-                || !choice.senders().isEmpty() || !limit.senders().isEmpty();
+                || !subscription.senders().isEmpty();
     }
 
     /** What was wished of others is forgotten. */
@@ -106,22 +123,23 @@ final class WantedPictures {
 
     /** @param senders as with {@link #wish}: nobody else is named */
     WantedEncodings among(Set<ConnectionId> senders) {
-        Choice both = choice.within(limit);
+        Choice limit = preferences.limit();
         int common = chosen(choice.others(), limit.others(), encodings.common().orElse(byFocus.common().unfocused()));
         Set<ConnectionId> special = new HashSet<>(focused);
         special.addAll(encodings.senders());
         special.addAll(byFocus.senders());
-        special.addAll(both.senders().keySet());
+        special.addAll(subscription.senders().keySet());
         special.retainAll(senders);
         Map<ConnectionId, Integer> bySender = new HashMap<>();
         special.forEach(sender -> bySender.put(sender, chosen(choice.of(sender), limit.of(sender), of(sender))));
         bySender.values().removeIf(encoding -> encoding == common);
         Map<ConnectionId, Integer> priorities = new HashMap<>();
-        special.forEach(sender -> priorities.put(sender, both.of(sender).priority() - both.others().priority()));
+        special.forEach(sender -> priorities.put(sender,
+                subscription.of(sender).priority() - subscription.others().priority()));
         priorities.values().removeIf(priority -> priority == 0);
-        int commonFrameRate = both.others().maxFrameRate();
+        int commonFrameRate = subscription.others().maxFrameRate();
         Map<ConnectionId, Integer> frameRates = new HashMap<>();
-        special.forEach(sender -> frameRates.put(sender, both.of(sender).maxFrameRate()));
+        special.forEach(sender -> frameRates.put(sender, subscription.of(sender).maxFrameRate()));
         frameRates.values().removeIf(frameRate -> frameRate == commonFrameRate);
         return new WantedEncodings(common, bySender, priorities, commonFrameRate, frameRates);
     }

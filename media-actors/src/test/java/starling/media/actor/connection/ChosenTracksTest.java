@@ -178,8 +178,9 @@ class ChosenTracksTest {
         pictures.wish(new EncodingWish(new ChannelId("room"), CLIENT, Optional.empty(), Optional.of(1)), senders);
         pictures.choose(new Choice(new Taken(true, true, Optional.empty(), 0, 15), Map.of()));
 
-        pictures.limit(new Choice(new Taken(true, true, Optional.of(2), 0, 30),
-                Map.of(BOB, new Taken(true, true, Optional.of(0), 3, 7))));
+        pictures.prefer(
+                new ClientPreferences(false, Optional.empty(), new Choice(new Taken(true, true, Optional.of(2), 0, 30),
+                        Map.of(BOB, new Taken(true, true, Optional.of(0), 3, 7)))));
 
         assertEquals(new WantedEncodings(1, Map.of(BOB, 0), Map.of(BOB, 3), 15, Map.of(BOB, 7)),
                 pictures.among(senders));
