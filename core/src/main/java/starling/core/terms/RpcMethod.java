@@ -28,28 +28,37 @@ public enum RpcMethod {
     SET_CHANNEL_STATE("starling/SetChannelState", "Starling_20261227.SetChannelState"), //
     START_RECORDING("starling/StartRecording", "Sora_20231220.StartRecording"), //
     STOP_RECORDING("starling/StopRecording", "Sora_20231220.StopRecording"), //
-    OBSERVE("starling/Observe"), //
-    SET_MUTED("starling/SetMuted"), //
-    LIMIT_SUBSCRIPTION("starling/LimitSubscription");
+    OBSERVE("starling/Observe", Access.OPEN), //
+    SET_MUTED("starling/SetMuted", Access.OPEN), //
+    LIMIT_SUBSCRIPTION("starling/LimitSubscription", Access.OPEN);
+
+    private enum Access {
+        OPEN, GRANTED
+    }
 
     private final String name;
     private final String target;
     private final String caller;
+    private final boolean open;
 
-    /** An open method. */
-    RpcMethod(String name) {
-        this(name, name);
+    RpcMethod(String name, Access access) {
+        this(name, name, "connection_id", access);
     }
 
     RpcMethod(String name, String target) {
         this(name, target, "connection_id");
     }
 
-    /** @param name of today */
     RpcMethod(String name, String target, String caller) {
+        this(name, target, caller, Access.GRANTED);
+    }
+
+    /** @param name of today */
+    RpcMethod(String name, String target, String caller, Access access) {
         this.name = name;
         this.target = target;
         this.caller = caller;
+        this.open = access == Access.OPEN;
     }
 
     /** The operation's {@code x-sora-target}; also the method's older name. */
@@ -59,7 +68,7 @@ public enum RpcMethod {
 
     /** Whether every client may call it. Such a method has no API operation: the connection answers it. */
     public boolean isOpen() {
-        return name.equals(target);
+        return open;
     }
 
     /** The operation's parameter that is the caller's connection. */
