@@ -2,19 +2,16 @@ package starling.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.Optional;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.NullMarked;
+import starling.core.cert.HmacSha256;
 import starling.core.id.ClientId;
 
 /** Proof that a client was in a session at some time. Its text is {@code time.client.signature}, which all nodes must agree on. */
 @NullMarked
 record SessionTicket(ClientId client, long issuedMillis) {
-    private static final String HMAC = "HmacSHA256";
 
     /** Does not check the signature. */
     static Optional<SessionTicket> parse(String text) {
@@ -45,13 +42,7 @@ record SessionTicket(ClientId client, long issuedMillis) {
     }
 
     private static String mac(String secret, String text) {
-        try {
-            Mac mac = Mac.getInstance(HMAC);
-            mac.init(new SecretKeySpec(secret.getBytes(UTF_8), HMAC));
-            return encode(mac.doFinal(text.getBytes(UTF_8)));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has " + HMAC, e);
-        }
+        return encode(HmacSha256.withKey(secret.getBytes(UTF_8)).doFinal(text.getBytes(UTF_8)));
     }
 
     private static String encode(byte[] bytes) {

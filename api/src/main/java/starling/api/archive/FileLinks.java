@@ -1,7 +1,6 @@
 package starling.api.archive;
 
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -9,8 +8,7 @@ import java.time.InstantSource;
 import java.util.Base64;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
+import starling.core.cert.HmacSha256;
 
 /**
  * Links that open one file for one hour: a browser's player sends no {@code api_token}, and who sees such a link in a history or a log has
@@ -19,16 +17,13 @@ import javax.crypto.spec.SecretKeySpec;
 public final class FileLinks {
     static final Duration LIFETIME = Duration.ofHours(1);
 
-    private static final String ALGORITHM = "HmacSHA256";
     private static final Pattern QUERY = Pattern.compile("expires=([0-9]{1,12})&signature=([A-Za-z0-9_-]{43})");
 
-    private final SecretKeySpec key;
+    private final byte[] key = new byte[32];
     private final InstantSource clock;
 
     public FileLinks(SecureRandom random, InstantSource clock) {
-        byte[] bytes = new byte[32];
-        random.nextBytes(bytes);
-        this.key = new SecretKeySpec(bytes, ALGORITHM);
+        random.nextBytes(key);
         this.clock = clock;
     }
 
@@ -48,13 +43,7 @@ public final class FileLinks {
     }
 
     private String signature(String path, String expires) {
-        try {
-            Mac mac = Mac.getInstance(ALGORITHM);
-            mac.init(key);
-            byte[] signature = mac.doFinal((expires + " " + path).getBytes(StandardCharsets.UTF_8));
-            return Base64.getUrlEncoder().withoutPadding().encodeToString(signature);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException(ALGORITHM + ": every JDK has it", e);
-        }
+        byte[] signature = HmacSha256.withKey(key).doFinal((expires + " " + path).getBytes(StandardCharsets.UTF_8));
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(signature);
     }
 }

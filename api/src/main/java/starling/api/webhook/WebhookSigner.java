@@ -2,7 +2,6 @@ package starling.api.webhook;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
@@ -10,8 +9,8 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.NullMarked;
+import starling.core.cert.HmacSha256;
 import starling.core.json.JsonText;
 import starling.core.settings.SigningSecret;
 
@@ -32,13 +31,8 @@ record WebhookSigner(List<SigningSecret> secrets, InstantSource clock) {
     }
 
     private static String sign(SigningSecret secret, String prefix, byte[] bytes) {
-        try {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(secret.key(), mac.getAlgorithm()));
-            mac.update(prefix.getBytes(StandardCharsets.UTF_8));
-            return "v1," + Base64.getEncoder().encodeToString(mac.doFinal(bytes));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java runtime has HMAC-SHA256", e);
-        }
+        Mac mac = HmacSha256.withKey(secret.key());
+        mac.update(prefix.getBytes(StandardCharsets.UTF_8));
+        return "v1," + Base64.getEncoder().encodeToString(mac.doFinal(bytes));
     }
 }

@@ -2,10 +2,8 @@ package starling.core.relay;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.util.Arrays;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
+import starling.core.cert.HmacSha256;
 
 /**
  * Keys of the links between nodes. Each process draws a secret at its start and tells it to the other nodes over the control
@@ -28,12 +26,6 @@ public final class RelayKeys {
             int receiverLoop) {
         ByteBuffer input = ByteBuffer.allocate(LABEL.length + 12).put(LABEL).putShort((short) senderKey)
                 .putLong(senderLife).put((byte) senderLoop).put((byte) receiverLoop);
-        try {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(receiverSecret, "HmacSHA256"));
-            return Arrays.copyOf(mac.doFinal(input.array()), KEY_SIZE);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("HmacSHA256 is missing in this JDK", e);
-        }
+        return Arrays.copyOf(HmacSha256.withKey(receiverSecret).doFinal(input.array()), KEY_SIZE);
     }
 }

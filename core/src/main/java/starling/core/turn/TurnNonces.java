@@ -3,14 +3,13 @@ package starling.core.turn;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.net.InetSocketAddress;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import starling.core.buffer.BigEndian;
+import starling.core.cert.HmacSha256;
 
 /**
  * Nonces that need no memory: the time of issue and a code over it and the client's address (RFC 8656 section 5 asks for
@@ -29,12 +28,7 @@ final class TurnNonces {
         if (key.length < 16) {
             throw new IllegalArgumentException("nonceKey: " + key.length + " bytes (expected: >= 16)");
         }
-        try {
-            mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(key, "HmacSHA256"));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("HmacSHA256 is missing in this Java runtime", e);
-        }
+        mac = HmacSha256.withKey(key);
     }
 
     byte[] issue(InetSocketAddress client, long nowNanos) {
