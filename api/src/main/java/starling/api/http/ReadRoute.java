@@ -87,7 +87,7 @@ final class ReadRoute {
             case "/openapi.json" -> done(JsonResponse.of(200, description(request)));
             case ClientDescription.PATH -> done(JsonResponse.of(200, ClientDescription.of(description(request))));
             case TypedDescription.PATH -> done(JsonResponse.of(200,
-                    TypedDescription.of(ClientDescription.of(description(request)), dispatcher::reads)));
+                    TypedDescription.of(ClientDescription.of(description(request)), dispatcher::extensions)));
             case "/metrics" -> done(HttpResponse.create().withEntity(
                     HttpEntities.create(METRICS_TYPE, metrics.get().getBytes(StandardCharsets.UTF_8))));
             default -> isInsider(request)

@@ -43,20 +43,22 @@ record ClusterCalls(ClusterOperations cluster, NodeControl node) {
     List<Operation> all() {
         return List.of(
                 changing("Sora_20221221.InitCluster",
-                        Parameters.of(new Parameters.Parameter(NODE_NAME_LIST, Parameters.Type.STRINGS)), this::init),
+                        Parameters.of(new Parameters.Parameter(NODE_NAME_LIST, Parameters.Type.STRINGS)), this::init)
+                        .perNode().slow(),
                 changing("Sora_20211215.RegisterClusterNode", Parameters.of(Ids.parameter(CONTACT_NODE_NAME)),
-                        this::register),
+                        this::register).perNode().slow(),
                 changing("Sora_20211215.PurgeClusterNode",
                         Parameters.of(Ids.parameter(NODE_NAME),
                                 Parameters.Parameter.optional(FORCE, Parameters.Type.BOOLEAN)),
-                        this::purge),
+                        this::purge).slow(),
                 reading("Sora_20211215.ListClusterNodes", Parameters.NONE, body -> now(list())),
                 changing("Sora_20211215.ChangeMode",
                         Parameters.of(Parameters.Parameter.oneOf(MODE,
                                 Arrays.stream(NodeMode.values()).map(NodeMode::text).toList()), DrainCalls.MOVE),
-                        this::changeMode),
-                reading("Sora_20211215.GetMode", Parameters.NONE, body -> now(json().put(MODE, cluster.mode().text()))),
-                reading("Sora_20171218.GetLicense", Parameters.NONE, body -> now(license())));
+                        this::changeMode).perNode(),
+                reading("Sora_20211215.GetMode", Parameters.NONE, body -> now(json().put(MODE, cluster.mode().text())))
+                        .perNode(),
+                reading("Sora_20171218.GetLicense", Parameters.NONE, body -> now(license())).perNode());
     }
 
     /** Each that changes the cluster answers with what it was called with. */

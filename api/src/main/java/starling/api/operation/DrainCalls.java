@@ -33,12 +33,12 @@ record DrainCalls(NodeControl node, WebhookCounters webhooks, UploadQueue upload
         return List.of(
                 changing("Starling_20261123.StartDrain",
                         Parameters.of(Parameters.Parameter.optional(CLOSE_SECONDS, Parameters.Type.INTEGER), MOVE),
-                        this::start),
-                reading("Starling_20261123.GetDrain", Parameters.NONE, body -> now(status())),
+                        this::start).perNode(),
+                reading("Starling_20261123.GetDrain", Parameters.NONE, body -> now(status())).perNode(),
                 changing("Starling_20261123.CancelDrain", Parameters.NONE, body -> {
                     node.drain().cancel();
                     return now(status());
-                }));
+                }).perNode());
     }
 
     /** Without a time nothing is closed but what cannot move. */

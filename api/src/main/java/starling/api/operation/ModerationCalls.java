@@ -130,7 +130,7 @@ record ModerationCalls(ChannelOperations channels) {
                         .thenCompose(permitted -> operation.call().answer(channel.deepCopy(), ""))
                         .thenApply(done -> channel);
             }
-        });
+        }, operation.isPerNode(), operation.isSlow());
     }
 
     private static Optional<ModerationChange.Caller> caller(Member client) {

@@ -23,7 +23,7 @@ record MoveCalls(ChannelOperations channels) {
 
     Operation operation() {
         return Operation.changing("Starling_20261225.MoveChannel", Parameters.of(Ids.CHANNEL, Ids.parameter(NODE_NAME),
-                Parameters.Parameter.optional(Ids.CONNECTION_ID, Parameters.Type.STRING)), this::move);
+                Parameters.Parameter.optional(Ids.CONNECTION_ID, Parameters.Type.STRING)), this::move).slow();
     }
 
     private CompletionStage<JsonNode> move(ObjectNode parameters) {

@@ -15,8 +15,14 @@ import starling.core.member.Member;
  * @param parameters what the body must hold. {@link Parameters#NONE}: it is called without a body. If no member is required, it may be
  *            called with or without one
  * @param call what it does
+ * @param isPerNode whether it concerns the called node, unless its parameter {@code local} is false. A client must not fail over
+ * @param isSlow whether a healthy node can take 40 s to answer
  */
-record Operation(String target, boolean reads, Parameters parameters, Call call) {
+record Operation(String target, boolean reads, Parameters parameters, Call call, boolean isPerNode, boolean isSlow) {
+
+    Operation(String target, boolean reads, Parameters parameters, Call call) {
+        this(target, reads, parameters, call, false, false);
+    }
 
     /** Makes the body of the answer. On an HTTP thread: it must not block. Its exception, thrown or later, becomes an error by {@link TargetDispatcher}. */
     interface Call {
@@ -40,6 +46,14 @@ record Operation(String target, boolean reads, Parameters parameters, Call call)
     static Operation changing(String target, Parameters parameters,
             Function<ObjectNode, CompletionStage<JsonNode>> call) {
         return new Operation(target, false, parameters, (body, caller) -> call.apply(body));
+    }
+
+    Operation perNode() {
+        return new Operation(target, reads, parameters, call, true, isSlow);
+    }
+
+    Operation slow() {
+        return new Operation(target, reads, parameters, call, isPerNode, true);
     }
 
     /** An answer that needs nobody else. */

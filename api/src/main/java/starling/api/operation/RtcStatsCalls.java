@@ -25,7 +25,8 @@ record RtcStatsCalls(Owner owner, AllMembers members, NodeControl node) {
     List<Operation> all() {
         return List.of(
                 reading("Sora_20211215.ListRtcStats",
-                        Parameters.of(Parameters.Parameter.optional(LOCAL, Parameters.Type.BOOLEAN)), this::list),
+                        Parameters.of(Parameters.Parameter.optional(LOCAL, Parameters.Type.BOOLEAN)), this::list)
+                        .perNode(),
                 reading("Sora_20211215.ListChannelRtcStats", Ids.OF_CHANNEL, this::listChannel),
                 reading("Sora_20211215.GetRtcStats", Ids.OF_CONNECTION, body -> owner.connection(body)
                         .thenApply(connection -> describe(connection, node.rtcStats(connection)))));

@@ -40,10 +40,11 @@ record StatisticsCalls(Owner owner, AllMembers members, NodeControl node, Instan
                         body -> owner.connection(body).thenCompose(connection -> ofConnection(connection, body))),
                 reading("Sora_20170529.GetStatsClient", Parameters.of(Ids.CHANNEL, Ids.CLIENT), this::ofClient),
                 reading("Sora_20171101.GetStatsAllConnections",
-                        Parameters.of(Parameters.Parameter.optional(LOCAL, Parameters.Type.BOOLEAN)), this::ofAll),
+                        Parameters.of(Parameters.Parameter.optional(LOCAL, Parameters.Type.BOOLEAN)), this::ofAll)
+                        .perNode(),
                 reading("Starling_20261123.GetStatsMessaging",
                         Parameters.of(Parameters.Parameter.optional(Ids.CHANNEL_ID, Parameters.Type.STRING)),
-                        body -> now(ofLabels(body))));
+                        body -> now(ofLabels(body))).perNode());
     }
 
     /** With what it gets now. */

@@ -20,7 +20,8 @@ import starling.media.port.NodeCounters;
 record StatsReport(ClusterOperations cluster, NodeControl node, WebhookCounters webhooks) {
 
     Operation operation() {
-        return Operation.reading("Sora_20171010.GetStatsReport", Parameters.NONE, body -> Operation.now(report()));
+        return Operation.reading("Sora_20171010.GetStatsReport", Parameters.NONE, body -> Operation.now(report()))
+                .perNode();
     }
 
     private ObjectNode report() {

@@ -80,6 +80,13 @@ public final class TargetDispatcher {
         return ApiTarget.parse(header).map(operations::get).filter(Operation::reads).isPresent();
     }
 
+    /** The OpenAPI extensions by which a client decides on retries and timeouts for an existing target. */
+    public ObjectNode extensions(String target) {
+        Operation operation = operation(target);
+        return Json.object().put("x-read-only", operation.reads()).put("x-per-node", operation.isPerNode())
+                .put("x-slow", operation.isSlow());
+    }
+
     /** What is wrong with a request as far as it can be told without its body; such a body need not be read. */
     public Optional<ApiAnswer> refuse(String method, Optional<String> header) {
         if (!method.equals("POST")) {

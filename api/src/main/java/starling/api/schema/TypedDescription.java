@@ -2,8 +2,7 @@ package starling.api.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import starling.core.json.Json;
@@ -16,22 +15,15 @@ import starling.core.json.Json;
 public final class TypedDescription {
     public static final String PATH = "/openapi-typed.json";
     private static final String CONTENT = "/content/application~1json";
-    /** These concern the called node, unless their parameter {@code local} is false. A client must not fail over. */
-    private static final Set<String> PER_NODE = Set.of("InitCluster", "RegisterClusterNode", "GetMode", "ChangeMode",
-            "GetLicense", "StartDrain", "GetDrain", "CancelDrain", "GetStatsReport", "GetStatsMessaging",
-            "GetStatsAllConnections", "ListRtcStats");
-    /** A healthy node can take 40 s to answer these. */
-    private static final Set<String> SLOW = Set.of("InitCluster", "RegisterClusterNode", "PurgeClusterNode",
-            "MoveChannel");
 
     private TypedDescription() {}
 
-    /** @param reads whether the operation with this target changes nothing */
-    public static ObjectNode of(ObjectNode clientDescription, Predicate<String> reads) {
+    /** @param extensions the additional fields of the operation with this target */
+    public static ObjectNode of(ObjectNode clientDescription, Function<String, ObjectNode> extensions) {
         ObjectNode document = clientDescription.deepCopy();
         ObjectNode schemas = SchemaFile.read();
         document.withObject("/components/responses").remove("200");
-        document.path("paths").forEach(path -> addTypes(path.withObjectProperty("post"), schemas, reads));
+        document.path("paths").forEach(path -> addTypes(path.withObjectProperty("post"), schemas, extensions));
         schemas.set("Webhook", webhook(schemas));
         Stream.concat(
                 document.path("paths").findValuesAsText("$ref").stream().filter(ref -> ref.startsWith(SchemaFile.REF)),
@@ -41,11 +33,10 @@ public final class TypedDescription {
         return document;
     }
 
-    private static void addTypes(ObjectNode post, ObjectNode schemas, Predicate<String> reads) {
+    private static void addTypes(ObjectNode post, ObjectNode schemas, Function<String, ObjectNode> extensions) {
         String target = post.path("summary").asText();
         String name = target.substring(target.indexOf('.') + 1);
-        post.put("x-read-only", reads.test(target)).put("x-per-node", PER_NODE.contains(name)).put("x-slow",
-                SLOW.contains(name));
+        post.setAll(extensions.apply(target));
         ObjectNode request = SchemaFile.type(name + "Request");
         if (post.at("/requestBody" + CONTENT) instanceof ObjectNode content) {
             ObjectNode parameters = content.withObject("/schema/properties");

@@ -70,7 +70,7 @@ class ApiDocumentTest {
     void shouldDescribeEveryResponseAndWebhook() throws IOException {
         TargetDispatcher dispatcher = new Catalogue().dispatcher;
         assertWritten(Path.of("../docs/openapi-typed.json"),
-                TypedDescription.of(ClientDescription.of(dispatcher.description()), dispatcher::reads));
+                TypedDescription.of(ClientDescription.of(dispatcher.description()), dispatcher::extensions));
     }
 
     @Test
