@@ -13,6 +13,8 @@
 
   <properties>
     <test.forks>2C</test.forks>
+    <!-- In this order the longest classes start early, so that no process runs one of them alone at the end. -->
+    <surefire.runOrder>reversealphabetical</surefire.runOrder>
   </properties>
 
   <dependencies>

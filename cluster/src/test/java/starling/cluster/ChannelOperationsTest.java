@@ -493,8 +493,8 @@ class ChannelOperationsTest {
         ChannelId channel = new ChannelId("told");
         Random random = new Random(8);
         List<String> told = new ArrayList<>();
-        for (int node : List.of(0, 1, 1)) {
-            Connected client = connect(node, "told", "recvonly");
+        for (Connected client : List.of(connect(0, "told", "recvonly"), connect(1, "told", "recvonly"),
+                connect(1, "told", "recvonly"))) {
             assertTrue(client.client().await("ping").path("stats").booleanValue());
             ObjectNode pong = JsonNodeFactory.instance.objectNode().put("type", "pong");
             StringBuilder noise = new StringBuilder();

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import starling.cluster.node.ClusterError;
@@ -106,7 +107,11 @@ final class ThreeNodes {
         }
     }
 
+    /** Closes all clients first, because each node that stops with clients waits 2 s for them to join another. */
     static void stop(List<StarlingNode> nodes) throws Exception {
+        CompletableFuture.allOf(nodes.stream().filter(node -> node.status().connections() > 0 && node.status().ready())
+                .map(node -> node.control().drain().close(Duration.ZERO).toCompletableFuture())
+                .toArray(CompletableFuture<?>[]::new)).get(30, TimeUnit.SECONDS);
         for (StarlingNode node : nodes) {
             node.terminate().toCompletableFuture().get(30, TimeUnit.SECONDS);
         }
