@@ -5,18 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 @ExtendWith(Stage.Extension.class)
 class CodecTest {
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
-    @ParameterizedTest
-    @ValueSource(strings = {"VP8", "VP9", "AV1", "H264"})
-    void shouldForwardFromSendonlyToRecvonly(String codec, Stage stage) {
+    /** {@link JoinLeaveTest} forwards VP8, VP9 and H.264. */
+    @Test
+    void shouldForwardAv1FromSendonlyToRecvonly(Stage stage) {
+        String codec = "AV1";
         Participant sender = stage.participant();
         Participant receiver = stage.participant();
         String channel = stage.channel();

@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -134,7 +133,7 @@ class DemoTest {
     /** Returns the number of the node. */
     private static String killOneDuringACall(Stage stage) throws Exception {
         MovingCall call = new MovingCall(stage.channel(), "ws://127.0.0.1:5000/signaling", stage.participant(),
-                stage.participant(), UnaryOperator.identity());
+                stage.participant(), Participant.Join::smallCamera);
         call.awaitStandbys(
                 IntStream.rangeClosed(1, NODES).mapToObj(node -> "http://127.0.0." + node + ":3000/").toList());
         String owner = call.host().replace("127.0.0.", "");

@@ -21,7 +21,7 @@ class ForwardingFilterTest {
         Participant sender = stage.participant();
         Participant filtered = stage.participant();
         Participant other = stage.participant();
-        sender.join(Participant.options("sendonly", channel, stage.cluster().signalingUrl(1)));
+        sender.join(Participant.options("sendonly", channel, stage.cluster().signalingUrl(1)).smallCamera());
         for (Participant viewer : new Participant[]{filtered, other}) {
             viewer.join(Participant.options("recvonly", channel, stage.cluster().signalingUrl(1)));
             viewer.untilSees(sender, 15, LIMIT);

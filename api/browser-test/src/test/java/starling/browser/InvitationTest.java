@@ -35,7 +35,7 @@ class InvitationTest {
         String old = invite(node, "room", "--from", "2020-01-01T00:00Z").get(0);
 
         Participant ada = stage.participant().join(with(node, adas).named("Mallory"));
-        Page grace = stage.page(link + "&size=320x180");
+        Page grace = stage.page(link + "&size=320x180&fps=15");
         JsonNode seen = ada.until("r.inbound.find((s) => s.kind === 'video' && s.framesDecoded >= 10)", LIMIT);
         TwoPeopleTest.until(grace, "document.querySelector('figure[data-connection-id] b')?.textContent === 'Ada'",
                 LIMIT);
@@ -54,6 +54,10 @@ class InvitationTest {
                 assertEquals(0, stream.path("framesDecoded").intValue(), stream::toString);
             }
         }
+
+        ada.leave();
+        twin.leave();
+        grace.close();
 
         assertEquals("INVITATION-EXPIRED ask for a new invitation",
                 stage.participant().refused(with(node, old)).get("reason").textValue());
@@ -85,7 +89,7 @@ class InvitationTest {
     }
 
     private static Participant.Join with(NodeProcess node, String token) {
-        return Participant.options("sendrecv", "room", node.address().signalingUrl())
+        return Participant.options("sendrecv", "room", node.address().signalingUrl()).smallCamera()
                 .authMetadata("{\"access_token\": \"" + token + "\"}");
     }
 }

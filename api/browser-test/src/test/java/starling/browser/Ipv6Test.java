@@ -21,7 +21,7 @@ class Ipv6Test {
     void shouldSeeAndHearEachOtherOverUdpAndTcp(Stage stage) throws Exception {
         NodeProcess node = stage.node("ipv6", HOST, "ipv6 = true\nipv6_address = ::1\n");
         Participant.Join join = Participant.options("sendrecv", stage.channel(), node.address().signalingUrl())
-                .turnAt("[::1]");
+                .smallCamera().turnAt("[::1]");
         Participant udp = stage.participant().join(join.turnOver("udp"));
         Participant tcp = stage.participant().join(join.turnOver("tcp"));
 

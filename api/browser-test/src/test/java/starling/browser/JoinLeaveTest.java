@@ -34,11 +34,20 @@ class JoinLeaveTest {
             other.untilSees(third, 10, LIMIT);
             other.untilHears(third, LIMIT);
         }
+        assertCodec("VP8", first, second);
+        assertCodec("VP9", second, first);
+        assertCodec("H264", third, first);
         JsonNode own = third.untilNotified("connection.created", third, LIMIT);
         assertEquals(3, own.get("channel_connections").intValue());
         assertEquals(3, own.get("channel_sendrecv_connections").intValue());
         assertEquals(2, own.get("data").size(), "those who were there before");
         assertTrue(own.get("data").toString().contains(first.connectionId()));
+    }
+
+    private static void assertCodec(String codec, Participant sender, Participant receiver) {
+        JsonNode report = receiver.untilSees(sender, 30, LIMIT);
+        assertEquals(codec, Participant.inbound(report, sender, "video").get("codec").textValue());
+        assertEquals(codec, Participant.outbound(sender.report(), "video").get("codec").textValue());
     }
 
     /** Chromium makes no key frame of a picture that does not change. */

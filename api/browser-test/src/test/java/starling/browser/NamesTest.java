@@ -25,7 +25,7 @@ class NamesTest {
     @Test
     void shouldNamePeopleInListsLogsAndRecordings(Stage stage) throws Exception {
         String channel = stage.channel();
-        String devtools = stage.cluster().node(1).address().devtoolsUrl() + "?connect=1&size=320x180&channel="
+        String devtools = stage.cluster().node(1).address().devtoolsUrl() + "?connect=1&size=320x180&fps=10&channel="
                 + channel;
         Page ada = stage.page(devtools + "&name=Ada");
         Page grace = stage.page(devtools + "&clientId=grace");
@@ -44,19 +44,19 @@ class NamesTest {
         node.operation("Sora_20231220.StopRecording", "{\"channel_id\": \"" + channel + "\"}");
         node.awaitFile(node.directory().resolve("archive").resolve(recording)
                 .resolve("report-" + recording + ".json"));
+        String adasId = ada.call("() => document.getElementById('connection-id').textContent").textValue();
+        ada.click("#disconnect");
+        grace.click("#disconnect");
         Page recordings = stage.page(node.address().apiUrl() + "recordings/");
         TwoPeopleTest.until(recordings, "document.querySelector('#newest button') !== null", LIMIT);
         recordings.call("() => [...document.querySelectorAll('#newest tr')].find((row) => row.innerText.includes('"
                 + channel + "')).querySelector('button').click()");
         TwoPeopleTest.until(recordings, "document.querySelectorAll('figcaption').length === 2", LIMIT);
         recordings.screenshot(Path.of("target/names.png"));
-        String adasId = ada.call("() => document.getElementById('connection-id').textContent").textValue();
         assertEquals("Ada,grace", recordings.call("() => [...document.querySelectorAll('figcaption b')]"
                 + ".map((name) => name.textContent).sort().join()").textValue());
         new Reader(recordings).reads("figcaption b + span", adasId);
 
-        ada.click("#disconnect");
-        grace.click("#disconnect");
         node.await("tell of both ends", () -> inLog(node, "connection.jsonl", channel).equals(BOTH));
         assertEquals(BOTH, inLog(node, "signaling.jsonl", channel));
     }

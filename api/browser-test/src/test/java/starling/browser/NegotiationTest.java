@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -33,14 +34,15 @@ import starling.core.sdp.OwnMedia;
 
 /** Offers and answers alone, without a node: what the browser makes of our SDP, and we of its. */
 @Tag("slow")
+@Order(0) // needs no start cache, which CI may still be training
 class NegotiationTest {
     private static final long SEED = 5;
     private static final LocalTransport TRANSPORT = new LocalTransport("ufrag", "password-of-at-least-22-characters",
             "AB:".repeat(31) + "AB", List.of(new InetSocketAddress("127.0.0.1", 40_000)),
             List.of("turn:127.0.0.1:40000?transport=udp"), "user", "secret");
     private static Driver driver;
-    private static Browser browser;
-    private static Browser firefox;
+    private static Page chromium;
+    private static Page firefox;
     private static PageServer pages;
 
     private Page page;
@@ -50,7 +52,7 @@ class NegotiationTest {
     static void start() throws Exception {
         driver = Driver.start();
         pages = PageServer.start();
-        browser = Browser.launch(driver, Browser.Kind.CHROMIUM, "negotiation");
+        chromium = Browser.launch(driver, Browser.Kind.CHROMIUM, "negotiation").open(pages.url());
     }
 
     @AfterAll
@@ -61,18 +63,18 @@ class NegotiationTest {
 
     @BeforeEach
     void open() {
-        open(browser);
+        open(chromium);
     }
 
-    private void open(Browser in) {
-        page = in.open(pages.url());
+    private void open(Page in) {
+        page = in;
         page.call("() => { window.pc = new RTCPeerConnection(); window.streams = [];"
                 + " pc.ontrack = (e) => streams.push(e.streams[0].id); }");
     }
 
     @AfterEach
     void close() {
-        page.close();
+        page.call("() => { pc.getSenders().forEach(({ track }) => track?.stop()); pc.close(); }");
     }
 
     @ParameterizedTest
@@ -184,8 +186,8 @@ class NegotiationTest {
     private void openWithoutH265(Browser.Kind kind) {
         if (kind == Browser.Kind.FIREFOX) {
             assumeTrue(Files.isExecutable(kind.executable()), "Firefox is not installed");
-            page.close();
-            firefox = firefox == null ? Browser.launch(driver, kind, "negotiation-firefox") : firefox;
+            close();
+            firefox = firefox == null ? Browser.launch(driver, kind, "negotiation-firefox").open(pages.url()) : firefox;
             open(firefox);
         }
         assumeTrue(page.call("() => RTCRtpReceiver.getCapabilities('video').codecs"
@@ -195,21 +197,23 @@ class NegotiationTest {
     /** Does with an offer what the SDK does, and reads the answer. */
     private NegotiatedMedia exchange(Negotiation negotiation, boolean sends) {
         String offer = negotiation.offer();
-        JsonNode answer = page.call("""
-                async ({ sdp, sends, mids }) => {
-                  await pc.setRemoteDescription({ type: 'offer', sdp });
-                  if (sends) {
-                    const stream = await navigator.mediaDevices.getUserMedia({ audio: true, video: true });
-                    stream.getTracks().forEach((track) => pc.addTrack(track, stream));
-                  }
-                  for (const transceiver of pc.getTransceivers()) {
-                    if (mids.includes(transceiver.mid) && transceiver.direction === 'recvonly') {
-                      transceiver.direction = 'sendrecv';
-                    }
-                  }
-                  await pc.setLocalDescription(await pc.createAnswer());
-                  return pc.localDescription.sdp;
-                }""", offerParameters(negotiation, offer, sends));
+        JsonNode answer = page.call(
+                """
+                        async ({ sdp, sends, mids }) => {
+                          await pc.setRemoteDescription({ type: 'offer', sdp });
+                          if (sends) {
+                            const stream = await navigator.mediaDevices.getUserMedia({ audio: { echoCancellation: false }, video: { frameRate: 5 } });
+                            stream.getTracks().forEach((track) => pc.addTrack(track, stream));
+                          }
+                          for (const transceiver of pc.getTransceivers()) {
+                            if (mids.includes(transceiver.mid) && transceiver.direction === 'recvonly') {
+                              transceiver.direction = 'sendrecv';
+                            }
+                          }
+                          await pc.setLocalDescription(await pc.createAnswer());
+                          return pc.localDescription.sdp;
+                        }""",
+                offerParameters(negotiation, offer, sends));
         return negotiation.answer(answer.textValue())
                 .orElseThrow(() -> new AssertionError("refused\n" + answer.textValue() + "\nto\n" + offer)).media();
     }

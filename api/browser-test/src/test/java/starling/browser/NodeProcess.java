@@ -41,7 +41,11 @@ final class NodeProcess extends StarlingProcess {
         NodeProcess node = new NodeProcess(address, directory, program);
         // A concurrent collector takes CPU from the browsers. The tests of the demo keep the default.
         boolean collectorGiven = System.getenv().getOrDefault("STARLING_JAVA_OPTS", "").contains("GC");
-        node.launch(program, prefix, collectorGiven ? "" : "-XX:+UseParallelGC");
+        // Other versions have no start cache, and their classes are not under test.
+        String verifier = program.equals(Directories.root())
+                ? ""
+                : " -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
+        node.launch(program, prefix, (collectorGiven ? "" : "-XX:+UseParallelGC") + verifier);
         return node;
     }
 

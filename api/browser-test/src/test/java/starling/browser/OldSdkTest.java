@@ -37,7 +37,7 @@ class OldSdkTest {
     void shouldTalkWithEachOtherWithoutAWebSocket(Stage stage) {
         String channel = stage.channel();
         Participant.Join join = Participant.options("sendrecv", channel, stage.cluster().signalingUrl(1))
-                .dataChannels(true);
+                .smallCamera().dataChannels(true);
         List<Participant> all = List.of(stage.participant().join(join),
                 stage.participant().join(join.sdk(PageServer.OLD_SDK)),
                 stage.participant().join(join.sdk(PageServer.SDK_OF_2024)));

@@ -1,5 +1,6 @@
 package starling.browser;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
@@ -34,15 +35,23 @@ class PagesTest {
         return (forOperators ? node.apiUrl() : node.callUrl().replace("call/", "")) + path + "?lang=ja";
     }
 
-    @ParameterizedTest
-    @MethodSource("pages")
-    void shouldBeLightAndUsableByEverybody(boolean forOperators, String path, String part, String words, Stage stage) {
+    /** One test, so that the pages share a browser. */
+    @Test
+    void shouldBeLightAndUsableByEverybody(Stage stage) {
+        assertAll(pages().map(Arguments::get).map(page -> () -> assertAll("/" + page[1],
+                () -> assertLightAndUsable((boolean) page[0], (String) page[1], (String) page[2], (String) page[3],
+                        stage))));
+    }
+
+    private static void assertLightAndUsable(boolean forOperators, String path, String part, String words,
+            Stage stage) {
         Reader reader = new Reader(stage.page(url(stage, forOperators, path))).reads(part, words);
 
         int bytes = reader.page().call(LOADED).intValue();
         System.out.println("/" + path + ": " + bytes + " bytes");
         assertTrue(bytes > 0 && bytes < MOST_BYTES, bytes + " bytes");
         reader.assertUsable().assertNoErrors();
+        reader.page().close();
     }
 
     @ParameterizedTest

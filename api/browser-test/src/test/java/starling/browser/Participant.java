@@ -42,6 +42,11 @@ final class Participant implements AutoCloseable {
             return this;
         }
 
+        /** A quarter of the default's pixels, which saves CPU time in tests that only need some video. */
+        Join smallCamera() {
+            return camera(160, 120, 15);
+        }
+
         /** A picture of noise, for which an encoder spends whatever it may. */
         Join noise(int width, int height, int framesPerSecond) {
             options.put("picture", "noise").put("width", width).put("height", height).put("fps", framesPerSecond);

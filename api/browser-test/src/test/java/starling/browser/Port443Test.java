@@ -61,15 +61,20 @@ class Port443Test {
         String channel = stage.channel();
 
         Participant ada = join(stage.participant(browser), channel, site, "turn_tls_only");
-        Participant bob = join(stage.participant(browser), channel, site, "turn_tls_only");
         Participant carol = join(stage.participant(browser), channel, site, "turn_tcp_only");
 
-        assertMeet(ada, bob);
         assertMeet(ada, carol);
+        assertEquals("relay tls, relay tcp", way(ada) + ", " + way(carol));
+
+        // Two calls of two cost far less CPU time than one of four.
+        String second = stage.channel();
+        Participant bob = join(stage.participant(browser), second, site, "turn_tls_only");
+        ada.leave();
+        carol.leave();
         Page withoutTurn = browser.open(stage.pages().url());
         withoutTurn.call(IceTcpTest.TCP_ALONE);
-        assertMeet(ada, join(new Participant(withoutTurn), channel, site, "audio"));
-        assertEquals("relay tls, relay tls, relay tcp", way(ada) + ", " + way(bob) + ", " + way(carol));
+        assertMeet(bob, join(new Participant(withoutTurn), second, site, "audio"));
+        assertEquals("relay tls", way(bob));
         System.out.printf("set up through TURN with TLS in %d and %d ms, without in %d ms%n", ada.setUp().toMillis(),
                 bob.setUp().toMillis(), carol.setUp().toMillis());
         Timing.judge(bob.setUp().compareTo(SET_UP_LIMIT) < 0, "set up in " + bob.setUp());
@@ -116,7 +121,7 @@ class Port443Test {
 
     /** @param way the only one that the node is to offer for media */
     private static Participant join(Participant participant, String channel, String site, String way) {
-        return participant.join(Participant.options("sendrecv", channel, "wss://" + site + "/signaling")
+        return participant.join(Participant.options("sendrecv", channel, "wss://" + site + "/signaling").smallCamera()
                 .authMetadata("\"" + way + "\""));
     }
 

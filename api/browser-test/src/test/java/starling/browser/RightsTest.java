@@ -48,7 +48,7 @@ class RightsTest {
     }
 
     private Participant.Join as(String name, String role, int node, String rights) {
-        return Participant.options(role, channel, stage.spread().signalingUrl(node)).dataChannels(true)
+        return Participant.options(role, channel, stage.spread().signalingUrl(node)).smallCamera().dataChannels(true)
                 .label(CHAT, false, false)
                 .authMetadata("{\"allowed\":true,\"client_id\":\"" + name + "\",\"starling_rights\":" + rights
                         + ",\"rpc_methods\":[\"" + PUT + "\"]}");

@@ -97,8 +97,9 @@ class TwoPeopleTest {
     @Test
     @Tag("slow")
     void shouldSayOnTheDevtoolsPageWhoHasTheFocus(Stage stage) {
-        Page page = stage.page(stage.cluster().node(1).address().devtoolsUrl() + "?connect=1&spotlight=true&channel="
-                + stage.channel());
+        Page page = stage
+                .page(stage.cluster().node(1).address().devtoolsUrl() + "?connect=1&spotlight=true&fps=10&channel="
+                        + stage.channel());
         until(page, "document.getElementById('state').dataset.state === 'connected'", LIMIT);
 
         assertEquals("focus: you; focus, fixed", page.call(FOCUSED).textValue());

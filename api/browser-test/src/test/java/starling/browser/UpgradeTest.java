@@ -24,7 +24,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  * people who know all URLs are in calls. Builds the version before: {@code -Dupgrade.from=COMMIT}.
  */
 @Tag("slow")
-@Order(1)
+@Order(0) // the released nodes need no start cache, which CI may still be training
 @EnabledIfSystemProperty(named = "upgrade.from", matches = ".+", disabledReason = "needs the last release in the git history")
 class UpgradeTest {
     private static final int CHANNELS = 6;
