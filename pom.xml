@@ -23,6 +23,7 @@
     <module>cluster</module>
     <module>api</module>
     <module>api/load</module>
+    <!-- After api: scripts/test trains the start cache once this is compiled. -->
     <module>core/bench</module>
     <module>core/lint</module>
     <module>api/fuzz</module>

@@ -1,13 +1,13 @@
 #!/bin/sh
 # For scripts/test --ci: sh test-background.sh RELEASE MAVEN-COMMAND...
-# Runs Maven, and uses the CPU time that its tests leave idle to build RELEASE (unless empty) and to lint.
-# All three share a session, because with Linux's autogroups `nice` has no effect between sessions.
+# Runs Maven, and uses the CPU time that its tests leave idle to build RELEASE (unless empty), to train the start cache and to lint.
+# All share a session, because with Linux's autogroups `nice` has no effect between sessions.
 set -eu
 release=$1
 shift
 
 mkdir -p target
-rm -f target/lint.log target/lint.status cluster/target/lint-classpath api/browser-test/target/lint-classpath
+rm -f target/lint.log target/lint.status cluster/target/lint-classpath core/bench/target/lint-classpath api/browser-test/target/lint-classpath
 "$@" &
 maven=$!
 trap 'kill "$maven" 2>/dev/null; exit 143' TERM
@@ -23,6 +23,10 @@ await_compiled() {
 # If this build fails, UpgradeTest builds again and reports why.
 if [ -n "$release" ] && await_compiled cluster; then
     nice -n 19 scripts/build-release "$release" >/dev/null 2>&1 &
+fi
+# Maven has packaged the node by then. Nodes that start before the cache exists only start more slowly.
+if await_compiled core/bench; then
+    scripts/starling train &
 fi
 if await_compiled api/browser-test; then
     status=0
