@@ -3,7 +3,7 @@
 // Exit codes: 0 none has, 1 some have, 2 nobody could be asked.
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { inflateRawSync } from 'node:zlib';
+import { librariesIn } from './jar-libraries.mjs';
 
 const SERVICE = process.env.OSV_URL || 'https://api.osv.dev';
 const SECONDS = 60;
@@ -21,25 +21,8 @@ for (const line of readFileSync(join(built, 'licences.tsv'), 'utf8').trim().spli
   if (group !== 'starling') add(group + ':' + artifact, version);
 }
 for (const jar of readdirSync(join(built, 'lib')).filter(name => name.endsWith('.jar'))) {
-  for (const text of coordinates(readFileSync(join(built, 'lib', jar)))) {
-    const value = key => text.match(new RegExp('^' + key + '=(.*?)\\s*$', 'm'))?.[1];
-    if (value('groupId') !== 'starling') add(value('groupId') + ':' + value('artifactId'), value('version'));
-  }
-}
-
-// Jars may hold other libraries. Maven leaves a pom.properties of each; this finds them by the directory at the end of the file (ZIP, 4.3.12).
-function* coordinates(jar) {
-  const end = jar.lastIndexOf('PK\x05\x06', undefined, 'latin1');
-  let at = end < 0 ? jar.length : jar.readUInt32LE(end + 16);
-  while (at < end) {
-    const [size, nameLength, extraLength, commentLength] = [jar.readUInt32LE(at + 20), ...[28, 30, 32].map(i => jar.readUInt16LE(at + i))];
-    const file = jar.readUInt32LE(at + 42);
-    if (/^META-INF\/maven\/.*\/pom\.properties$/.test(jar.toString('utf8', at + 46, at + 46 + nameLength))) {
-      const begin = file + 30 + jar.readUInt16LE(file + 26) + jar.readUInt16LE(file + 28);
-      const content = jar.subarray(begin, begin + size);
-      yield (jar.readUInt16LE(at + 10) === 0 ? content : inflateRawSync(content)).toString();
-    }
-    at += 46 + nameLength + extraLength + commentLength;
+  for (const [group, artifact, version] of librariesIn(readFileSync(join(built, 'lib', jar)))) {
+    if (group !== 'starling') add(group + ':' + artifact, version);
   }
 }
 

@@ -32,6 +32,7 @@ class PackageTest {
     void makeABuild() throws IOException {
         Path lib = Files.createDirectories(dir.resolve("built/lib"));
         Files.writeString(lib.resolve("api-1.2.3.jar"), "node");
+        Files.writeString(Files.createDirectories(dir.resolve("built/libraries")).resolve("client.tgz"), "client");
         Files.writeString(dir.resolve("built/COMMIT"), "0123abcd\n");
         Files.writeString(lib.resolve("known-1.jar"), "library");
         Files.writeString(dir.resolve("built/licences.tsv"), "known-1.jar\torg:known:1\tMIT\thttps://example.org\n");
@@ -60,6 +61,7 @@ class PackageTest {
         String usage = run("sh", tree.resolve("bin/starling").toString(), "--help");
         assertTrue(usage.startsWith("usage: bin/starling foreground"), usage);
         assertTrue(Files.readString(tree.resolve("THIRD-PARTY.md")).contains("| known-1.jar | org:known:1 | MIT | "));
+        assertTrue(Files.exists(tree.resolve("libraries/client.tgz")));
         assertTrue(Files.exists(tree.resolve("docs/installation.md")));
         assertFalse(Files.readString(tree.resolve("docs/operations.md")).contains("scripts/starling"));
         String readme = Files.readString(tree.resolve("README.md"));
@@ -100,6 +102,7 @@ class PackageTest {
         String command = "ExecStart=/usr/share/starling/bin/starling foreground --config /etc/starling/sora.conf\n";
         assertTrue(unit.contains(command) && unit.startsWith("[Unit]"), unit);
         assertTrue(Files.isExecutable(dir.resolve("root/usr/share/starling/bin/starling")));
+        assertTrue(Files.exists(dir.resolve("root/usr/share/starling/libraries/client.tgz")));
         String kernel = Files.readString(dir.resolve("root/usr/lib/sysctl.d/00-starling.conf"));
         for (String limit : List.of("rmem_max", "wmem_max")) {
             assertTrue(kernel.contains("\nnet.core." + limit + " = " + SocketBuffers.WANTED_BYTES + "\n"), kernel);
