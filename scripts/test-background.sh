@@ -25,8 +25,10 @@ if [ -n "$release" ] && await_compiled cluster; then
     nice -n 19 scripts/build-release "$release" >/dev/null 2>&1 &
 fi
 # Maven has packaged the node by then. Nodes that start before the cache exists only start more slowly.
+training=
 if await_compiled core/bench; then
     scripts/starling train &
+    training=$!
 fi
 if await_compiled api/browser-test; then
     status=0
@@ -34,3 +36,4 @@ if await_compiled api/browser-test; then
     echo "$status" >target/lint.status
 fi
 wait "$maven"
+[ -z "$training" ] || wait "$training"
