@@ -25,13 +25,13 @@ final class Conversation implements WebSocket.Listener {
     private Conversation() {}
 
     static Conversation open(String address, int signalingPort) throws Exception {
-        return open(address, signalingPort, CLIENT.newWebSocketBuilder());
+        return open("ws://" + address + ":" + signalingPort, CLIENT.newWebSocketBuilder());
     }
 
-    private static Conversation open(String address, int signalingPort, WebSocket.Builder builder) throws Exception {
+    static Conversation open(String origin, WebSocket.Builder builder) throws Exception {
         Conversation opened = new Conversation();
         opened.socket = builder
-                .buildAsync(URI.create("ws://" + address + ":" + signalingPort + "/signaling"), opened)
+                .buildAsync(URI.create(origin + "/signaling"), opened)
                 .get(20, TimeUnit.SECONDS);
         return opened;
     }
@@ -45,7 +45,7 @@ final class Conversation implements WebSocket.Listener {
 
     /** The same by a proxy on this machine. */
     static Conversation beginFor(String client, int signalingPort, String first) throws Exception {
-        Conversation begun = open("127.0.0.1", signalingPort,
+        Conversation begun = open("ws://127.0.0.1:" + signalingPort,
                 CLIENT.newWebSocketBuilder().header("X-Forwarded-For", client));
         begun.socket.sendText(first, true);
         return begun;

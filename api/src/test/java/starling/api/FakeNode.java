@@ -2,6 +2,7 @@ package starling.api;
 
 import akka.actor.typed.ActorSystem;
 import java.net.InetAddress;
+import java.nio.channels.SocketChannel;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -21,6 +22,7 @@ import starling.media.port.JoinQueue;
 import starling.media.port.RpcPort;
 import starling.media.port.SignalingInput;
 import starling.media.port.SignalingSocket;
+import starling.media.tls.TlsBytes;
 
 /** Closes each connection that says something. */
 public final class FakeNode implements StarlingNode, ClusterOperations {
@@ -105,6 +107,11 @@ public final class FakeNode implements StarlingNode, ClusterOperations {
     @Override
     public NodeControl control() {
         return control;
+    }
+
+    @Override
+    public void acceptTurn(SocketChannel socket, TlsBytes bytes) {
+        throw new UnsupportedOperationException();
     }
 
     @Override

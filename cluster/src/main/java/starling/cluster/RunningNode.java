@@ -6,6 +6,7 @@ import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.Config;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -75,6 +76,7 @@ import starling.media.port.SignalingInput;
 import starling.media.port.SignalingSocket;
 import starling.media.recording.Recorder;
 import starling.media.streaming.AudioStreamingPort;
+import starling.media.tls.TlsBytes;
 
 /** The two actor systems and the media half of one node, put together. */
 final class RunningNode implements StarlingNode {
@@ -346,6 +348,11 @@ final class RunningNode implements StarlingNode {
     @Override
     public NodeControl control() {
         return control;
+    }
+
+    @Override
+    public void acceptTurn(SocketChannel socket, TlsBytes bytes) {
+        node.media().acceptTurn(socket, bytes);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package starling.cluster;
 
 import akka.actor.typed.ActorSystem;
+import java.nio.channels.SocketChannel;
 import java.util.concurrent.CompletionStage;
 import starling.cluster.node.NodeStartException;
 import starling.cluster.node.NodeStatus;
@@ -11,6 +12,7 @@ import starling.media.port.JoinQueue;
 import starling.media.port.RpcPort;
 import starling.media.port.SignalingInput;
 import starling.media.port.SignalingSocket;
+import starling.media.tls.TlsBytes;
 
 /**
  * A running node as its outer edge (HTTP, WebSocket) sees it. All methods may be called from any thread.
@@ -42,6 +44,9 @@ public interface StarlingNode {
 
     /** Takes over one new WebSocket; what it brings goes into the answer. */
     SignalingInput accept(SignalingSocket socket);
+
+    /** Takes over a TURN client of the TLS port that is shared with signaling, after its handshake. */
+    void acceptTurn(SocketChannel socket, TlsBytes bytes);
 
     /** The clients that wait for their set-up; a port asks it whom to refuse. */
     JoinQueue joins();

@@ -57,6 +57,9 @@ final class Acceptor {
     interface Http {
         /** Serves a socket from which {@code first} was read. Completes when the signaling threads have reached it. */
         CompletionStage<Void> serve(SocketChannel socket, ByteString first, Exchange exchange);
+
+        /** The port has closed, or could not be opened. */
+        default void close() {}
     }
 
     private final ServerSocketChannel server;
@@ -88,6 +91,7 @@ final class Acceptor {
             ContactThreads.named("acceptor-" + acceptor.address.getPort()).newThread(acceptor::run).start();
             return acceptor;
         } catch (IOException | RuntimeException e) {
+            http.close();
             server.close();
             throw e;
         }
@@ -115,6 +119,7 @@ final class Acceptor {
         } catch (IOException e) {
             LOG.debug("port {} was not closed cleanly", address.getPort(), e);
         } finally {
+            http.close();
             closed.complete(null);
         }
     }

@@ -183,7 +183,7 @@ final class ConnectionGuard extends GraphStage<BidiShape<ByteString, ByteString,
             share = entrance.open(peer, () -> evicted.invoke(true));
             exchange.hold(share);
             ending.complete(createAsyncCallback(this::onEnd));
-            scheduleOnce(HEAD_TIMER, limits.headTimeout());
+            scheduleOnce(HEAD_TIMER, exchange.remaining(limits.headTimeout()));
             scheduleOnce(IDLE_TIMER, limits.idle());
         }
 

@@ -45,7 +45,7 @@ final class EncryptedBytes implements ByteChannel {
 
     @Override
     public int read(ByteBuffer into) throws IOException {
-        if (direct != null) {
+        if (direct != null && !received.hasRemaining()) {
             // TLS reads until it has plaintext, so a stream of empty records would hold the media loop: pause after each read.
             int length = paused ? 0 : direct.read(into);
             paused = length > 0;
@@ -78,6 +78,6 @@ final class EncryptedBytes implements ByteChannel {
 
     @Override
     public void close() {
-        // The stage closes the connection.
+        // The socket's owner closes the connection.
     }
 }

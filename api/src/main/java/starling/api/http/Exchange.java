@@ -1,10 +1,13 @@
 package starling.api.http;
 
 import akka.http.javadsl.model.AttributeKey;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 import starling.api.websocket.Visitor;
 import starling.core.limit.SharedBudget;
 
@@ -21,6 +24,25 @@ final class Exchange {
     private volatile boolean upgraded;
     private volatile SharedBudget.Share share;
     private volatile Optional<Visitor> joining = Optional.empty();
+    private volatile @Nullable TlsConnection tls;
+    private volatile Duration handshakeTime = Duration.ZERO;
+
+    /** On a port shared with TURN, the handshake is done before HTTP gets the connection. */
+    void established(TlsConnection connection, Duration took) {
+        tls = connection;
+        handshakeTime = took;
+    }
+
+    /** Returns the established TLS connection, or else a new one. */
+    TlsConnection tls(Supplier<SSLContext> certificates) {
+        TlsConnection established = tls;
+        return established == null ? TlsConnection.open(certificates.get()) : established;
+    }
+
+    /** The part of the timeout that is left for the first request head. */
+    Duration remaining(Duration timeout) {
+        return timeout.minus(handshakeTime);
+    }
 
     /** Queues the sender of the current request, once. It leaves the join queue with a response that is no upgrade, or the end of the connection. */
     Visitor joining(Supplier<Visitor> enqueue) {

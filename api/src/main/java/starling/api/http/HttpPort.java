@@ -28,10 +28,12 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import starling.api.websocket.SocketLoan;
+import starling.media.tls.TlsBytes;
 
 /**
  * One listening port that speaks HTTP. Akka HTTP's own binding knows neither a deadline for request heads nor who holds its
@@ -73,15 +75,17 @@ final class HttpPort {
      * Listens; fails if the port cannot be had.
      *
      * @param tls shows the node to the next client; null: without TLS
+     * @param turn takes the TURN clients of a port with TLS; null: the port serves only HTTP
      */
     static CompletionStage<HttpPort> bind(ActorSystem<?> system, InetSocketAddress address, ServerSettings settings,
             ConnectionGuard.Limits limits, Entrance entrance, @Nullable Supplier<SSLContext> tls,
+            @Nullable BiConsumer<SocketChannel, TlsBytes> turn,
             Function<HttpRequest, CompletionStage<HttpResponse>> route) {
         HttpPort port = new HttpPort(system, settings, limits, entrance, tls, route);
         try {
             SocketPoller poller = new SocketPoller("sockets-" + address.getPort());
             system.getWhenTerminated().thenRun(poller::close);
-            port.binding = Acceptor.bind(address, settings.getBacklog(), entrance,
+            port.listen(system, address, settings.getBacklog(), turn,
                     (socket, first, exchange) -> port.serve(socket, new SocketStage(socket, first, poller, limits.idle()), exchange));
         } catch (IOException e) {
             return CompletableFuture.failedStage(e);
@@ -109,7 +113,7 @@ private void accept(SocketChannel socket, SocketStage tcp, Exchange exchange) {
         ConnectionGuard guard = new ConnectionGuard(remote.getAddress(), exchange, limits,
                 entrance);
         BidiFlow<ByteString, ByteString, ByteString, ByteString, NotUsed> bytes = BidiFlow.fromGraph(guard);
-        TlsStage encryption = tls == null ? null : new TlsStage(tls.get(), tcp);
+        TlsStage encryption = tls == null ? null : new TlsStage(exchange.tls(tls), tcp);
         SocketLoan loan = encryption == null ? tcp : encryption;
         if (encryption != null) {
             bytes = bytes.atop(BidiFlow.fromGraph(encryption))
@@ -138,6 +142,13 @@ private void accept(SocketChannel socket, SocketStage tcp, Exchange exchange) {
             exchange.responded(response.status().equals(StatusCodes.SWITCHING_PROTOCOLS));
             return gracePeriod != null ? response.addHeader(Connection.create("close")) : response;
         });
+    }
+
+    private void listen(ActorSystem<?> system, InetSocketAddress address, int backlog,
+            @Nullable BiConsumer<SocketChannel, TlsBytes> turn, Acceptor.Http server) throws IOException {
+        binding = Acceptor.bind(address, backlog, entrance, tls == null || turn == null
+                ? server
+                : new TlsDemultiplexer(system, entrance, limits.headTimeout(), tls, server, turn));
     }
 
     /** Takes no more connections; those there are stay. */

@@ -32,6 +32,7 @@ import starling.api.whip.WhipRoute;
 import starling.cluster.StarlingNode;
 import starling.core.settings.NetworkSettings;
 import starling.core.settings.NodeSettings;
+import starling.core.settings.TurnTcpSettings;
 
 /** The listening ports of a node for HTTP: signaling, without TLS and with it, and the API. Any thread may call. */
 public final class HttpServers {
@@ -99,14 +100,16 @@ public final class HttpServers {
             return CompletableFuture.completedStage(signalingRoute.answer(request));
         };
         NetworkSettings network = settings.network();
+        boolean shared = settings.media().turnTcp().filter(TurnTcpSettings::sharesTlsPort).isPresent();
         List<Door> doors = new ArrayList<>();
         doors.add(new Door("signaling_port", network.signalingAddress(), network.signalingPort(),
-                at -> HttpPort.bind(system, at, signalingHttp, signalingLimits, entrance, null, signaling)));
+                at -> HttpPort.bind(system, at, signalingHttp, signalingLimits, entrance, null, null, signaling)));
         settings.tls().signalingPort().ifPresent(port -> doors.add(new Door("signaling_tls_port",
                 network.listenAddress(), port,
-                at -> HttpPort.bind(system, at, signalingHttp, signalingLimits, entrance, tls, signaling))));
+                at -> HttpPort.bind(system, at, signalingHttp, signalingLimits, entrance, tls,
+                        shared ? node::acceptTurn : null, signaling))));
         doors.add(new Door("api_port", network.apiAddress(), network.apiPort(),
-                at -> HttpPort.bind(system, at, http, API_LIMITS, entrance, null, apiRoute::answer)));
+                at -> HttpPort.bind(system, at, http, API_LIMITS, entrance, null, null, apiRoute::answer)));
         return open(doors, List.of()).thenApply(HttpServers::new);
     }
 

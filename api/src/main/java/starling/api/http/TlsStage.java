@@ -12,7 +12,6 @@ import akka.util.ByteString;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
-import javax.net.ssl.SSLContext;
 import starling.api.websocket.SocketLoan;
 import starling.media.tls.TlsBytes;
 
@@ -31,15 +30,15 @@ final class TlsStage extends GraphStage<BidiShape<ByteString, ByteString, ByteSt
     private final Outlet<ByteString> toHttp = Outlet.create("Tls.toHttp");
     private final BidiShape<ByteString, ByteString, ByteString, ByteString> shape = new BidiShape<>(fromHttp, toNet,
             fromNet, toHttp);
-    private final EncryptedBytes encrypted = new EncryptedBytes();
+    private final EncryptedBytes encrypted;
     private final TlsBytes tls;
     private final SocketLoan socket;
     /** While this is set, {@link #tls} belongs to another thread. */
     private boolean lent;
 
-    /** @param context has the node's certificate */
-    TlsStage(SSLContext context, SocketLoan socket) {
-        this.tls = new TlsBytes(encrypted, context);
+    TlsStage(TlsConnection connection, SocketLoan socket) {
+        this.encrypted = connection.encrypted();
+        this.tls = connection.plain();
         this.socket = socket;
     }
 

@@ -15,6 +15,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterAll;
@@ -37,6 +39,7 @@ import starling.core.limit.SharedBudget;
 import starling.media.port.JoinQueue;
 import starling.media.port.SignalingInput;
 import starling.media.port.SignalingSocket;
+import starling.media.tls.TlsBytes;
 
 /** Strangers at the door, over real sockets: other addresses of loopback are other clients. */
 class HttpPortTest {
@@ -53,8 +56,8 @@ class HttpPortTest {
     private final List<Socket> open = new ArrayList<>();
     private final CompletableFuture<HttpResponse> slowAnswer = new CompletableFuture<>();
     private final JoinQueue joins = new JoinQueue(() -> 0);
-    private Entrance entrance;
-    private HttpPort port;
+    Entrance entrance;
+    HttpPort port;
     private Supplier<SSLContext> brokenTls;
 
     @BeforeAll
@@ -94,13 +97,18 @@ class HttpPortTest {
         port = HttpPort.bind(kit.system(), new InetSocketAddress("127.0.0.1", 0),
                 ServerSettings.create(kit.system().settings().config()),
                 new ConnectionGuard.Limits(headTimeout, 32 * 1024, idle), entrance,
-                brokenTls == null ? tls() : brokenTls,
+                brokenTls == null ? tls() : brokenTls, turn(),
                 request -> answer(route, request))
                 .toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
 
     /** Null: without TLS. */
     Supplier<SSLContext> tls() {
+        return null;
+    }
+
+    /** Null: the port is not shared with TURN. */
+    BiConsumer<SocketChannel, TlsBytes> turn() {
         return null;
     }
 

@@ -127,7 +127,8 @@ final class SettingKeys {
     static final SettingKey<Integer> TURN_TLS_PORT = key("turn_tls_port", SettingTypes.port(1), "",
             "Port in the TURN TLS URL. Defaults to turn_tls_listen_port, or to 443 if that is unset.");
     static final SettingKey<Integer> TURN_TLS_LISTEN_PORT = key("turn_tls_listen_port", SettingTypes.port(0), "",
-            "TCP port on which the node itself terminates TLS for TURN. Needs turn_tls = true and tls_fullchain_file.");
+            "TCP port on which the node itself terminates TLS for TURN. Needs turn_tls = true and tls_fullchain_file."
+                    + " If it equals signaling_tls_port, signaling and TURN share that port.");
     static final SettingKey<Duration> ICE_DISCONNECTED_TIMEOUT = key("ice_connection_state_disconnected_timeout",
             SettingTypes.interval(SECOND, HOUR), "5 s",
             "Time with failing ICE checks after which a connection changes from checking to disconnected.");

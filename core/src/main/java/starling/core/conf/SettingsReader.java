@@ -234,7 +234,9 @@ public final class SettingsReader {
         if (turn.required() && turn.listensPlainly()) {
             ports.add(SettingKeys.TURN_TCP_LISTEN_PORT, network.mediaIpv4Address(), turn.listenPort());
         }
-        ports.add(SettingKeys.TURN_TLS_LISTEN_PORT, network.mediaIpv4Address(), turn.tlsListenPort().orElse(0));
+        if (!turn.sharesTlsPort()) {
+            ports.add(SettingKeys.TURN_TLS_LISTEN_PORT, network.mediaIpv4Address(), turn.tlsListenPort().orElse(0));
+        }
         String name = conf.get(SettingKeys.NODE_NAME);
         Optional<InetAddress> own = IpLiteral.parseHost(name.substring(name.indexOf('@') + 1));
         if (own.isPresent() && conf.get(SettingKeys.CLUSTER)) {
@@ -297,14 +299,20 @@ public final class SettingsReader {
         int port = listenPort.orElse(STANDARD_TURN_PORT);
         Optional<Integer> tlsListenPort = conf.find(SettingKeys.TURN_TLS_LISTEN_PORT).filter(given -> tls);
         int tlsPort = conf.find(SettingKeys.TURN_TLS_PORT).or(() -> tlsListenPort).orElse(STANDARD_TLS_PORT);
+        boolean shared = tlsListenPort.orElse(0) > 0 && tlsListenPort.equals(conf.find(SettingKeys.SIGNALING_TLS_PORT));
         List<AddressRange> proxies = new ArrayList<>();
         if (conf.get(SettingKeys.TURN_TCP_PROXY_PROTOCOL)) {
+            if (shared) {
+                throw conf.contradiction(SettingKeys.TURN_TCP_PROXY_PROTOCOL,
+                        "false, or a turn_tls_listen_port other than signaling_tls_port: a shared port reads no PROXY header",
+                        SettingKeys.TURN_TLS_LISTEN_PORT, SettingKeys.SIGNALING_TLS_PORT);
+            }
             proxies.addAll(AddressRange.THIS_MACHINE);
             proxies.addAll(conf.find(SettingKeys.TRUSTED_PROXIES).orElse(List.of()));
         }
         return new TurnTcpSettings(conf.get(SettingKeys.TURN_TCP), port, listenPort.isPresent(),
                 conf.find(SettingKeys.TURN_TCP_PORT).orElse(port), tls, name, tlsPort, tlsListenPort,
-                proxies);
+                proxies, shared);
     }
 
     private SignalingSettings signaling() throws InvalidSettingException {

@@ -15,13 +15,15 @@ import java.util.Optional;
  * @param tlsPort in that URL; 0: {@code tlsListenPort}
  * @param tlsListenPort where the node ends TLS itself; empty: it ends in front of the node
  * @param proxies connections from there begin with a header that names the client (PROXY protocol)
+ * @param sharesTlsPort whether {@code tlsListenPort} is the TLS port of signaling, which then accepts the TURN clients
  */
 public record TurnTcpSettings(boolean offered, int listenPort, boolean required, int port, boolean tls,
-        Optional<String> tlsFqdn, int tlsPort, Optional<Integer> tlsListenPort, List<AddressRange> proxies) {
+        Optional<String> tlsFqdn, int tlsPort, Optional<Integer> tlsListenPort, List<AddressRange> proxies,
+        boolean sharesTlsPort) {
     /** With TLS, if any, that ends in front of the node. */
     public TurnTcpSettings(boolean offered, int listenPort, boolean required, int port, boolean tls,
             Optional<String> tlsFqdn, int tlsPort) {
-        this(offered, listenPort, required, port, tls, tlsFqdn, tlsPort, Optional.empty(), List.of());
+        this(offered, listenPort, required, port, tls, tlsFqdn, tlsPort, Optional.empty(), List.of(), false);
     }
 
     public TurnTcpSettings {

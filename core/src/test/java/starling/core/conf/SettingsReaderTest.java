@@ -487,6 +487,18 @@ class SettingsReaderTest {
     }
 
     @Test
+    void shouldShareTheTlsPortIfBothKeysNameTheSame() throws InvalidSettingException {
+        String ports = "tls_fullchain_file = a\ntls_privkey_file = b\nturn_tls = true\nturn_fqdn = sfu.example.com\n"
+                + "signaling_tls_port = %s\nturn_tls_listen_port = %s\n";
+
+        assertTrue(read(ports.formatted(443, 443)).media().turnTcp().orElseThrow().sharesTlsPort());
+        assertFalse(read(ports.formatted(443, 5349)).media().turnTcp().orElseThrow().sharesTlsPort());
+        assertFalse(read(ports.formatted(0, 0)).media().turnTcp().orElseThrow().sharesTlsPort());
+        assertTrue(refusal(ports.formatted(443, 443) + "api_port = 443").contains("where api_port listens"));
+        assertTrue(refusal(ports.formatted(443, 443) + "turn_tcp_proxy_protocol = true").contains("no PROXY header"));
+    }
+
+    @Test
     void shouldWantACertificateWhereTlsEndsInTheNode() throws InvalidSettingException {
         String files = "tls_fullchain_file = a.pem\ntls_privkey_file = a.key\n";
         NodeSettings node = read(files + "signaling_tls_port = 5001\nturn_tls = true\nturn_fqdn = sfu.example.com\n"

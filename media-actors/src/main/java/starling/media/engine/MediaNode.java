@@ -1,5 +1,6 @@
 package starling.media.engine;
 
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -27,6 +28,7 @@ import starling.core.media.TrackKey;
 import starling.core.media.WantedEncodings;
 import starling.core.messaging.MessagingTerms;
 import starling.core.rights.Sending;
+import starling.media.tls.TlsBytes;
 
 /**
  * The media half of a node as the control plane sees it: opens and closes sessions on the event loops and hands them
@@ -257,6 +259,11 @@ public interface MediaNode extends AutoCloseable {
     /** How long DTLS handshakes wait for the CPU at present. */
     default long handshakeDelayNanos() {
         return 0;
+    }
+
+    /** Takes over a TURN client of the TLS port that is shared with signaling, after its handshake. */
+    default void acceptTurn(SocketChannel socket, TlsBytes bytes) {
+        throw new UnsupportedOperationException("this media node has no TURN server");
     }
 
     /** Where clients reach it. */

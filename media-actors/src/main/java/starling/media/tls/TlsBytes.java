@@ -1,10 +1,12 @@
 package starling.media.tls;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
 import java.nio.channels.SocketChannel;
+import java.util.OptionalInt;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
@@ -27,6 +29,8 @@ public final class TlsBytes implements ByteChannel {
     private final KeyUpdateLimit keyUpdates = new KeyUpdateLimit(System::nanoTime);
     private boolean established;
     private boolean unsent;
+    /** The byte that {@link #peek} has taken, or -1. */
+    private int peeked = -1;
 
     /**
      * @param network encrypted; does not block
@@ -58,9 +62,31 @@ public final class TlsBytes implements ByteChannel {
         return unsent;
     }
 
+    /**
+     * Returns the next byte, if it has come, and leaves it for {@link #read}.
+     *
+     * @throws EOFException if the client has closed the connection
+     */
+    public OptionalInt peek() throws IOException {
+        ByteBuffer next = ByteBuffer.allocate(1);
+        if (read(next) < 0) {
+            throw new EOFException();
+        }
+        if (next.hasRemaining()) {
+            return OptionalInt.empty();
+        }
+        peeked = Byte.toUnsignedInt(next.get(0));
+        return OptionalInt.of(peeked);
+    }
+
     /** @return 0: nothing more is in here */
     @Override
     public int read(ByteBuffer into) throws IOException {
+        if (peeked >= 0 && into.hasRemaining()) {
+            into.put((byte) peeked);
+            peeked = -1;
+            return 1;
+        }
         for (;;) {
             try {
                 return keyUpdates.read(tls, into);

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.channels.SocketChannel;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -68,6 +69,7 @@ import starling.media.engine.route.RingBudget;
 import starling.media.engine.session.DtlsPool;
 import starling.media.engine.session.MediaSession;
 import starling.media.engine.speech.SpeechTable;
+import starling.media.tls.TlsBytes;
 
 /** The media half of a node: its event loops, the handshake pool, and who lives on which loop. */
 public final class EventLoopMediaNode implements MediaNode {
@@ -266,6 +268,11 @@ public final class EventLoopMediaNode implements MediaNode {
         byte[] value = new byte[bytes];
         random.nextBytes(value);
         return Base64.getUrlEncoder().withoutPadding().encodeToString(value);
+    }
+
+    @Override
+    public void acceptTurn(SocketChannel socket, TlsBytes bytes) {
+        tcp.adopt(socket, bytes);
     }
 
     @Override

@@ -14,7 +14,9 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -51,7 +53,10 @@ final class TurnTcpListener implements Runnable, AutoCloseable {
 
     private final MediaLoop[] loops;
     private final TurnServerCore turn;
+    /** Empty if another listener owns the port. */
     private final List<ServerSocketChannel> servers;
+    private final int port;
+    private final Queue<TcpStranger> adopted = new ArrayBlockingQueue<>(MAX_STRANGERS);
     /** Null: clients speak without TLS, or something in front of the node has ended it. */
     private final Supplier<SSLContext> tls;
     /** Those say who their clients are. */
@@ -68,9 +73,10 @@ final class TurnTcpListener implements Runnable, AutoCloseable {
     private long reviewedNanos = System.nanoTime();
     private volatile boolean running = true;
 
-    private TurnTcpListener(List<ServerSocketChannel> servers, MediaLoop[] loops, EngineSettings settings,
+    private TurnTcpListener(List<ServerSocketChannel> servers, int port, MediaLoop[] loops, EngineSettings settings,
             byte[] nonceKey, Supplier<SSLContext> tls) throws IOException {
         this.servers = servers;
+        this.port = port;
         this.tls = tls;
         this.thread = new Thread(this, tls == null ? "turn-tcp" : "turn-tls");
         this.proxies = settings.turnTcp().map(TurnTcpSettings::proxies).orElse(List.of());
@@ -103,7 +109,7 @@ final class TurnTcpListener implements Runnable, AutoCloseable {
             if (settings.ipv6().isPresent() && !settings.listenAddress().isAnyLocalAddress()) {
                 servers.add(bind(settings.ipv6().get().listen(), port(servers)));
             }
-            TurnTcpListener listener = new TurnTcpListener(servers, loops, settings, nonceKey, tls);
+            TurnTcpListener listener = new TurnTcpListener(servers, port(servers), loops, settings, nonceKey, tls);
             listener.thread.start();
             return listener;
         } catch (IOException e) {
@@ -111,6 +117,24 @@ final class TurnTcpListener implements Runnable, AutoCloseable {
                 server.close();
             }
             throw e;
+        }
+    }
+
+    /** Begins without binding the port: its owner passes the clients to {@link #adopt}. */
+    static TurnTcpListener startShared(int port, MediaLoop[] loops, EngineSettings settings, byte[] nonceKey,
+            Supplier<SSLContext> tls) throws IOException {
+        TurnTcpListener listener = new TurnTcpListener(List.of(), port, loops, settings, nonceKey, tls);
+        listener.thread.start();
+        return listener;
+    }
+
+    /** Takes a non-blocking socket whose TLS handshake is done. Any thread may call. */
+    void adopt(SocketChannel socket, TlsBytes bytes) {
+        InetSocketAddress client = (InetSocketAddress) socket.socket().getRemoteSocketAddress();
+        if (running && adopted.offer(new TcpStranger(socket, bytes, client, System.nanoTime() + PATIENCE_NANOS))) {
+            selector.wakeup();
+        } else {
+            refuse(socket);
         }
     }
 
@@ -130,7 +154,8 @@ final class TurnTcpListener implements Runnable, AutoCloseable {
 
     /** Any thread: the machine has that address now. */
     void listen(InetAddress ipv6) {
-        if (everywhere || servers.stream().anyMatch(server -> server.socket().getInetAddress().equals(ipv6))) {
+        if (everywhere || servers.isEmpty()
+                || servers.stream().anyMatch(server -> server.socket().getInetAddress().equals(ipv6))) {
             return;
         }
         try {
@@ -145,7 +170,7 @@ final class TurnTcpListener implements Runnable, AutoCloseable {
     }
 
     int port() {
-        return port(servers);
+        return port;
     }
 
     private static int port(List<ServerSocketChannel> servers) {
@@ -167,6 +192,7 @@ final class TurnTcpListener implements Runnable, AutoCloseable {
         while (running) {
             try {
                 selector.select(this::onSelected, arrivals.isEmpty() ? 0 : CHECK_MILLIS); // 0: until somebody comes
+                admitAdopted();
                 review(System.nanoTime());
             } catch (IOException | UncheckedIOException e) {
                 LOG.warn("TURN over TCP: {}", e.getMessage(), e);
@@ -174,6 +200,31 @@ final class TurnTcpListener implements Runnable, AutoCloseable {
                 LOG.error("TURN over TCP goes on after a defect; please report this", e);
             }
         }
+    }
+
+    private void admitAdopted() throws IOException {
+        for (int left = adopted.size(); left > 0; left--) {
+            TcpStranger stranger = adopted.remove();
+            if (isCrowded(stranger.client().getAddress())) {
+                refuse(stranger.socket());
+            } else {
+                makeRoom();
+                watch(stranger);
+                hear(stranger); // TLS holds the first bytes, so the selector will not report them
+            }
+        }
+    }
+
+    private void makeRoom() {
+        if (arrivals.size() >= MAX_STRANGERS) {
+            refused.incrementAndGet();
+            dismiss(arrivals.iterator().next()); // who has had most time to say who it is
+        }
+    }
+
+    private void refuse(SocketChannel socket) {
+        refused.incrementAndGet();
+        close(socket);
     }
 
     private void review(long nowNanos) {
@@ -222,10 +273,7 @@ final class TurnTcpListener implements Runnable, AutoCloseable {
 
     private void hearOf(SocketChannel socket) throws IOException {
         InetSocketAddress peer = (InetSocketAddress) socket.getRemoteAddress();
-        if (arrivals.size() >= MAX_STRANGERS) {
-            refused.incrementAndGet();
-            dismiss(arrivals.iterator().next()); // who has had most time to say who it is
-        }
+        makeRoom();
         if (peer == null) {
             socket.close();
             return;
@@ -255,15 +303,17 @@ final class TurnTcpListener implements Runnable, AutoCloseable {
 
     private void admit(SocketChannel socket, InetSocketAddress client, long deadlineNanos) throws IOException {
         if (isCrowded(client.getAddress())) {
-            refused.incrementAndGet();
-            socket.close();
+            refuse(socket);
             return;
         }
         ByteChannel bytes = tls == null ? socket : TlsBytes.of(socket, tls.get());
-        TcpStranger stranger = new TcpStranger(socket, bytes, client, deadlineNanos);
-        socket.register(selector, SelectionKey.OP_READ, stranger);
+        watch(new TcpStranger(socket, bytes, client, deadlineNanos));
+    }
+
+    private void watch(TcpStranger stranger) throws IOException {
+        stranger.socket().register(selector, SelectionKey.OP_READ, stranger);
         arrivals.add(stranger);
-        byAddress.merge(AddressRange.customerOf(client.getAddress()), 1, Integer::sum);
+        byAddress.merge(AddressRange.customerOf(stranger.client().getAddress()), 1, Integer::sum);
     }
 
     private boolean isCrowded(InetAddress client) {
@@ -356,6 +406,7 @@ final class TurnTcpListener implements Runnable, AutoCloseable {
                 server.close();
             }
             arrivals.forEach(arrival -> close(arrival.socket()));
+            adopted.forEach(arrival -> close(arrival.socket()));
             selector.close();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

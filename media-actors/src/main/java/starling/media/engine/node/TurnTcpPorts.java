@@ -2,6 +2,7 @@ package starling.media.engine.node;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.channels.SocketChannel;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import org.slf4j.LoggerFactory;
 import starling.core.settings.TurnTcpSettings;
 import starling.media.engine.EngineSettings;
 import starling.media.engine.LoopCounter;
+import starling.media.tls.TlsBytes;
 
 /** Where TURN clients come in over TCP: one port without TLS, one for those whose TLS ends here. */
 final class TurnTcpPorts implements AutoCloseable {
@@ -45,8 +47,9 @@ final class TurnTcpPorts implements AutoCloseable {
             return new TurnTcpPorts(plain, null);
         }
         try {
-            return new TurnTcpPorts(plain, TurnTcpListener.start(tlsPort.get(), loops, settings,
-                    nonceKey, certificates));
+            return new TurnTcpPorts(plain, settings.turnTcp().orElseThrow().sharesTlsPort()
+                    ? TurnTcpListener.startShared(tlsPort.get(), loops, settings, nonceKey, certificates)
+                    : TurnTcpListener.start(tlsPort.get(), loops, settings, nonceKey, certificates));
         } catch (IOException e) {
             if (plain != null) {
                 plain.close();
@@ -84,6 +87,11 @@ final class TurnTcpPorts implements AutoCloseable {
     /** Any thread: clients come there, too, from now on. */
     void listen(InetAddress ipv6) {
         Stream.of(plain, tls).filter(Objects::nonNull).forEach(listener -> listener.listen(ipv6));
+    }
+
+    /** Requires a port with TLS. Any thread may call. */
+    void adopt(SocketChannel socket, TlsBytes bytes) {
+        tls.adopt(socket, bytes);
     }
 
     /** Those that are there. */

@@ -3,8 +3,8 @@ package starling.media.engine.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
 import java.io.DataInputStream;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -52,7 +52,7 @@ class IceTcpTest {
                 IceTimers.DEFAULT, TimeUnit.MINUTES.toNanos(2), Optional.empty(), Optional.empty(),
                 SenderLimits.STANDARD,
                 Optional.of(new TurnTcpSettings(true, 0, true, 0, false, Optional.empty(), 443, Optional.empty(),
-                        proxies))));
+                        proxies, false))));
         candidate = Wire.server(calls.node.addresses().turnUrls().get(1));
     }
 

@@ -34,7 +34,7 @@ class TurnProxyTest extends TurnTlsTest {
                 IceTimers.DEFAULT, TimeUnit.SECONDS.toNanos(30), Optional.empty(), Optional.empty(),
                 SenderLimits.STANDARD,
                 Optional.of(new TurnTcpSettings(false, 0, true, 0, true, Optional.of("sfu.example.com"), 0,
-                        Optional.of(0), AddressRange.THIS_MACHINE))),
+                        Optional.of(0), AddressRange.THIS_MACHINE, false))),
                 InstantSource.system(), () -> context);
         port = port("turns:sfu.example.com:");
     }

@@ -37,7 +37,7 @@ class TurnTlsTest extends TurnTcpTest {
                 IceTimers.DEFAULT, TimeUnit.SECONDS.toNanos(30), Optional.empty(), Optional.empty(),
                 SenderLimits.STANDARD,
                 Optional.of(new TurnTcpSettings(false, 0, true, 0, true, Optional.of("sfu.example.com"), 0,
-                        Optional.of(0), List.of()))),
+                        Optional.of(0), List.of(), false))),
                 InstantSource.system(), () -> context);
         port = port("turns:sfu.example.com:");
     }
