@@ -1,6 +1,7 @@
 // Two builds of Starling in turn: whether this one costs more CPU per forwarded packet than another.
 // Both nodes run all the time and are warm; traffic flows through one of them at a time, in short windows that follow
 // each other at once. What else the machine does meets both alike, and only neighbours are divided by each other.
+import { execFileSync } from 'node:child_process';
 import { openSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -18,7 +19,8 @@ export async function against(o, processes, roots) {
   const started = Date.now(), say = (text) => console.log(`${clock(started)} ${text}`);
   try {
     say('starting both nodes');
-    const start = async (name, address) => { nodes[name] = await processes.starling(roots[name], address, name); };
+    const settings = (name) => transports.includes('tls') ? tlsSettings(join(processes.out, name), name === 'new') : '';
+    const start = async (name, address) => { nodes[name] = await processes.starling(roots[name], address, name, '0', false, settings(name)); };
     await Promise.all([start('new', '127.0.0.41'), start('old', '127.0.0.42')]);
     for (const name in nodes) if (!nodes[name].pid) throw new Error(`no process of ${name}; see ${processes.out}`);
     const open = (name, transport, subs) => FanOut.open(processes, nodes[name], name, transport, subs);
@@ -41,6 +43,13 @@ export async function against(o, processes, roots) {
   } finally {
     await Promise.all(Object.values(nodes).map((n) => processes.stop(n.p)));
   }
+}
+
+/** Creates a certificate. Returns the settings for TURN over TLS, on the port of signaling or on its own. */
+function tlsSettings(path, shared) {
+  execFileSync('openssl', ['req', '-x509', '-newkey', 'rsa:2048', '-nodes', '-subj', '/CN=bench', '-keyout', `${path}.key`, '-out', `${path}.pem`], { stdio: 'pipe' });
+  return `tls_fullchain_file = ${path}.pem\ntls_privkey_file = ${path}.key\nturn_tls = true\nturn_tls_fqdn = bench.invalid\n`
+    + `signaling_tls_port = 5443\nturn_tls_listen_port = ${shared ? 5443 : 5349}\n`;
 }
 
 /** One round of one transport and number of receivers, who have just joined. */

@@ -34,7 +34,7 @@ measured alternately in short windows, so that other load affects both equally. 
   --limit P            accepted increase in percent (default 10)
   --rounds N           rounds, each with new receivers (default 5); the median is used
   --subs A,B,...       receivers (default 100); each number is a separate run with its own result
-  --transports A,B     as above; each has its own result
+  --transports A,B     as above, or tls: a shared TLS port here, a separate one in DIR; each has its own result
   --warm S --sec S     seconds of load before the first round, and of each window (default 90 and 3)
 Exit codes: 0 passed, 3 failed, 1 could not be measured, 2 wrong options.
 
@@ -88,6 +88,7 @@ export function parse(args) {
   for (const name of NUMBERS) for (const v of o[name]?.split(',') ?? []) number(name, v);
   for (const name in CHOICES) for (const v of o[name] ? o[name].split(',') : []) {
     if (alone && name === 'parts') break;
+    if (mode === 'against' && v === 'tls') continue;
     if (!CHOICES[name].includes(v)) throw new Error(`--${name} ${v}: expected ${CHOICES[name].join(', ')}${name === 'parts' ? '; or start or cold, alone' : ''}`);
   }
   if (alone && /,/.test(o.subs + o.transports)) throw new Error(`--parts ${mode} takes one number of receivers and one transport`);

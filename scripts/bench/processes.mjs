@@ -50,19 +50,19 @@ export class Processes {
   }
 
   /** A node of the build in `root`, on core 0, with an empty directory of its own; warm enough to take clients. */
-  async starling(root, address, name, cores, protection) {
-    const { p, url } = this.node(root, address, name, cores, protection);
+  async starling(root, address, name, cores, protection, settings) {
+    const { p, url } = this.node(root, address, name, cores, protection, settings);
     await this.up(p, address, SIGNALING, `${name} (${root})`);
     await sleep(3000);
     return { p, pid: worker(p.pid, 'java'), url };
   }
 
   /** The same without waiting for anything. */
-  node(root, address, name, cores = '0', protection = false) {
+  node(root, address, name, cores = '0', protection = false, settings = '') {
     const dir = join(this.out, name), conf = join(dir, 'sora.conf');
     rmSync(dir, { recursive: true, force: true }); mkdirSync(dir);
     // Comparisons saturate the core on purpose, and must not lose video or clients to that. Older builds ignore the key.
-    writeFileSync(conf, `overload_protection = ${protection}\nnode_name = ${name}@${address}\nlisten_address = ${address}\nmedia_loops = 1\nlog_dir = ${dir}/log\ndata_dir = ${dir}/data\n`);
+    writeFileSync(conf, `overload_protection = ${protection}\nnode_name = ${name}@${address}\nlisten_address = ${address}\nmedia_loops = 1\nlog_dir = ${dir}/log\ndata_dir = ${dir}/data\n${settings}`);
     const p = this.launch(['taskset', '-c', cores, join(root, 'scripts/starling'), 'foreground', '--config', conf], `${name}.log`);
     return { p, url: `ws://${address}:${SIGNALING}/signaling` };
   }

@@ -2,7 +2,10 @@
 // sends the offer, later changes arrive as "re-offer" and are answered. One
 // transport per connection.  --url ws://127.0.0.1:5000/signaling
 // --transport turn goes through the TURN server the offer names, tcp the same
-// over TCP, direct to the offered candidate.
+// over TCP, tls over TLS, direct to the offered candidate.
+import { once } from 'node:events';
+import { createServer } from 'node:net';
+import { connect as connectTls } from 'node:tls';
 import { WS, parseSdp, makeAnswer, remoteOf, sleep } from '../lib.mjs';
 
 export default class Sora {
@@ -19,6 +22,7 @@ export default class Sora {
     const d = parseSdp(offer.sdp), remote = remoteOf(d, false, pc.ip), s = this.answer(member, offer.sdp, 'answer');
     member.ws.send({ type: 'candidate', candidate: `candidate:1 1 udp 2130706431 ${pc.ip} ${pc.port} typ host` });
     if (this.turn) remote.turn = turnOf(offer, this.turn);
+    if (o.transport === 'tls') remote.turn = await tlsBridge(offer, new URL(o.url).hostname);
     return { remote, pt: { audio: s.audio?.pt, video: s.video?.pt }, ext: s.video?.ext ?? s.audio?.ext ?? {}, mids: { audio: s.audio?.mid, video: s.video?.mid }, twccRx: 0 };
   }
 
@@ -63,6 +67,17 @@ export default class Sora {
     await sleep(300);
     for (const r of this.rooms) for (const m of r.members) m.ws?.close();
   }
+}
+
+/** sfuload speaks no TLS, so it gets a local TCP port that leads to the offer's TURN port with TLS. */
+async function tlsBridge(offer, host) {
+  const { urls, username, credential } = offer.config.iceServers[0], port = +urls.join().match(/turns:[^:]+:(\d+)/)[1];
+  const bridge = createServer({ noDelay: true }, (plain) => {
+    const tls = connectTls({ host, port, rejectUnauthorized: false }).setNoDelay();
+    plain.on('error', () => tls.destroy()).pipe(tls).on('error', () => plain.destroy()).pipe(plain);
+  });
+  await once(bridge.listen(0, '127.0.0.1'), 'listening');
+  return { ip: '127.0.0.1', port: bridge.address().port, user: username, pass: credential, protocol: 'tcp' };
 }
 
 /** The first TURN server of an offer over that protocol, without TLS. */
