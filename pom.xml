@@ -206,7 +206,8 @@
           <configuration>
             <forkCount>${test.forks}</forkCount>
             <!-- Each process loads tens of thousands of classes. The nodes of the browser tests still verify them. -->
-            <argLine>-Xmx1g -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ${test.compiler} -XX:+UseSerialGC -XX:+EnableDynamicAgentLoading --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-opens=java.base/com.sun.crypto.provider=ALL-UNNAMED --enable-native-access=ALL-UNNAMED</argLine>
+            <!-- A node sets disabledSchemes before its first HTTP request. Here another test may have made one already. -->
+            <argLine>-Djdk.http.auth.tunneling.disabledSchemes= -Xmx1g -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ${test.compiler} -XX:+UseSerialGC -XX:+EnableDynamicAgentLoading --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-opens=java.base/com.sun.crypto.provider=ALL-UNNAMED --enable-native-access=ALL-UNNAMED</argLine>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>

@@ -29,6 +29,7 @@ missing_packages() {
             nginx) PATH=$PATH:/usr/sbin command -v nginx >/dev/null 2>&1 || printf ' nginx' ;;
             nginx-stream) [ -e /usr/lib/nginx/modules/ngx_stream_module.so ] || printf ' libnginx-mod-stream' ;;
             haproxy) PATH=$PATH:/usr/sbin command -v haproxy >/dev/null 2>&1 || printf ' haproxy' ;;
+            tinyproxy) command -v tinyproxy >/dev/null 2>&1 || printf ' tinyproxy-bin' ;;
             tayga) PATH=$PATH:/usr/sbin command -v tayga >/dev/null 2>&1 || printf ' tayga' ;;
             ffmpeg) command -v ffmpeg >/dev/null 2>&1 || printf ' ffmpeg' ;;
             mkvmerge) command -v mkvmerge >/dev/null 2>&1 || printf ' mkvtoolnix' ;;

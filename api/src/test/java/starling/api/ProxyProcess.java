@@ -35,6 +35,13 @@ public final class ProxyProcess implements AutoCloseable {
         return start(dir, port, "haproxy", "-db", "-f", conf.toString());
     }
 
+    /** A forward proxy on the port of 127.0.0.1, for the user {@code node} with the password {@code secret}. */
+    public static ProxyProcess tinyproxy(Path dir, int port) throws Exception {
+        Path conf = Files.writeString(dir.resolve("tinyproxy.conf"),
+                "Listen 127.0.0.1\nPort " + port + "\nTimeout 60\nMaxClients 100\nLogLevel Connect\nBasicAuth node secret\n");
+        return start(dir, port, "tinyproxy", "-d", "-c", conf.toString());
+    }
+
     private static ProxyProcess start(Path dir, int port, String tool, String... arguments) throws Exception {
         List<String> command = new ArrayList<>(List.of(arguments));
         command.add(0, InstalledTool.find(tool).orElseThrow().toString());

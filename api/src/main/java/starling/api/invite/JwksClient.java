@@ -9,23 +9,27 @@ import java.net.URI;
 import java.net.URL;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import starling.api.outgoing.OutgoingProxy;
 import starling.api.tls.ClientTls;
 import starling.api.tls.PemFile;
+import starling.core.settings.ProxySettings;
 
-/** Downloads a JWK set, without proxy and redirects. Unlike {@code java.net.http}, Nimbus's client accepts hosts with an underscore. */
+/** Downloads a JWK set, without redirects. Unlike {@code java.net.http}, Nimbus's client accepts hosts with an underscore. */
 final class JwksClient extends DefaultResourceRetriever {
     private static final int TIMEOUT_MILLIS = 5000;
     private static final int MAX_BYTES = 256 * 1024;
 
     private final URI url;
+    private final Optional<OutgoingProxy> proxy;
 
     /** @throws IOException if the CA file cannot be used; with one line for the operator */
-    JwksClient(URI url, Optional<String> caFile) throws IOException {
+    JwksClient(URI url, Optional<String> caFile, Optional<ProxySettings> proxy) throws IOException {
         super(TIMEOUT_MILLIS, TIMEOUT_MILLIS, MAX_BYTES, true, caFile.isEmpty()
                 ? null
                 : ClientTls.trusting(new PemFile("invitation_jwks_tls_verify_cacert_file", caFile.get()))
                         .getSocketFactory());
         this.url = url;
+        this.proxy = proxy.filter(given -> given.appliesTo(url)).map(OutgoingProxy::new);
     }
 
     /** Runs on a thread of its own, because the client and the name lookup block. */
@@ -37,7 +41,7 @@ final class JwksClient extends DefaultResourceRetriever {
             } catch (FileNotFoundException e) {
                 keys.completeExceptionally(new IOException("HTTP 404 or 410", e));
             } catch (IOException | RuntimeException e) {
-                keys.completeExceptionally(e);
+                keys.completeExceptionally(proxy.isPresent() ? proxy.get().explain(e) : e);
             }
         }, "invitation-jwks");
         thread.setDaemon(true);
@@ -47,7 +51,9 @@ final class JwksClient extends DefaultResourceRetriever {
 
     @Override
     protected HttpURLConnection openHTTPConnection(URL target) throws IOException {
-        HttpURLConnection connection = (HttpURLConnection) target.openConnection(Proxy.NO_PROXY);
+        HttpURLConnection connection = proxy.isPresent()
+                ? proxy.get().open(url)
+                : (HttpURLConnection) target.openConnection(Proxy.NO_PROXY);
         connection.setInstanceFollowRedirects(false);
         connection.setRequestProperty("Accept", "application/jwk-set+json, application/json");
         return connection;

@@ -6,6 +6,8 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import starling.core.settings.IpLiteral;
@@ -22,13 +24,23 @@ public final class HttpClients {
                 (given, host) -> given + "," + host);
         // Idle connections close before common receivers close them (Node.js: 5 s), which would lose a request. The default is 20 min.
         System.getProperties().putIfAbsent("jdk.httpclient.keepalive.timeout", "2");
+        // The default keeps outgoing_proxy_password out of CONNECT requests, so no https URL could be reached.
+        System.getProperties().putIfAbsent("jdk.http.auth.tunneling.disabledSchemes", "");
     }
 
     private HttpClients() {}
 
+    /** Runs the initializer, for a client that does not come from {@link #builder}. */
+    static void setProperties() {}
+
     /** Every client of the process starts here, so that the first one finds the properties set. */
     public static HttpClient.Builder builder() {
         return HttpClient.newBuilder();
+    }
+
+    /** The header value of RFC 7617. */
+    public static String basicAuthorization(String user, String password) {
+        return "Basic " + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8));
     }
 
     /** Sets the URL of a request. May block to resolve the name. */

@@ -24,7 +24,9 @@ import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.http.SdkHttpResponse;
 import starling.api.outgoing.HttpClients;
+import starling.api.outgoing.OutgoingProxy;
 import starling.api.webhook.LimitedBody;
+import starling.core.settings.ProxySettings;
 
 /**
  * Sends the SDK's requests by the JDK's HTTP client. Its own blocking clients have no time limit for writing and none for the size of an answer:
@@ -38,13 +40,16 @@ final class JdkHttp implements SdkHttpClient {
     private static final Set<String> SET_BY_THE_CLIENT = Set.of("connection", "content-length", "expect", "host");
 
     private final HttpClient client;
+    private final Optional<OutgoingProxy> proxy;
     private final int maxMbps;
     private final Duration patience;
 
     /** @param patience for a request without a body */
-    JdkHttp(Optional<SSLContext> tls, int maxMbps, Duration patience) {
+    JdkHttp(Optional<SSLContext> tls, Optional<ProxySettings> proxy, int maxMbps, Duration patience) {
         HttpClient.Builder builder = HttpClients.builder().version(HttpClient.Version.HTTP_1_1)
                 .connectTimeout(patience);
+        this.proxy = proxy.map(OutgoingProxy::new);
+        this.proxy.ifPresent(builder::proxy);
         this.client = tls.map(builder::sslContext).orElse(builder).build();
         this.maxMbps = maxMbps;
         this.patience = patience;
@@ -79,7 +84,10 @@ final class JdkHttp implements SdkHttpClient {
                 values.forEach(value -> request.header(name, value));
             }
         });
-        HttpResponse<byte[]> answer = await(client.sendAsync(request.build(), any -> new LimitedBody(MAX_ANSWER_BYTES)),
+        HttpResponse.BodyHandler<byte[]> limited = any -> new LimitedBody(MAX_ANSWER_BYTES);
+        HttpResponse<byte[]> answer = await(
+                proxy.filter(via -> via.appliesTo(head.getUri())).map(via -> via.sendAsync(client, request, limited))
+                        .orElseGet(() -> client.sendAsync(request.build(), limited)),
                 patience.plusMillis(length / SLOWEST_BYTES_PER_MILLI));
         return HttpExecuteResponse.builder()
                 .response(SdkHttpResponse.builder().statusCode(answer.statusCode()).headers(answer.headers().map())

@@ -17,6 +17,7 @@ import software.amazon.awssdk.services.s3.S3ClientBuilder;
 import software.amazon.awssdk.services.s3.endpoints.S3EndpointProvider;
 import starling.cluster.node.NodeAddressCheck;
 import starling.core.settings.IpLiteral;
+import starling.core.settings.ProxySettings;
 import starling.core.settings.UploadSettings;
 import starling.core.settings.UrlHost;
 
@@ -32,6 +33,8 @@ final class S3Clients {
     static S3Client of(UploadSettings settings, UploadAccess access, Duration patience,
             Function<String, Optional<InetAddress>> resolver) {
         UploadCredentials credentials = new UploadCredentials(settings, access, patience);
+        // The client sees only the address of a host such as minio_1, so it could not tell that this one is direct.
+        Optional<ProxySettings> proxy = settings.proxy().filter(any -> settings.endpoint().getHost() != null);
         return builder(settings.endpoint(), resolver).region(Region.of(settings.region()))
                 .credentialsProvider(credentials)
                 .defaultsMode(DefaultsMode.STANDARD).dualstackEnabled(false).fipsEnabled(false)
@@ -42,7 +45,7 @@ final class S3Clients {
                 .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false))
                 .overrideConfiguration(own -> own.defaultProfileFile(ProfileFile.aggregator().build())
                         .retryStrategy(AwsRetryStrategy.doNotRetry()).addExecutionInterceptor(credentials))
-                .httpClient(new JdkHttp(access.tls, settings.maxMbps(), patience)).build();
+                .httpClient(new JdkHttp(access.tls, proxy, settings.maxMbps(), patience)).build();
     }
 
     /**

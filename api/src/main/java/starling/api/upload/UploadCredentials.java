@@ -102,7 +102,7 @@ final class UploadCredentials implements AwsCredentialsProvider, ExecutionInterc
                     .credentialsProvider(AnonymousCredentialsProvider.create())
                     .overrideConfiguration(own -> own.defaultProfileFile(ProfileFile.aggregator().build())
                             .retryStrategy(AwsRetryStrategy.doNotRetry()))
-                    .httpClient(new JdkHttp(Optional.empty(), settings.maxMbps(), timeout)).build();
+                    .httpClient(new JdkHttp(Optional.empty(), settings.proxy(), settings.maxMbps(), timeout)).build();
         }
         return sts;
     }

@@ -3,14 +3,14 @@ package starling.api.webhook;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.ProxySelector;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,8 +22,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
-import org.jspecify.annotations.Nullable;
 import starling.api.outgoing.HttpClients;
+import starling.api.outgoing.OutgoingProxy;
 import starling.api.tls.ClientTls;
 import starling.core.json.Json;
 import starling.core.settings.WebhookSettings;
@@ -31,7 +31,7 @@ import starling.core.settings.WebhookTlsSettings;
 import starling.media.port.Threads;
 
 /**
- * Posts JSON to URLs of the configuration, HTTP/1.1, one attempt each, no redirects, no proxy. Any thread may call; nothing
+ * Posts JSON to URLs of the configuration, HTTP/1.1, one attempt each, no redirects. Any thread may call; nothing
  * blocks. Never more than a fixed number of requests wait for their answers.
  */
 public final class WebhookClient implements AutoCloseable {
@@ -42,8 +42,9 @@ public final class WebhookClient implements AutoCloseable {
     private static final int THREADS = 4;
 
     private final HttpClient.Builder builder;
-    /** Made for the first request: it has a thread of its own and takes a while, and many nodes have no webhook. */
-    private @Nullable HttpClient client;
+    /** A direct and a proxied one, each made for its first request: it has a thread of its own and takes a while, and many nodes have no webhook. */
+    private final Map<ProxySelector, HttpClient> clients = new HashMap<>();
+    private final Optional<OutgoingProxy> proxy;
     private final ThreadPoolExecutor threads;
     private final int maxOutstanding;
     private final Semaphore places;
@@ -63,22 +64,19 @@ public final class WebhookClient implements AutoCloseable {
         places = new Semaphore(maxOutstanding);
         timeout = settings.responseTimeout();
         signer = new WebhookSigner(settings.signingSecrets(), InstantSource.system());
-        authorization = settings.basic().map(basic -> "Basic " + Base64.getEncoder()
-                .encodeToString((basic.userId() + ":" + basic.password()).getBytes(StandardCharsets.UTF_8)));
+        authorization = settings.basic().map(basic -> HttpClients.basicAuthorization(basic.userId(), basic.password()));
+        proxy = settings.proxy().map(OutgoingProxy::new);
         // The queue holds a few tasks for each outstanding request at most.
         threads = new ThreadPoolExecutor(THREADS, THREADS, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
                 Threads.daemon("webhook"));
         threads.allowCoreThreadTimeOut(true);
         builder = HttpClients.builder().version(HttpClient.Version.HTTP_1_1)
-                .followRedirects(HttpClient.Redirect.NEVER).proxy(HttpClient.Builder.NO_PROXY).executor(threads);
+                .followRedirects(HttpClient.Redirect.NEVER).executor(threads);
         new ClientTls(ClientTls.WEBHOOKS, settings.tls()).context().ifPresent(builder::sslContext);
     }
 
-    private synchronized HttpClient client() {
-        if (client == null) {
-            client = builder.build();
-        }
-        return client;
+    private synchronized HttpClient client(ProxySelector route) {
+        return clients.computeIfAbsent(route, selector -> builder.proxy(selector).build());
     }
 
     /** Every mistake in the files that the settings name, a line each for the operator; empty: they can be used. */
@@ -103,9 +101,10 @@ public final class WebhookClient implements AutoCloseable {
         headers.forEach(request::header);
         signer.headers(body, bytes).forEach(request::header);
         authorization.ifPresent(value -> request.header("authorization", value));
+        Optional<OutgoingProxy> via = proxy.filter(given -> given.appliesTo(url));
         HttpClient sender;
         try {
-            sender = client();
+            sender = client(via.isPresent() ? via.get() : HttpClient.Builder.NO_PROXY);
         } catch (UncheckedIOException e) { // no file descriptor is left, for example; the next request tries again
             return CompletableFuture.failedFuture(exception(e));
         }
@@ -113,8 +112,10 @@ public final class WebhookClient implements AutoCloseable {
             return CompletableFuture.failedFuture(new WebhookException(WebhookException.Kind.OVERLOADED,
                     "too many requests wait for their answers"));
         }
-        CompletableFuture<HttpResponse<byte[]>> exchange = HttpClients.sendAsync(sender, request, url,
-                response -> new LimitedBody(MAX_ANSWER_BYTES));
+        HttpResponse.BodyHandler<byte[]> limited = response -> new LimitedBody(MAX_ANSWER_BYTES);
+        CompletableFuture<HttpResponse<byte[]>> exchange = via.isPresent()
+                ? via.get().sendAsync(sender, request.uri(url), limited)
+                : HttpClients.sendAsync(sender, request, url, limited);
         CompletableFuture<WebhookAnswer> timed = exchange
                 .thenApply(response -> new WebhookAnswer(response.statusCode(), response.body()))
                 .orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS);

@@ -392,7 +392,7 @@ class OutboxTest {
     private void start(EventReceiver receiver) throws Exception {
         WebhookSettings settings = new WebhookSettings("label", Optional.empty(), true, Optional.empty(),
                 Optional.of(receiver.url()), Optional.empty(), false, Duration.ofSeconds(30), Optional.empty(),
-                WebhookSettings.NONE.tls(), List.of());
+                WebhookSettings.NONE.tls(), List.of(), Optional.empty());
         client = new WebhookClient(settings);
         OutboxStore store = OutboxStore.open(IN_FILE, dir, NODE);
         Clocks clocks = new Clocks(() -> TimeUnit.MILLISECONDS.toNanos(now.get().toEpochMilli()),

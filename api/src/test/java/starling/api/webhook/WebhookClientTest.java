@@ -52,7 +52,7 @@ class WebhookClientTest {
         return new WebhookSettings(none.label(), none.authUrl(), true, none.sessionUrl(), none.eventUrl(),
                 none.statsUrl(), false, timeout,
                 Optional.of(new WebhookSettings.BasicAuthentication("sora", "pass:word")),
-                tls, SECRETS);
+                tls, SECRETS, Optional.empty());
     }
 
     private static WebhookAnswer post(WebhookClient client, URI url) throws Exception {

@@ -54,7 +54,7 @@ public final class WebhookReceiver implements AutoCloseable {
     }
 
     /** @param asks whether clients must show a certificate */
-    WebhookReceiver(SSLContext context, boolean asks) throws IOException {
+    public WebhookReceiver(SSLContext context, boolean asks) throws IOException {
         this(HttpsServer.create(loopback(), 0));
         ((HttpsServer) server).setHttpsConfigurator(new HttpsConfigurator(context) {
             @Override

@@ -38,6 +38,6 @@ final class InvitationReader {
                         conf.find(SettingKeys.INVITATION_AUDIENCE).orElse(List.of()),
                         conf.find(SettingKeys.INVITATION_CLAIM_PREFIX).orElse(""),
                         conf.find(SettingKeys.INVITATION_CHANNELS).orElse(List.of())),
-                required);
+                required, ProxyReader.read(conf));
     }
 }

@@ -488,6 +488,16 @@ final class SettingKeys {
     static final SettingKey<String> WEBHOOK_TLS_PRIVKEY_FILE = key("webhook_tls_privkey_file",
             SettingTypes.path("file"), "",
             "PEM file with the private key of webhook_tls_fullchain_file, not encrypted.");
+    static final SettingKey<InetSocketAddress> OUTGOING_PROXY_URL = key("outgoing_proxy_url", SettingTypes.proxyUrl(), "",
+            "HTTP proxy for webhooks, JWKS downloads and uploads. The node ignores variables such as https_proxy.");
+    static final SettingKey<String> OUTGOING_PROXY_USER = key("outgoing_proxy_user", SettingTypes.basicUser(), "",
+            "User for basic authentication at outgoing_proxy_url.");
+    static final SettingKey<String> OUTGOING_PROXY_PASSWORD = key("outgoing_proxy_password",
+            SettingTypes.secret("password"), "", "Password of outgoing_proxy_user.");
+    static final SettingKey<List<String>> OUTGOING_PROXY_EXCEPTIONS = key("outgoing_proxy_exceptions",
+            SettingTypes.proxyExceptions(), "",
+            "Hosts that the node calls without the proxy, besides localhost and loopback addresses. A domain includes"
+                    + " its subdomains.");
     static final SettingKey<Integer> EVENT_WEBHOOK_WORKER_NUMBER = key("event_webhook_worker_number",
             SettingTypes.integer(1, 256), "5",
             "Number of workers for event webhooks, and separately for session webhooks. Each sends one request at a"

@@ -43,6 +43,7 @@ final class SettingTypes {
     private static final int STUN_PORT = 3478;
     private static final int MAX_STUN_SERVERS = 8;
     private static final int MAX_SEEDS = 100;
+    private static final int MAX_PROXY_EXCEPTIONS = 100;
     /** Links between nodes take no longer part before the at sign. */
     private static final int MAX_SEED_NAME = 64;
     private static final Pattern ONLY_DIGITS_AND_DOTS = Pattern.compile("[0-9.]+");
@@ -265,6 +266,21 @@ final class SettingTypes {
                 return Optional.empty();
             }
         });
+    }
+
+    /** Never asks a name server. */
+    static SettingType<InetSocketAddress> proxyUrl() {
+        return type("http://HOST:PORT, without user and path",
+                text -> webhookUrl().parse(text).filter(url -> url.toString().matches("http://[^/?]+/?"))
+                        .flatMap(UrlHost::of).filter(host -> host.port() > 0)
+                        .map(host -> InetSocketAddress.createUnresolved(host.name(), host.port())));
+    }
+
+    static SettingType<List<String>> proxyExceptions() {
+        return list("different domains, addresses or networks", "example.com, 10.0.0.0/8", MAX_PROXY_EXCEPTIONS,
+                text -> AddressRange.parse(text).map(network -> text)
+                        .or(() -> fqdn().parse(text.toLowerCase(Locale.ROOT))),
+                exception -> exception);
     }
 
     /** RFC 7617 section 2: the first colon ends the user. */

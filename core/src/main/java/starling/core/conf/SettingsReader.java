@@ -182,7 +182,7 @@ public final class SettingsReader {
                 conf.get(SettingKeys.WEBHOOK_RESPONSE_TIMEOUT), basic, new WebhookTlsSettings(
                         conf.find(SettingKeys.WEBHOOK_TLS_VERIFY_CACERT_FILE), own.map(CertificateFiles::fullChain),
                         own.map(CertificateFiles::privateKey)),
-                conf.find(SettingKeys.WEBHOOK_SIGNING_SECRET).orElse(List.of()));
+                conf.find(SettingKeys.WEBHOOK_SIGNING_SECRET).orElse(List.of()), ProxyReader.read(conf));
     }
 
     private TlsSettings tls() throws InvalidSettingException {
@@ -215,7 +215,7 @@ public final class SettingsReader {
     private void parts() {
         for (Part part : List.<Part>of(this::network, this::media, this::signaling, this::cluster, this::journal,
                 this::webhooks, this::eventWebhook, this::tls, new UploadReader(conf)::read, this::ports,
-                this::audioStreaming, () -> InvitationReader.read(conf))) {
+                this::audioStreaming, () -> InvitationReader.read(conf), () -> ProxyReader.read(conf))) {
             try {
                 part.read();
             } catch (InvalidSettingException e) {

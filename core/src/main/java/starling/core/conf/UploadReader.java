@@ -30,7 +30,7 @@ final class UploadReader {
         return Optional.of(new UploadSettings(endpoint, bucket.get(), conf.get(SettingKeys.ARCHIVE_UPLOAD_REGION),
                 prefix, conf.get(SettingKeys.ARCHIVE_UPLOAD_PATH_STYLE), source, keys, encryption(),
                 conf.find(SettingKeys.ARCHIVE_UPLOAD_CACERT_FILE), conf.get(SettingKeys.ARCHIVE_UPLOAD_MAX_MBPS),
-                conf.get(SettingKeys.ARCHIVE_UPLOAD_DELETE)));
+                conf.get(SettingKeys.ARCHIVE_UPLOAD_DELETE), ProxyReader.read(conf)));
     }
 
     /** Consoles show the address of a bucket with its name in the path, where it would be twice. */

@@ -11,11 +11,11 @@ import java.util.Optional;
  * @param required else the auth webhook alone decides on clients whose token none of the keys has signed
  */
 public record InvitationSettings(Optional<String> keysFile, Optional<URI> jwksUrl, Optional<String> jwksCaFile,
-        ClaimRules claims, boolean required) {
+        ClaimRules claims, boolean required, Optional<ProxySettings> proxy) {
     public static final InvitationSettings NONE = new InvitationSettings(Optional.empty(), true);
 
     public InvitationSettings(Optional<String> keysFile, boolean required) {
-        this(keysFile, Optional.empty(), Optional.empty(), ClaimRules.NONE, required);
+        this(keysFile, Optional.empty(), Optional.empty(), ClaimRules.NONE, required, Optional.empty());
     }
 
     /**

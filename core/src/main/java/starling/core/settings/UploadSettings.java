@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 public record UploadSettings(URI endpoint, String bucket, String region, String prefix, boolean pathStyle,
         Source source, Optional<Keys> keys, Optional<Encryption> encryption, Optional<String> caCertificates,
-        int maxMbps, boolean delete) {
+        int maxMbps, boolean delete, Optional<ProxySettings> proxy) {
 
     /** Where credentials come from. No source falls back to another. */
     public enum Source {

@@ -407,7 +407,7 @@ class SettingsReaderTest {
                 false, Duration.ofSeconds(30),
                 Optional.of(new WebhookSettings.BasicAuthentication("sora", "pass:word")),
                 new WebhookTlsSettings(Optional.of("ca.pem"), Optional.of("own.pem"), Optional.of("own.key")),
-                List.of()),
+                List.of(), Optional.empty()),
                 webhooks);
         assertEquals(WebhookSettings.NONE, read("").webhooks());
         assertEquals(Optional.empty(), read("webhook_basic_authn_user_id = sora").webhooks().basic());

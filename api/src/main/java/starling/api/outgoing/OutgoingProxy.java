@@ -1,0 +1,89 @@
+package starling.api.outgoing;
+
+import java.io.IOException;
+import java.net.Authenticator;
+import java.net.HttpURLConnection;
+import java.net.PasswordAuthentication;
+import java.net.Proxy;
+import java.net.ProxySelector;
+import java.net.SocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import starling.core.settings.ProxySettings;
+import starling.media.port.Threads;
+
+/** Sends requests through {@code outgoing_proxy_url}. Thread safe. */
+@NullMarked
+public final class OutgoingProxy extends ProxySelector {
+    private final ProxySettings settings;
+    /** The JDK caches credentials for each instance, so there is only one. */
+    private final Authenticator authenticator = new Authenticator() {
+        @Override
+        protected @Nullable PasswordAuthentication getPasswordAuthentication() {
+            return settings.credentials().filter(own -> getRequestorType() == RequestorType.PROXY)
+                    .map(own -> new PasswordAuthentication(own.user(), own.password().toCharArray())).orElse(null);
+        }
+    };
+
+    public OutgoingProxy(ProxySettings settings) {
+        HttpClients.setProperties();
+        this.settings = settings;
+    }
+
+    public boolean appliesTo(URI url) {
+        return settings.appliesTo(url);
+    }
+
+    @Override
+    public List<Proxy> select(URI url) {
+        return List.of(appliesTo(url) ? new Proxy(Proxy.Type.HTTP, settings.address()) : Proxy.NO_PROXY);
+    }
+
+    @Override
+    public void connectFailed(URI url, SocketAddress proxy, IOException failure) {
+        // The request fails: there is no second proxy, and no fallback to a direct connection.
+    }
+
+    public HttpURLConnection open(URI url) throws IOException {
+        HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection(select(url).get(0));
+        connection.setAuthenticator(authenticator);
+        return connection;
+    }
+
+    /**
+     * Like {@link HttpClient#sendAsync}, for a URL to which the proxy applies. Cancelling the result ends the exchange.
+     *
+     * @param client has this object as its proxy selector
+     */
+    public <T> CompletableFuture<HttpResponse<T>> sendAsync(HttpClient client, HttpRequest.Builder request,
+            HttpResponse.BodyHandler<T> body) {
+        // With an Authenticator, older JDKs would remove the request's own Authorization header.
+        settings.credentials().ifPresent(own -> request.header("proxy-authorization",
+                HttpClients.basicAuthorization(own.user(), own.password())));
+        CompletableFuture<HttpResponse<T>> result = new CompletableFuture<>();
+        CompletableFuture<HttpResponse<T>> exchange = client.sendAsync(request.build(), body);
+        var unusedCancel = result.whenComplete((response, failure) -> exchange.cancel(true));
+        var unused = exchange.whenComplete((response, failure) -> {
+            if (failure != null) {
+                result.completeExceptionally(explain(Threads.unwrap(failure)));
+            } else if (response.statusCode() == HttpURLConnection.HTTP_PROXY_AUTH) {
+                result.completeExceptionally(explain(new IOException("HTTP 407")));
+            } else {
+                result.complete(response);
+            }
+        });
+        return result;
+    }
+
+    /** Adds the proxy and the remedy to the failure of a request that used it. */
+    public IOException explain(Throwable failure) {
+        return new IOException(failure + " through outgoing_proxy_url = http://" + settings.address().getHostString() + ":"
+                + settings.address().getPort() + " (check the proxy, its password and its rules)", failure);
+    }
+}
