@@ -15,7 +15,6 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
-import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,7 +22,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterAll;
@@ -39,7 +37,6 @@ import starling.core.limit.SharedBudget;
 import starling.media.port.JoinQueue;
 import starling.media.port.SignalingInput;
 import starling.media.port.SignalingSocket;
-import starling.media.tls.TlsBytes;
 
 /** Strangers at the door, over real sockets: other addresses of loopback are other clients. */
 class HttpPortTest {
@@ -55,9 +52,11 @@ class HttpPortTest {
 
     private final List<Socket> open = new ArrayList<>();
     private final CompletableFuture<HttpResponse> slowAnswer = new CompletableFuture<>();
-    private final JoinQueue joins = new JoinQueue(() -> 0);
+    final JoinQueue joins = new JoinQueue(() -> 0);
     Entrance entrance;
     HttpPort port;
+    /** Whether the port is shared with TURN. */
+    boolean shared;
     private Supplier<SSLContext> brokenTls;
 
     @BeforeAll
@@ -97,18 +96,13 @@ class HttpPortTest {
         port = HttpPort.bind(kit.system(), new InetSocketAddress("127.0.0.1", 0),
                 ServerSettings.create(kit.system().settings().config()),
                 new ConnectionGuard.Limits(headTimeout, 32 * 1024, idle), entrance,
-                brokenTls == null ? tls() : brokenTls, turn(),
+                brokenTls == null ? tls() : brokenTls, shared ? (socket, bytes) -> {} : null,
                 request -> answer(route, request))
                 .toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
 
     /** Null: without TLS. */
     Supplier<SSLContext> tls() {
-        return null;
-    }
-
-    /** Null: the port is not shared with TURN. */
-    BiConsumer<SocketChannel, TlsBytes> turn() {
         return null;
     }
 
