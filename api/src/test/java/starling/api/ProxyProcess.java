@@ -38,7 +38,8 @@ public final class ProxyProcess implements AutoCloseable {
     /** A forward proxy on the port of 127.0.0.1, for the user {@code node} with the password {@code secret}. */
     public static ProxyProcess tinyproxy(Path dir, int port) throws Exception {
         Path conf = Files.writeString(dir.resolve("tinyproxy.conf"),
-                "Listen 127.0.0.1\nPort " + port + "\nTimeout 60\nMaxClients 100\nLogLevel Connect\nBasicAuth node secret\n");
+                "Listen 127.0.0.1\nPort " + port
+                        + "\nTimeout 60\nMaxClients 100\nLogLevel Connect\nBasicAuth node secret\n");
         return start(dir, port, "tinyproxy", "-d", "-c", conf.toString());
     }
 

@@ -135,7 +135,8 @@ class SharedTlsPortTest {
     private static Conversation join() throws Exception {
         Conversation signaling = Conversation.open("wss://127.0.0.1:" + port,
                 HttpClient.newBuilder().sslContext(tls).build().newWebSocketBuilder());
-        var unused = signaling.socket().sendText("{\"type\":\"connect\",\"role\":\"recvonly\",\"channel_id\":\"c\"}", true);
+        var unused = signaling.socket().sendText("{\"type\":\"connect\",\"role\":\"recvonly\",\"channel_id\":\"c\"}",
+                true);
         return signaling;
     }
 

@@ -65,7 +65,8 @@ public final class Invitations implements AuthPort {
         JwksCache jwks = null;
         if (settings.jwksUrl().isPresent()) {
             URI url = settings.jwksUrl().get();
-            jwks = new JwksCache(url, new JwksClient(url, settings.jwksCaFile(), settings.proxy())::download, System::nanoTime);
+            jwks = new JwksCache(url, new JwksClient(url, settings.jwksCaFile(), settings.proxy())::download,
+                    System::nanoTime);
             jwks.keys(); // starts the first download, so that a wrong URL is in the log before a client comes
         }
         return new Invitations(fileKeys, jwks, settings, next, new CheckQueue(CheckQueue.PLACES),

@@ -83,7 +83,9 @@ public final class OutgoingProxy extends ProxySelector {
 
     /** Adds the proxy and the remedy to the failure of a request that used it. */
     public IOException explain(Throwable failure) {
-        return new IOException(failure + " through outgoing_proxy_url = http://" + settings.address().getHostString() + ":"
-                + settings.address().getPort() + " (check the proxy, its password and its rules)", failure);
+        return new IOException(
+                failure + " through outgoing_proxy_url = http://" + settings.address().getHostString() + ":"
+                        + settings.address().getPort() + " (check the proxy, its password and its rules)",
+                failure);
     }
 }

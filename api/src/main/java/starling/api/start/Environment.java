@@ -145,7 +145,8 @@ public final class Environment {
         checkTcp("signaling_port", settings.network().signalingAddress(), settings.network().signalingPort());
         checkTcp("signaling_tls_port", settings.network().listenAddress(), settings.tls().signalingPort());
         checkTcp("turn_tls_listen_port", settings.network().mediaIpv4Address(),
-                settings.media().turnTcp().filter(turn -> !turn.sharesTlsPort()).flatMap(TurnTcpSettings::tlsListenPort));
+                settings.media().turnTcp().filter(turn -> !turn.sharesTlsPort())
+                        .flatMap(TurnTcpSettings::tlsListenPort));
         checkTcp("api_port", settings.network().apiAddress(), settings.network().apiPort());
         if (settings.cluster().enabled()) {
             checkClusterPorts(settings.cluster(), nodeAddress(settings), loops);

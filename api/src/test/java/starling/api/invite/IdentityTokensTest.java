@@ -199,7 +199,8 @@ class IdentityTokensTest {
     }
 
     private void startWithClock() throws Exception {
-        JwksCache jwks = new JwksCache(service.url(), new JwksClient(service.url(), Optional.empty(), Optional.empty())::download,
+        JwksCache jwks = new JwksCache(service.url(),
+                new JwksClient(service.url(), Optional.empty(), Optional.empty())::download,
                 clock::get);
         auth = new Invitations(() -> InvitationKeys.NONE, jwks,
                 settings(SCOPE + "invitation_jwks_url = " + service.url()),

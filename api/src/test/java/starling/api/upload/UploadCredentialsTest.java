@@ -117,7 +117,8 @@ class UploadCredentialsTest {
     void shouldResolveAHostWithAnUnderscoreForEachRequest() throws Exception {
         UploadSettings keys = keyFiles();
         UploadSettings settings = new UploadSettings(URI.create(url.replace("127.0.0.1", "minio_1") + "/s3"), "bucket",
-                keys.region(), "", false, keys.source(), keys.keys(), Optional.empty(), Optional.empty(), 1, false, Optional.empty());
+                keys.region(), "", false, keys.source(), keys.keys(), Optional.empty(), Optional.empty(), 1, false,
+                Optional.empty());
         List<String> resolved = new CopyOnWriteArrayList<>();
         Bucket bucket = new Bucket(S3Clients.of(settings, new UploadAccess(settings), BucketCase.PATIENCE, host -> {
             resolved.add(host);

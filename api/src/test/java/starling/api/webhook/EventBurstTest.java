@@ -97,7 +97,8 @@ class EventBurstTest {
         URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/");
         try (WebhookClient client = new WebhookClient(new WebhookSettings("label", Optional.empty(), true,
                 Optional.empty(), Optional.of(url), Optional.empty(), false, LIMIT.multipliedBy(2), Optional.empty(),
-                WebhookSettings.NONE.tls(), List.of(), Optional.empty())); ChannelWebhooks webhooks = webhooks(client, url, outbox)) {
+                WebhookSettings.NONE.tls(), List.of(), Optional.empty()));
+                ChannelWebhooks webhooks = webhooks(client, url, outbox)) {
             List<Member> members = new ArrayList<>();
             for (int i = 0; i < CHANNELS; i++) {
                 members.add(member("room" + i));

@@ -488,7 +488,8 @@ final class SettingKeys {
     static final SettingKey<String> WEBHOOK_TLS_PRIVKEY_FILE = key("webhook_tls_privkey_file",
             SettingTypes.path("file"), "",
             "PEM file with the private key of webhook_tls_fullchain_file, not encrypted.");
-    static final SettingKey<InetSocketAddress> OUTGOING_PROXY_URL = key("outgoing_proxy_url", SettingTypes.proxyUrl(), "",
+    static final SettingKey<InetSocketAddress> OUTGOING_PROXY_URL = key("outgoing_proxy_url", SettingTypes.proxyUrl(),
+            "",
             "HTTP proxy for webhooks, JWKS downloads and uploads. The node ignores variables such as https_proxy.");
     static final SettingKey<String> OUTGOING_PROXY_USER = key("outgoing_proxy_user", SettingTypes.basicUser(), "",
             "User for basic authentication at outgoing_proxy_url.");

@@ -21,7 +21,8 @@ import java.util.Optional;
  */
 public record WebhookSettings(String label, Optional<URI> authUrl, boolean authLog, Optional<URI> sessionUrl,
         Optional<URI> eventUrl, Optional<URI> statsUrl, boolean statsLog, Duration responseTimeout,
-        Optional<BasicAuthentication> basic, WebhookTlsSettings tls, List<SigningSecret> signingSecrets, Optional<ProxySettings> proxy) {
+        Optional<BasicAuthentication> basic, WebhookTlsSettings tls, List<SigningSecret> signingSecrets,
+        Optional<ProxySettings> proxy) {
     /** No URL at all, and otherwise the defaults. */
     public static final WebhookSettings NONE = new WebhookSettings("WebRTC SFU Sora", Optional.empty(), true,
             Optional.empty(), Optional.empty(), Optional.empty(), false, Duration.ofSeconds(5), Optional.empty(),
