@@ -96,7 +96,7 @@ class HttpPortTest {
         port = HttpPort.bind(kit.system(), new InetSocketAddress("127.0.0.1", 0),
                 ServerSettings.create(kit.system().settings().config()),
                 new ConnectionGuard.Limits(headTimeout, 32 * 1024, idle), entrance,
-                brokenTls == null ? tls() : brokenTls, shared ? (socket, bytes) -> {} : null,
+                brokenTls == null ? tls() : brokenTls, shared ? (socket, turn) -> {} : null,
                 request -> answer(route, request))
                 .toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
