@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import starling.core.settings.TurnTcpSettings;
@@ -21,10 +22,10 @@ final class TurnTcpPorts implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TurnTcpPorts.class);
 
     /** Null: that port is not there. */
-    private final TurnTcpListener plain;
+    private final @Nullable TurnTcpListener plain;
     private final TurnTcpListener tls;
 
-    private TurnTcpPorts(TurnTcpListener plain, TurnTcpListener tls) {
+    private TurnTcpPorts(@Nullable TurnTcpListener plain, TurnTcpListener tls) {
         this.plain = plain;
         this.tls = tls;
     }
