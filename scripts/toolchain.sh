@@ -14,7 +14,7 @@ node_major() {
 }
 
 # What of the tools named in the arguments (jdk mvn npm curl ip iptables chromium firefox
-# promtool nginx nginx-stream haproxy tayga ffmpeg mkvmerge shellcheck debootstrap systemd-nspawn) is missing, as Debian's package names.
+# promtool nginx nginx-stream haproxy tayga ffmpeg mkvmerge shellcheck debootstrap systemd-nspawn certutil) is missing, as Debian's package names.
 missing_packages() {
     for tool; do
         case $tool in
@@ -23,6 +23,7 @@ missing_packages() {
             debootstrap) PATH=$PATH:/usr/sbin command -v debootstrap >/dev/null 2>&1 || printf ' debootstrap' ;;
             systemd-nspawn) command -v systemd-nspawn >/dev/null 2>&1 || printf ' systemd-container' ;;
             iptables) command -v iptables >/dev/null 2>&1 || printf ' iptables' ;;
+            certutil) command -v certutil >/dev/null 2>&1 || printf ' libnss3-tools' ;;
             curl) command -v curl >/dev/null 2>&1 || printf ' curl' ;;
             mvn) command -v mvn >/dev/null 2>&1 || printf ' maven' ;;
             promtool) command -v promtool >/dev/null 2>&1 || printf ' prometheus' ;;

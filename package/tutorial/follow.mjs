@@ -2,47 +2,19 @@
 // the output, and opens each invitation link. With the arguments LINK [SECONDS], it only makes a call.
 
 import assert from 'node:assert/strict';
-import { execFile } from 'node:child_process';
-import { appendFileSync, readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
-import { promisify } from 'node:util';
+import { readFileSync } from 'node:fs';
 import { passed, ROOT, until } from '../helm/test/support.mjs';
+import { join as joinIn, on, playwright } from './machines.mjs';
 
-const BLOCK_TIMEOUT_MILLIS = 600_000;
 const SERVERS = ['sfu1', 'sfu2', 'sfu3'];
 
-const browser = await createRequire(`${ROOT}/api/browser-test/target/npm/`)('playwright-core').chromium.launch({
+const browser = await playwright.chromium.launch({
   executablePath: process.env.CHROMIUM || '/usr/bin/chromium',
   args: ['--disable-gpu', '--use-fake-device-for-media-stream=fps=2', '--use-fake-ui-for-media-stream', '--no-proxy-server', '--ignore-certificate-errors',
     `--host-resolver-rules=${SERVERS.map((name, index) => `MAP ${name}.example.com 203.0.113.${index + 1}`)},MAP * ~NOTFOUND`],
 });
 
-async function on(machine, commands) {
-  // `set -e` ignores a failure on the left of `&&`.
-  const script = `exec 2>&1 </dev/null\n${commands.replaceAll('&&', ';')}`;
-  const result = await promisify(execFile)(`${ROOT}/package/tutorial/run`, ['inside-on', machine, 'bash', '-eo', 'pipefail', '-c', script],
-    { timeout: BLOCK_TIMEOUT_MILLIS }).catch((error) => error);
-  appendFileSync(`${ROOT}/target/tutorial-test/run/commands.log`, `===== ${machine}\n${commands}\n-----\n${result.stdout}\n`);
-  assert(!(result instanceof Error), `failed on ${machine}:\n${commands}\n${result.stdout}${result.stderr}`);
-  return result.stdout;
-}
-
-async function join(link) {
-  const tab = await browser.newPage({ viewport: { width: 480, height: 480 }, reducedMotion: 'reduce' });
-  await tab.addInitScript(() => {
-    window.peers = [];
-    window.RTCPeerConnection = class extends RTCPeerConnection {
-      // The SDK also creates a peer connection that it never connects.
-      setRemoteDescription(description) {
-        if (!window.peers.includes(this)) window.peers.push(this);
-        return super.setRemoteDescription(description);
-      }
-    };
-  });
-  await tab.goto(link);
-  await tab.click('#join');
-  return tab;
-}
+const join = async (link) => joinIn(await browser.newPage({ viewport: { width: 480, height: 480 }, reducedMotion: 'reduce' }), link);
 
 /** Waits for new video frames. The page reconnects by itself, so a second peer connection means that the call was cut. */
 async function expectVideo(tabs) {
