@@ -5,14 +5,49 @@
 import { createRequire } from 'node:module';
 import { deflateSync, inflateSync } from 'node:zlib';
 import { NOISE_SIDE, clientsOf, statsOf, withNoise } from '../resources/page/matrix/clients.mjs';
+import { COLUMNS, ROWS, measuredClientsOf, nextCells } from '../resources/page/matrix/measured.mjs';
 
 const load = createRequire(`${process.argv[2]}/`);
 const WebSocket = load('ws');
-const { MediaStream, RTCPeerConnection, nonstandard: { RTCAudioSource, RTCVideoSource } } = load('@roamhq/wrtc');
+const { MediaStream, RTCPeerConnection, nonstandard: { RTCAudioSource, RTCVideoSink, RTCVideoSource } } = load('@roamhq/wrtc');
 
 const SORA_CLIENT = 'Sora C++ SDK 2026.2.0 (00000000)';
+const WAV_HEADER_BYTES = 44;
 // 10 ms of 400 Hz.
-const TONE = { sampleRate: 48_000, samples: Int16Array.from({ length: 480 }, (_, i) => 8000 * Math.sin(2 * Math.PI * i / 120)) };
+const TONE = Int16Array.from({ length: 480 }, (_, i) => 8000 * Math.sin(2 * Math.PI * i / 120));
+
+// The garbage collector must not free libwebrtc's objects while its threads still use them.
+const everCreated = [];
+
+/** Returns a stream and the timers that feed it. Its audio repeats `samples`, and `paint` fills each frame if there is `video`. */
+function generate(samples, video, paint) {
+  const [microphone, camera] = [new RTCAudioSource(), new RTCVideoSource()];
+  let [dueMillis, position] = [performance.now(), 0];
+  const timers = [setInterval(() => {
+    const now = performance.now();
+    for (dueMillis = Math.max(dueMillis, now - 200); dueMillis < now; dueMillis += 10) {
+      const start = 480 * (position++ % Math.floor(samples.length / 480));
+      microphone.onData({ sampleRate: 48_000, samples: samples.slice(start, start + 480) });
+    }
+  }, 20)];
+  if (video) {
+    const { width, height, fps } = video;
+    const data = new Uint8ClampedArray(width * height * 1.5);
+    timers.push(setInterval(() => camera.onFrame({ width, height, data: paint(data, video) }), 1000 / fps));
+  }
+  const tracks = (video ? [microphone, camera] : [microphone]).map((source) => source.createTrack());
+  const stream = new MediaStream(tracks);
+  everCreated.push(tracks, stream);
+  return { stream, timers };
+}
+
+function paintCells(data, { width, height }) {
+  const [cells, side] = [nextCells(), height / ROWS];
+  for (let i = 0; i < width * height; i += side) {
+    data.fill(cells[Math.floor(i / width / side) * COLUMNS + i % width / side], i, i + side);
+  }
+  return data;
+}
 
 class NativeClient {
   #channels = new Map();
@@ -66,11 +101,12 @@ class NativeClient {
         this.#createPeerConnection();
         await this.pc.setRemoteDescription({ type: 'offer', sdp: message.sdp });
         if (this.options.connect.role !== 'recvonly') {
-          this.#addTracks(this.options.video);
+          this.#addTracks(this.options);
         }
         reply({ type: 'answer', sdp: await this.#answer() });
         break;
       case 're-offer':
+        this.observed.offers = (this.observed.offers ?? 0) + 1;
         await this.pc.setRemoteDescription({ type: 'offer', sdp: message.sdp });
         reply({ type: 're-answer', sdp: await this.#answer() });
         break;
@@ -97,7 +133,10 @@ class NativeClient {
   #createPeerConnection() {
     const pc = new RTCPeerConnection({ iceServers: this.offer.config.iceServers, sdpSemantics: 'unified-plan' });
     this.pc = pc;
-    pc.ontrack = ({ track }) => this.observed.tracks.push(track.id);
+    pc.ontrack = (event) => {
+      this.observed.tracks.push(event.track.id);
+      this.options.onTrack?.(event);
+    };
     pc.onicecandidate = ({ candidate }) => candidate && this.#sendByWebSocket({ type: 'candidate', candidate: candidate.candidate });
     pc.onconnectionstatechange = () => {
       if (pc.connectionState === 'connected') {
@@ -120,21 +159,10 @@ class NativeClient {
     };
   }
 
-  #addTracks({ width, height, fps }) {
-    const [audio, video, stream] = [new RTCAudioSource(), new RTCVideoSource(), new MediaStream()];
-    this.tracks = (this.options.connect.video ? [audio, video] : [audio]).map((source) => source.createTrack());
-    [, this.videoSender] = this.tracks.map((track) => this.pc.addTrack(track, stream));
-    let audioDueMillis = performance.now();
-    const data = new Uint8ClampedArray(width * height * 1.5);
-    this.#timers = [
-      setInterval(() => {
-        const now = performance.now();
-        for (audioDueMillis = Math.max(audioDueMillis, now - 200); audioDueMillis < now; audioDueMillis += 10) {
-          audio.onData(TONE);
-        }
-      }, 20),
-      setInterval(() => video.onFrame({ width, height, data: withNoise(data, NOISE_SIDE ** 2) }), 1000 / fps),
-    ];
+  #addTracks({ stream, connect, video }) {
+    const media = stream ? { stream, timers: [] } : generate(TONE, connect.video && video, (data) => withNoise(data, NOISE_SIDE ** 2));
+    this.#timers = media.timers;
+    [, this.videoSender] = media.stream.getTracks().map((track) => this.pc.addTrack(track, media.stream));
   }
 
   async #answer() {
@@ -176,11 +204,19 @@ class NativeClient {
   }
 }
 
-// The garbage collector must not free libwebrtc's objects while its threads still use them.
-const everCreated = [];
-
-export const clients = clientsOf((options, observed) => new Promise((resolve, reject) => {
+const connect = (options, observed) => new Promise((resolve, reject) => {
   const client = new NativeClient(options, observed, resolve);
   client.ended.then(reject);
   everCreated.push(client);
-}));
+});
+
+export const clients = {
+  ...clientsOf(connect),
+  ...measuredClientsOf({
+    RTCPeerConnection,
+    connect,
+    capture: async ({ speech, video }) => generate(new Int16Array(await (await fetch(speech)).arrayBuffer(), WAV_HEADER_BYTES), video, paintCells).stream,
+    play() {},
+    watchFrames: (track, onFrame) => everCreated.push(Object.assign(new RTCVideoSink(track), { onframe: ({ frame }) => onFrame(frame.width) })),
+  }),
+};

@@ -3,7 +3,7 @@
 import Sora from '/sora.js';
 import { NOISE_SIDE, clientsOf, withNoise } from './clients.mjs';
 
-const microphone = navigator.mediaDevices.getUserMedia({ audio: { echoCancellation: false, noiseSuppression: false, autoGainControl: false } });
+export const microphone = navigator.mediaDevices.getUserMedia({ audio: { echoCancellation: false, noiseSuppression: false, autoGainControl: false } });
 
 function camera({ width, height, fps }) {
   const canvas = Object.assign(document.createElement('canvas'), { width, height });
@@ -19,16 +19,22 @@ function camera({ width, height, fps }) {
   return track;
 }
 
-globalThis.clients = clientsOf(async ({ url, video, connect }, observed) => {
-  const sora = Sora.connection(url)[connect.role](connect.channel_id, connect.metadata, {
+/** Returns the SDK's connection for the fields of a `connect` message. */
+export function connectionOf(url, connect) {
+  return Sora.connection(url)[connect.role](connect.channel_id, connect.metadata, {
     clientId: connect.client_id,
     video: Boolean(connect.video),
     videoCodecType: connect.video.codec_type,
+    videoBitRate: connect.video.bit_rate,
     simulcast: connect.simulcast,
     spotlight: connect.spotlight,
     dataChannelSignaling: connect.data_channel_signaling,
     ignoreDisconnectWebSocket: connect.ignore_disconnect_websocket,
   });
+}
+
+globalThis.clients = clientsOf(async ({ url, video, connect }, observed) => {
+  const sora = connectionOf(url, connect);
   const players = [];
   sora.on('track', ({ track }) => {
     observed.tracks.push(track.id);
