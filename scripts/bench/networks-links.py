@@ -12,13 +12,14 @@ import json
 import os
 import random
 import select
+import socket
 import struct
 import time
 from typing import Callable, NamedTuple
 
 TUNSETIFF, IFF_TUN_NO_PI = 0x400454CA, 0x1001
 HOSTS, LINKS, NODE = 82, 100, 254
-SOURCE, DESTINATION = 12, 16
+PROTOCOL, SOURCE, DESTINATION, UDP_CHECKSUM = 9, 12, 16, 26
 Step = Callable[[bytearray, float], None]
 
 
@@ -97,6 +98,9 @@ def from_node(packet: bytearray, now: float) -> None:
     link = links.get(packet[SOURCE + 1] - LINKS)
     if link and packet[DESTINATION + 1] == HOSTS + link.nat:
         translate(packet, DESTINATION, -link.nat)
+        if packet[PROTOCOL] == socket.IPPROTO_UDP:
+            # Linux gets the checksums of a UDP_SEGMENT batch wrong after NAT, on a device without checksum offload.
+            packet[UDP_CHECKSUM:UDP_CHECKSUM + 2] = bytes(2)
         link.down.send(packet, now, to_client)
 
 

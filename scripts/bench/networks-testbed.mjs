@@ -99,7 +99,8 @@ export class Testbed {
     };
     const stop = () => { driver.stdin.end(); return exit; };
     if (kind === 'native') return { stop, call: (method, argument) => command('native', { method, argument }) };
-    const { pid } = await command('launch', kind === 'firefox' ? { kind, executable: process.env.FIREFOX || '/usr/bin/firefox-esr', args: [] } : {
+    // The argument gives Firefox a lasting microphone permission, and with it candidates without mDNS.
+    const { pid } = await command('launch', kind === 'firefox' ? { kind, executable: process.env.FIREFOX || '/usr/bin/firefox-esr', args: ['--allow-loopback-in-peer-connection'] } : {
       kind, executable: process.env.CHROMIUM || '/usr/bin/chromium',
       args: ['--no-proxy-server', `--use-file-for-fake-audio-capture=${this.speech}`, `--unsafely-treat-insecure-origin-as-secure=${PAGES}`],
     });
