@@ -43,6 +43,7 @@ public final class LineAllocation {
         for (TrackShare track : tracks) {
             now += track.kbps(track.givenStep());
             paused |= track.isPaused();
+            track.onEstimate(targetKbps);
         }
         boolean tooMuch = 100 * now > TOO_MUCH_PERCENT * targetKbps;
         tooMuchSinceNanos = tooMuch ? Math.min(tooMuchSinceNanos, nowNanos) : Long.MAX_VALUE;

@@ -42,6 +42,9 @@ public final class TrackShare {
     private int priority;
     private long changedNanos;
     private boolean rose;
+    /** The bandwidth estimate, now and at the last step up. */
+    private long estimateKbps;
+    private long roseAtKbps;
     private long barredUntilNanos;
     private long barNanos = SHORT_NANOS;
 
@@ -226,6 +229,14 @@ public final class TrackShare {
         return tried && nowNanos >= barredUntilNanos;
     }
 
+    /** A step up that failed says nothing about a network that has become more than twice as fast. */
+    void onEstimate(long targetKbps) {
+        estimateKbps = targetKbps;
+        if (targetKbps > 2 * roseAtKbps) {
+            barredUntilNanos = Long.MIN_VALUE;
+        }
+    }
+
     boolean mayRise(long nowNanos) {
         return given < 0 && !paused || nowNanos - changedNanos >= CALM_NANOS && nowNanos >= barredUntilNanos;
     }
@@ -248,6 +259,7 @@ public final class TrackShare {
             barNanos = Math.min(MAX_BAR_NANOS, 2 * barNanos);
         }
         rose = up && !first;
+        roseAtKbps = up ? estimateKbps : roseAtKbps;
         changedNanos = first ? nowNanos - CALM_NANOS : nowNanos;
         given = step;
     }

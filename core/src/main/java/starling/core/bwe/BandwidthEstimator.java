@@ -19,7 +19,8 @@ public final class BandwidthEstimator {
     private int probeBytes;
     private final Wishes wishes = new Wishes();
     private final ProbePlan plan = new ProbePlan(wishes);
-    private final FeedbackRate measured = new FeedbackRate(sent, plan);
+    private final VideoSuspension suspension = new VideoSuspension(plan.probe());
+    private final FeedbackRate measured = new FeedbackRate(sent, plan, suspension);
     private final BlindRate blind = new BlindRate();
     private final RembLimit remb = new RembLimit();
     private double target = DelayRate.START_KBPS;
@@ -157,6 +158,29 @@ public final class BandwidthEstimator {
         plan.waitForCalm();
     }
 
+    /**
+     * Suspends the video if the estimate has collapsed, and the video either stalls or overflows the network's queue.
+     *
+     * @param stalled whether a track cannot keep up at the present estimate
+     * @param rtpBytes all RTP so far, including the audio, which {@link #onSent} does not see
+     */
+    public void checkCollapse(boolean stalled, long rtpBytes, long nowNanos) {
+        long now = micros(nowNanos);
+        if (measured.isUsable() && (stalled || measured.overflows()) && suspension.begin(measured.kbps(), now)) {
+            plan.suspend(now);
+        }
+        suspension.onAudioBytes(rtpBytes - sent.allBytes(), now);
+    }
+
+    public VideoSuspension suspension() {
+        return suspension;
+    }
+
+    /** Whether packets have gone unreported for a second or more, until now or until a moment ago. */
+    public boolean isAfterOutage(long nowNanos) {
+        return measured.isAfterOutage(micros(nowNanos));
+    }
+
     /** The probe for which packets are to be sent now; 0 = none. */
     public int probe() {
         return probeBytes > 0 ? probing : 0;
@@ -165,6 +189,7 @@ public final class BandwidthEstimator {
     private void plan(long now) {
         double limit = measured.isUsable() ? Math.min(measured.kbps(), remb.kbps()) : blind.kbps();
         target = Math.max(limit, DelayRate.MIN_KBPS);
+        suspension.onEstimate(target, now);
         plan.onTimer(target, measured.calmSince(), now);
         probing = plan.probe().isSending() ? plan.probe().id() : 0;
         probeBytes = plan.probe().dueBytes(now);

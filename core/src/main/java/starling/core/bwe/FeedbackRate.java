@@ -11,6 +11,7 @@ final class FeedbackRate {
     private static final double DRAINING = 1.05;
 
     private static final long QUEUEING = 2_000_000;
+    private static final long OUTAGE = 1_000_000;
     private static final long SILENCE = 3_000_000;
     private static final long FADE_INTERVAL = 1_000_000;
     private static final double FADE = 0.8;
@@ -19,25 +20,30 @@ final class FeedbackRate {
 
     private final SentPackets sent;
     private final ProbePlan plan;
+    private final VideoSuspension suspension;
     private final FeedbackReader report;
+    private final QueueDelay queue = new QueueDelay();
     private final DelayDetector delay = new DelayDetector();
-    private final AckedRate acked = new AckedRate();
+    private AckedRate acked = new AckedRate();
     private final SentRate sentRate = new SentRate();
-    private final LossShare loss = new LossShare();
+    private LossShare loss = new LossShare();
     private final DelayRate delayRate = new DelayRate();
-    private final LossLimit lossLimit = new LossLimit();
+    private LossLimit lossLimit = new LossLimit();
     private long roundTrip = 100_000;
     private boolean heldUp;
     private long overuseAt = Long.MIN_VALUE / 2;
     private boolean started;
     /** Up to here reports have told. */
     private long reported;
+    private long reportedAt;
+    private long outageEnded = Long.MIN_VALUE / 2;
     private long newestSent;
     private long silenceCheck;
 
-    FeedbackRate(SentPackets sent, ProbePlan plan) {
+    FeedbackRate(SentPackets sent, ProbePlan plan, VideoSuspension suspension) {
         this.sent = sent;
         this.plan = plan;
+        this.suspension = suspension;
         this.report = new FeedbackReader(sent);
     }
 
@@ -57,11 +63,24 @@ final class FeedbackRate {
 
     /** Whether what is sent now is too much, not only what could be sent. */
     boolean isCongested(long now) {
-        return heldUp || now - STRAINED >= delay.strainedSince();
+        return suspension.isActive() || heldUp || now - STRAINED >= delay.strainedSince();
     }
 
     boolean isQueueing(long now) {
-        return now - overuseAt < QUEUEING;
+        return suspension.isActive() || now - overuseAt < QUEUEING;
+    }
+
+    /** The delay of a full queue has no trend. */
+    boolean overflows() {
+        return queue.isLong() && loss.share() > LossLimit.HIGH;
+    }
+
+    boolean isAfterOutage(long now) {
+        return now - outageEnded < OUTAGE || isUnreported(now); // a NACK may come before the first report
+    }
+
+    private boolean isUnreported(long now) {
+        return started && now - reportedAt >= OUTAGE && sent.leftBy(reported + 1, now - OUTAGE, now);
     }
 
     void onRoundTrip(long micros) {
@@ -83,6 +102,11 @@ final class FeedbackRate {
         if (!report.reset(b, off, length, now)) {
             return;
         }
+        if (isUnreported(now)) {
+            outageEnded = now;
+            acked.skip();
+        }
+        reportedAt = now;
         int missing = 0;
         boolean news = false;
         while (report.next()) {
@@ -102,8 +126,31 @@ final class FeedbackRate {
             started = true;
             silenceCheck = now + SILENCE;
             acked.endReport();
-            loss.endReport(missing);
-            evaluate(target, now);
+            loss.endReport(outageEnded == now ? 0 : missing); // an outage says nothing about the bandwidth
+            if (report.received()) {
+                queue.update(report.sentMicros(), report.arrivalMicros(), now);
+            }
+            if (suspension.isActive()) {
+                awaitRecovery(now);
+            } else {
+                evaluate(target, now);
+            }
+        }
+    }
+
+    /** Without video, only probes measure the bandwidth. After the recovery, the measurements of the collapse are void. */
+    private void awaitRecovery(long now) {
+        double kbps = suspension.onReport(reported, queue, now);
+        if (kbps > 0) {
+            delayRate.set(kbps, now);
+            delay.restart();
+            acked = new AckedRate();
+            loss = new LossShare();
+            lossLimit = new LossLimit();
+            heldUp = false;
+            overuseAt = now - QUEUEING;
+            plan.suspend(now);
+            plan.onReport(reported, false, now);
         }
     }
 
@@ -115,6 +162,7 @@ final class FeedbackRate {
             reported = Math.max(reported, report.number());
         }
         silenceCheck = now + SILENCE;
+        reportedAt = now;
         plan.cancel(now);
         heldUp = false;
         acked.skip();

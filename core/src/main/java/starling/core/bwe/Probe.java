@@ -58,6 +58,10 @@ final class Probe {
         return id;
     }
 
+    int nextId() {
+        return id % SentPackets.MAX_PROBE + 1;
+    }
+
     double kbps() {
         return kbps;
     }

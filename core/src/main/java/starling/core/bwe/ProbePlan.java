@@ -34,14 +34,13 @@ final class ProbePlan {
     }
 
     private final Probe probe = new Probe();
-    private final ConfirmGate gate = new ConfirmGate();
+    private ConfirmGate gate = new ConfirmGate();
     private final Wishes wishes;
     private Stage stage = Stage.IDLE;
     /** The first packet of the present video. Before a report tells of it there is nothing to repeat, and perhaps nobody who reports. */
     private long first;
     private boolean ready;
     private boolean started;
-    private int lastId;
     private int attempts;
     private double best;
     private long nextLook;
@@ -76,6 +75,13 @@ final class ProbePlan {
         first = number;
         ready = false;
         started = false;
+    }
+
+    /** Stops probing until the next {@link #onReport}. Then the first probe need not wait, and earlier results do not count. */
+    void suspend(long now) {
+        end(now);
+        restart(first);
+        gate = new ConfirmGate();
     }
 
     /** The first probe, too, is to wait for calm. */
@@ -195,8 +201,7 @@ final class ProbePlan {
     private void begin(Stage next, double kbps, long now) {
         long duration = next == Stage.CONFIRM ? CONFIRM : LOOK;
         stage = next;
-        lastId = lastId % SentPackets.MAX_PROBE + 1;
-        probe.begin(lastId, Math.min(kbps, wishes.useful()), duration, now);
+        probe.begin(probe.nextId(), Math.min(kbps, wishes.useful()), duration, now);
         timeout = now + duration + RESULT_TIMEOUT;
         settled = now + duration + AFTERMATH;
     }

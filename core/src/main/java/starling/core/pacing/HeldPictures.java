@@ -88,6 +88,11 @@ public final class HeldPictures {
         return count > 0 && next == starts[first] && nowNanos - arrivals[first] > TOO_LATE_NANOS;
     }
 
+    /** Whether frames are being dropped, or the one that is being sent is stale. */
+    public boolean isStalled(long nowNanos) {
+        return awaitsKeyFrame || (count > 0 && nowNanos - arrivals[first] > TOO_LATE_NANOS);
+    }
+
     /** Leaves out what is too late: goes on with the newest key frame, if one came since; if not, nothing is left. */
     public void leaveOut(long nowNanos) {
         for (int i = count - 1; i > 0; i--) {

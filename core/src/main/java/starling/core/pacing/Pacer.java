@@ -28,6 +28,15 @@ public final class Pacer {
         byteTime = bitsPerSecond <= 0 ? 0 : 8 * NANOS_PER_SECOND * SCALE / bitsPerSecond * 100 / percent;
     }
 
+    /** Also applies a higher rate to the bytes that have left. Otherwise the probe that found the rate would block video for seconds. */
+    public void rate(long bitsPerSecond, long nowNanos) {
+        long before = byteTime;
+        rate(bitsPerSecond);
+        if (byteTime < before && busyUntilNanos > nowNanos) {
+            busyUntilNanos = nowNanos + (long) ((double) (busyUntilNanos - nowNanos) * byteTime / before);
+        }
+    }
+
     /** Whether one more packet may leave now. */
     public boolean admits(long nowNanos) {
         return byteTime == 0 || nowNanos >= nextNanos();

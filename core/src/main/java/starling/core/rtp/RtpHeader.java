@@ -1,5 +1,6 @@
 package starling.core.rtp;
 
+import java.util.Arrays;
 import starling.core.buffer.BigEndian;
 
 /**
@@ -131,6 +132,14 @@ public final class RtpHeader {
 
     static void setExtensionBit(byte[] b, int off, boolean present) {
         b[off] = (byte) (present ? b[off] | EXTENSION : b[off] & ~EXTENSION);
+    }
+
+    /** Appends 1 to 255 bytes of padding, and returns the new length. */
+    public static int pad(byte[] b, int off, int len, int padding) {
+        b[off] = (byte) (b[off] | PADDING);
+        Arrays.fill(b, off + len, off + len + padding, (byte) 0);
+        b[off + len + padding - 1] = (byte) padding;
+        return len + padding;
     }
 
     static void clearPaddingBit(byte[] b, int off) {

@@ -315,6 +315,14 @@ public final class SendStream {
                 rtxSequence);
     }
 
+    /** Writes an RTX packet that has only padding, 1 to 255 bytes. Returns its length. */
+    public int writePadding(int bytes, byte[] out, int outOff) {
+        rtxSequence = (rtxSequence + 1) & 0xFFFF;
+        RtpHeader.writeFixed(out, outOff, track.rtx().payloadType(), false, rtxSequence, timeline.last(),
+                track.rtx().ssrc());
+        return RtpHeader.pad(out, outOff, RtpHeader.FIXED_SIZE, bytes);
+    }
+
     /**
      * Writes a stored packet once more, byte for byte as {@link #rewrite} did, for a receiver without RTX.
      *

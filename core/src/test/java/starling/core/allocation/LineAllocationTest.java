@@ -316,4 +316,15 @@ class LineAllocationTest {
 
         assertEquals(1, moved.given());
     }
+
+    @Test
+    void shouldRetryAFailedStepEarlyOnlyIfTheEstimateHasDoubled() {
+        track(1);
+        given(300, false, 10);
+        assertEquals(List.of(1), given(700, false, 20));
+        assertEquals(List.of(0), given(300, true, 21));
+
+        assertEquals(List.of(0), given(1_300, false, 24));
+        assertEquals(List.of(1), given(1_500, false, 25));
+    }
 }

@@ -63,4 +63,14 @@ class PacerTest {
 
         assertTrue(pacer.admits(0));
     }
+
+    @Test
+    void shouldPayOffAProbeAtTheRateThatItFound() {
+        pacer.rate(40_000);
+        pacer.onSent(25 * BYTES, 0);
+
+        pacer.rate(2_000_000, 0);
+
+        assertEquals(80 * MILLI, pacer.nextNanos());
+    }
 }

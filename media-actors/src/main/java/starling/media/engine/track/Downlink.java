@@ -6,6 +6,7 @@ import java.util.List;
 import starling.core.allocation.LineAllocation;
 import starling.core.allocation.TrackShare;
 import starling.core.bwe.BandwidthEstimator;
+import starling.core.bwe.VideoSuspension;
 import starling.core.pacing.Pacer;
 import starling.media.engine.MediaState;
 import starling.media.engine.loop.LoopTools;
@@ -33,6 +34,7 @@ final class Downlink {
     private static final int MORE_STEP_PERCENT = 130;
     /** Repeats in one burst of a probe: more would wait in the socket. */
     private static final int PROBE_PACKETS = 20;
+    private static final int MAX_PADDING_BYTES = 255;
     /** Of what a thin line carries, so fast pictures may leave, and so much at once: more would wait in front of the sound. */
     private static final int PACE_PERCENT = 100;
     private static final long BURST_NANOS = 20_000_000L;
@@ -73,6 +75,9 @@ final class Downlink {
     private boolean everLimited;
     /** What the tracks took before they were limited. */
     private long freeKbps;
+    /** The suspension as of the last review. A change is applied without delay. */
+    private boolean suspended;
+    private boolean keyFramesBlocked;
 
     Downlink(SessionTools session, OutgoingTracks tracks) {
         this.allocation = new LineAllocation(session.limits().pausable());
@@ -96,7 +101,7 @@ final class Downlink {
         estimator.resume(state.estimate());
         limited = state.thin();
         usedNanos = nowNanos;
-        pacer.rate(limited ? estimator.targetBps() : 0);
+        pacer.rate(limited ? estimator.targetBps() : 0, nowNanos);
     }
 
     /** Whether pictures wait while it is busy. */
@@ -151,7 +156,10 @@ final class Downlink {
     /** The receiver has reported. */
     void onReport(long nowNanos) {
         long target = estimator.targetBps();
-        if (100 * target < LESS_PERCENT * reviewedBps || 100 * target > MORE_PERCENT * reviewedBps
+        VideoSuspension suspension = estimator.suspension();
+        if ((suspended && !suspension.isActive()) || keyFramesBlocked != suspension.blocksKeyFrames()) {
+            reviewNanos = nowNanos;
+        } else if (100 * target < LESS_PERCENT * reviewedBps || 100 * target > MORE_PERCENT * reviewedBps
                 || estimator.isCongested(nowNanos)) {
             onChanged(nowNanos);
         }
@@ -195,21 +203,24 @@ final class Downlink {
     private void review(long nowNanos) {
         shares.clear();
         layered = false;
+        boolean stalled = false;
         for (OutgoingTrack track : tracks.all()) {
             if (track.share() != null && track.isWanted()) {
                 track.measure();
                 shares.add(track.share());
                 layered |= track.share().hasLayers();
+                stalled |= track.sender().isStalled(nowNanos);
             }
         }
         shares.sort(BY_PRIORITY);
+        reviewSuspension(stalled, nowNanos);
         reviewedBps = estimator.targetBps();
         reviewedNanos = nowNanos;
         reviewNanos = shares.isEmpty() ? Long.MAX_VALUE : nowNanos + REVIEW_NANOS;
         allocation.allocate(shares, reviewedBps / 1_000, tracks.redundancyKbps(), isTooMuch(nowNanos), nowNanos);
         limit(nowNanos);
-        pacer.rate(limited ? reviewedBps : 0);
-        repeats.rate(limited ? reviewedBps : 0);
+        pacer.rate(limited ? reviewedBps : 0, nowNanos);
+        repeats.rate(limited ? reviewedBps : 0, nowNanos);
         boolean paced = isPaced();
         out.rate(reviewedBps, nowNanos);
         for (OutgoingTrack track : tracks.all()) {
@@ -229,6 +240,17 @@ final class Downlink {
             all = Math.max(freeKbps, next);
         }
         estimator.onWishes(1_000 * taken, 1_000 * next, 1_000 * all, nowNanos);
+    }
+
+    /** A suspension counts as congestion, so this runs every 100 ms while it lasts. */
+    private void reviewSuspension(boolean stalled, long nowNanos) {
+        estimator.checkCollapse(stalled, out.sentBytes(), nowNanos);
+        VideoSuspension suspension = estimator.suspension();
+        if (suspension.isActive() && (shares.isEmpty() || !pad(1, 0, nowNanos))) {
+            suspension.end(); // nothing would find the recovery
+        }
+        suspended = suspension.isActive();
+        keyFramesBlocked = suspension.blocksKeyFrames();
     }
 
     /**
@@ -258,10 +280,19 @@ final class Downlink {
             for (OutgoingTrack track : tracks.all()) {
                 sent = sent || track.sender().sendHeld(nowNanos) || track.sender().probe(i, id, nowNanos);
             }
-            if (!sent) {
+            if (!sent && !(limited && pad(MAX_PADDING_BYTES, id, nowNanos))) {
                 return;
             }
         }
+    }
+
+    private boolean pad(int bytes, int probe, long nowNanos) {
+        for (OutgoingTrack track : tracks.all()) {
+            if (track.sender().pad(bytes, probe, nowNanos)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     long nextDeadlineNanos() {

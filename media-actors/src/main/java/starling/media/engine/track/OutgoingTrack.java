@@ -261,8 +261,9 @@ final class OutgoingTrack implements TrackSubscription.Owner, VideoShedding.Trac
 
     /** Its share of the bandwidth may have changed. */
     void review(long nowNanos) {
-        if (share != null) {
-            feedback(share.senderLimitKbps());
+        if (share != null && line != null) {
+            // Suspended video does not limit its sender: an encoder takes ten seconds or more to regain its resolution.
+            feedback(line.estimator().suspension().isActive() ? 0 : share.senderLimitKbps());
         }
         int possible = possible();
         if (possible != NONE) {
@@ -270,6 +271,7 @@ final class OutgoingTrack implements TrackSubscription.Owner, VideoShedding.Trac
         } else if (isSubscribed()) {
             subscription.stop();
         }
+        subscription.setSuspended(line != null && line.estimator().suspension().blocksKeyFrames());
     }
 
     /** The largest size that the receiver wants and has bandwidth for. */
@@ -396,6 +398,9 @@ final class OutgoingTrack implements TrackSubscription.Owner, VideoShedding.Trac
     PictureReason reason() {
         if (limit != VideoLimit.NONE) {
             return PictureReason.NODE_OVERLOADED;
+        }
+        if (isWanted() && subscription.isSuspended()) {
+            return PictureReason.LINE;
         }
         PictureReason reason = PictureReason.of(asked, currentSize(), targetSize(), sizes.sent(), share);
         return reason != PictureReason.NOTHING_ASKED && isSilent() ? PictureReason.NOT_SENT : reason;

@@ -78,6 +78,10 @@ final class SendQueue {
         return latecomer == null && (held == null || !held.awaitsKeyFrame());
     }
 
+    boolean isStalled(long nowNanos) {
+        return held != null && held.isStalled(nowNanos);
+    }
+
     /** @param lost is run if the source forgets the packets before the receiver has them */
     void replayFromKeyFrame(Runnable lost) {
         latecomer = source().goBack(new Latecomer.Taker() {

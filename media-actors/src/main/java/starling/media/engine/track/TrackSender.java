@@ -31,6 +31,7 @@ import starling.media.engine.way.SessionTools;
  */
 final class TrackSender {
     private static final int SEQUENCE_BOUND = 1 << 15;
+    private static final long OUTAGE_KEY_FRAME_NANOS = 2_000_000_000L;
 
     private final SessionTools session;
     private final SendStream stream;
@@ -55,6 +56,9 @@ final class TrackSender {
     private @Nullable RedSender red;
     /** The data of that header extension; -1: none. */
     private int playoutDelay;
+    /** Packets up to this number of the source are not retransmitted. */
+    private long staleUpTo = -1;
+    private long nextOutageKeyFrameNanos = Long.MIN_VALUE;
 
     /** @param before what another node has sent of it; empty: it begins */
     TrackSender(SessionTools session, SendTrack track, @Nullable Downlink line, Optional<SendState> before) {
@@ -95,6 +99,7 @@ final class TrackSender {
     void source(@Nullable Source from) {
         queue.source(from);
         source = from;
+        staleUpTo = -1;
         selector.restart();
         layered = false;
         red = null;
@@ -148,6 +153,11 @@ final class TrackSender {
     /** Whether the receiver gets what comes now, though perhaps a little later. */
     boolean isUpToDate() {
         return queue.isUpToDate();
+    }
+
+    /** Whether the video falls behind for lack of bandwidth. */
+    boolean isStalled(long nowNanos) {
+        return queue.isStalled(nowNanos);
     }
 
     /** Whether it can go on in this source where another node has stopped; if so {@link #sendMissed} has to follow. */
@@ -280,6 +290,15 @@ final class TrackSender {
         return length > 0;
     }
 
+    /** Sends padding for the bandwidth estimation. Returns false if the receiver might not report it. */
+    boolean pad(int bytes, int probe, long nowNanos) {
+        if (!numbered || rtxSrtp == null || stream.counters().packets() == 0) {
+            return false;
+        }
+        send(rtxSrtp, stream.writePadding(bytes, tools.scratch(), PacketBuffer.HEADROOM), probe, nowNanos);
+        return true;
+    }
+
     /** The edits with which a stored packet was sent; {@link LayerSelector#DROP} if it was not. */
     private int recall(@Nullable PacketBuffer stored) {
         if (stored == null || stored.isEmpty()) {
@@ -320,15 +339,29 @@ final class TrackSender {
         return numbered;
     }
 
+    /** After an outage, a key frame replaces all pending repairs. A browser would wait up to 3 s before its PLI. */
+    private void onUnrepairable(long nowNanos) {
+        if (line != null && source != null && nowNanos >= nextOutageKeyFrameNanos
+                && !source.keepsPictures() && line.estimator().isAfterOutage(nowNanos)) {
+            staleUpTo = source.highestSequence();
+            nextOutageKeyFrameNanos = nowNanos + OUTAGE_KEY_FRAME_NANOS;
+            source.requestKeyFrame(nowNanos);
+        }
+    }
+
     /** The receiver misses one of our packets. */
     void onNack(int outgoingSequence, long nowNanos) {
         boolean audio = stream.track().codec().kind() == MediaKind.AUDIO;
         Downlink paced = paced();
         if (audio && !stream.track().nack() || paced != null && !paced.repeats().admits(nowNanos)) {
+            onUnrepairable(nowNanos);
             return;
         }
         long sequence = source == null ? -1 : stream.onNack(outgoingSequence, nowNanos);
-        PacketBuffer stored = source == null || sequence < 0 ? null : source.stored(sequence);
+        PacketBuffer stored = source == null || sequence <= staleUpTo ? null : source.stored(sequence);
+        if (stored == null && sequence > staleUpTo) {
+            onUnrepairable(nowNanos);
+        }
         int edits = recall(stored);
         if (stored == null || edits == LayerSelector.DROP || isNoLongerNeeded(stored)) {
             return;

@@ -61,6 +61,7 @@ final class TrackSubscription extends Receiver {
     private int wanted = NONE;
     private SentEncodings sent = SentEncodings.UNKNOWN;
     private int feedback;
+    private boolean suspended;
     private long subscribedNanos;
     /** When to ask for a key frame of the target. */
     private long askNanos = Long.MAX_VALUE;
@@ -141,6 +142,21 @@ final class TrackSubscription extends Receiver {
         subscribe();
     }
 
+    /**
+     * A suspended track forwards nothing and requests no key frames. It stays subscribed, so that its sender is not paused, and resumes
+     * with a key frame.
+     */
+    void setSuspended(boolean next) {
+        if (next != suspended) {
+            suspended = next;
+            startAgain();
+        }
+    }
+
+    boolean isSuspended() {
+        return suspended;
+    }
+
     /** Continues an encoding where another node has stopped; false if the packets from there are not here. */
     boolean resume(int encoding, int largest, SendState.Place place, long nowNanos) {
         Source source = table.subscribe(new SourceKey(track.source(), encoding));
@@ -181,7 +197,7 @@ final class TrackSubscription extends Receiver {
     }
 
     private void ask(long nowNanos) {
-        if (nowNanos < askNanos || target() == NONE) {
+        if (suspended || nowNanos < askNanos || target() == NONE) {
             return;
         }
         if (current == NONE && subscribed(target()).keyFrame() >= 0) {
@@ -209,7 +225,7 @@ final class TrackSubscription extends Receiver {
     /** The receiver cannot go on without one. */
     void requestKeyFrame(long nowNanos) {
         int encoding = current == NONE || !sent.isSent(current) ? target() : current;
-        if (encoding != NONE) {
+        if (encoding != NONE && !suspended) {
             subscribed(encoding).requestKeyFrame(nowNanos);
         }
     }
@@ -259,7 +275,7 @@ final class TrackSubscription extends Receiver {
     private boolean switchesAt(PacketBuffer packet, long nowNanos) {
         int encoding = packet.encoding;
         // The node may have delayed audio for its repair. What was said before the subscription is not for this receiver.
-        if (sources[encoding] == null
+        if (suspended || sources[encoding] == null
                 || track.codec().kind() == MediaKind.AUDIO && packet.arrivalNanos < subscribedNanos) {
             return false;
         }

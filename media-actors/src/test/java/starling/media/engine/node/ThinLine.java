@@ -20,6 +20,8 @@ final class ThinLine {
     private final TransportCcRecorder recorder = new TransportCcRecorder();
     private long bitsPerSecond;
     private long busyUntilNanos;
+    private long delayNanos;
+    private int bucketBytes;
 
     /** @param queueMillis what would wait longer gets lost */
     ThinLine(SimulatedNode node, SimulatedClient client, int kbitsPerSecond, int queueMillis) {
@@ -30,15 +32,29 @@ final class ThinLine {
         client.line = this;
     }
 
+    ThinLine delay(int millis) {
+        delayNanos = millis * 1_000_000L;
+        return this;
+    }
+
+    /** Makes it a token bucket, which passes a burst of this size at once. */
+    void bucket(int bytes) {
+        bucketBytes = bytes;
+    }
+
+    /** @param kbitsPerSecond 0: an outage */
     void rate(int kbitsPerSecond) {
         bitsPerSecond = 1_000L * kbitsPerSecond;
     }
 
     void onDatagram(byte[] datagram) {
-        busyUntilNanos = Math.max(busyUntilNanos, node.nowNanos());
+        if (bitsPerSecond == 0) {
+            return;
+        }
+        busyUntilNanos = Math.max(busyUntilNanos, node.nowNanos() - bucketBytes * 8_000_000_000L / bitsPerSecond);
         if (busyUntilNanos - node.nowNanos() < queueNanos) {
             busyUntilNanos += (datagram.length + IP_AND_UDP_BYTES) * 8_000_000_000L / bitsPerSecond;
-            queue.add(new Waiting(busyUntilNanos, datagram));
+            queue.add(new Waiting(Math.max(busyUntilNanos, node.nowNanos()) + delayNanos, datagram));
         }
     }
 
