@@ -288,7 +288,7 @@ final class Downlink {
 
     private boolean pad(int bytes, int probe, long nowNanos) {
         for (OutgoingTrack track : tracks.all()) {
-            if (track.sender().pad(bytes, probe, nowNanos)) {
+            if (track.isLive() && track.sender().pad(bytes, probe, nowNanos)) {
                 return true;
             }
         }

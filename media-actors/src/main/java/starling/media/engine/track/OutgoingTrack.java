@@ -373,6 +373,11 @@ final class OutgoingTrack implements TrackSubscription.Owner, VideoShedding.Trac
         return subscription.wanted() != NONE;
     }
 
+    /** Whether it is subscribed and has a sender. A receiver may ignore packets of other tracks. */
+    boolean isLive() {
+        return isSubscribed() && subscription.sent().sent() != 0;
+    }
+
     /** See {@link TrackSubscription#heardNanos}. */
     long heardNanos() {
         return subscription.heardNanos();
