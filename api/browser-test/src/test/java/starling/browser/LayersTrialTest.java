@@ -112,11 +112,8 @@ class LayersTrialTest {
                 atWeak.growth(weakReport, "totalFreezesDuration"), keyFrames) + " longest pause of each second: "
                 + pauses;
         if (!video.endsWith("L1T1")) {
-            // The base layer has a quarter of the frames. VP9 and AV1 without spatial layers pause longer just after the fall.
-            double leastRate = Math.min(7, atGood.framesPerSecond(goodReport) / 4.2);
-            int longestPause = video.equals("VP9 L1T3") || video.equals("AV1 L1T3") ? 900 : 500;
-            assertAll(() -> assertTrue(longest <= longestPause, row),
-                    () -> assertTrue(atWeak.framesPerSecond(weakReport) >= leastRate, row),
+            assertAll(() -> assertTrue(longest <= 500, row),
+                    () -> assertTrue(atWeak.framesPerSecond(weakReport) >= 7, row),
                     () -> assertEquals(0, keyFrames, row));
         }
     }
@@ -153,9 +150,7 @@ class LayersTrialTest {
             String row = row("| %s | %.1f fps | %.0f | %.0f | %.0f |", videos.get(i), watch.framesPerSecond(after),
                     counters.get(0),
                     counters.get(1), counters.get(2));
-            checks.add(() -> assertEquals(List.of(0.0, 0.0), counters.subList(0, 2), row));
-            // At the lowest frame rate, one frame that an encoder makes late counts as a freeze.
-            checks.add(() -> assertTrue(counters.get(2) <= 1, row));
+            checks.add(() -> assertEquals(List.of(0.0, 0.0, 0.0), counters, row));
             checks.add(() -> assertTrue(watch.framesPerSecond(after) < 22, row));
         }
         assertAll(checks);
