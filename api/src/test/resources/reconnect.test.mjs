@@ -59,10 +59,21 @@ function fakeConnection(world) {
   };
 }
 
+/** Like Chromium, it also reports a TCP candidate for an address that has just gone. */
+const fakeGatherer = (world) => class {
+  createDataChannel() { world.gatherers++; }
+  close() { world.gatherers--; }
+  async setLocalDescription() {
+    await world.gathering;
+    [{ protocol: 'tcp', address: 'wifi' }, ...world.addresses.map((address) => ({ protocol: 'udp', address })), null]
+      .forEach((candidate) => this.onicecandidate({ candidate }));
+  }
+};
+
 /** Returns a client one second after its first attempt. `run` changes its world and lets time pass. */
 async function start(settings, options) {
   const timers = new Set();
-  const world = { ...HEALTHY, random: 1, minDelayMs: 0, nowMs: 0, sleptMs: 0, pageListeners: new Set(), pings: 0, attempts: [], losses: [], timers, ...settings };
+  const world = { ...HEALTHY, gatherers: 0, random: 1, minDelayMs: 0, nowMs: 0, sleptMs: 0, pageListeners: new Set(), pings: 0, attempts: [], losses: [], timers, ...settings };
   const schedule = (repeats) => (action, delayMs = 0) => {
     const timer = { action, dueMs: world.nowMs + Math.max(delayMs, world.minDelayMs), everyMs: repeats && delayMs };
     timers.add(timer);
@@ -99,6 +110,8 @@ async function start(settings, options) {
     fetch: async () => (world.online ? { ok: world.nodeLives, json: async () => URLS } : never()),
     AbortSignal: { timeout() {} },
     URL,
+    RTCPeerConnection: fakeGatherer(world),
+    navigator: { mediaDevices: { enumerateDevices: async () => [{ label: world.addresses ? 'camera' : '' }] } },
   });
   world.client = new Reconnector({
     urls: URLS[0],
@@ -121,6 +134,8 @@ for (const [name, settings, failure, expectedMs] of [
   ['when only its path has died', {}, { ...DEAD, nodeLives: true }, 9000],
   ['with a standby that it cannot reach', { standby: true, standbyBlocked: true }, DEAD, 2500],
   ['with WebSocket signaling', { webSocketOnly: true }, { ...DEAD, ice: 'disconnected' }, 2500],
+  ['when its address has changed', { addresses: ['wifi', 'vpn'] }, { ...DEAD, nodeLives: true, addresses: ['mobile', 'vpn'] }, 1500],
+  ['when its address has changed, despite a standby', { addresses: ['wifi'], standby: true }, { ...DEAD, addresses: ['mobile'] }, 1500],
   ['while offline', {}, { ...DEAD, online: false }, 9000],
 ]) {
   test(`reconnects after ${expectedMs} ms ${name}`, async () => {
@@ -140,6 +155,10 @@ for (const [name, settings, disturbance, durationMs] of [
   ['with one timer a minute', {}, { receives: false, minDelayMs: 60_000 }, 600_000],
   ['through 2 s of loss', {}, DEAD, 2000],
   ['through 8 s offline', {}, { ...DEAD, online: false }, 8000],
+  ['while ICE switches to its second network', { addresses: ['wifi', 'mobile'] }, { ...DEAD, nodeLives: true, addresses: ['mobile'] }, 8000],
+  ['through an outage after gaining an address', { addresses: ['wifi'] }, { ...DEAD, online: false, addresses: ['wifi', 'vpn'] }, 8000],
+  ['through an outage with random mDNS names', { addresses: ['a.local'] }, { ...DEAD, online: false, addresses: ['b.local'] }, 8000],
+  ['when an unused address changes', { addresses: ['wifi', 'vpn'] }, { receives: false, addresses: ['wifi', 'mobile'] }, 8000],
   ['until the standby takes over', { standby: true }, { ...DEAD, ice: 'disconnected' }, 8500],
 ]) {
   test(`keeps the connection ${name}`, async () => {
@@ -149,6 +168,13 @@ for (const [name, settings, disturbance, durationMs] of [
     assert.deepEqual(world.losses, []);
   });
 }
+
+test('reconnects without backoff when a new address follows a time without any', async () => {
+  const world = await start({ addresses: ['wifi'] });
+  await world.run(4000, { ...DEAD, online: false, gathering: never() });
+  await world.run(1100, { addresses: ['mobile'], gathering: null });
+  assert.deepEqual([world.attempts[1].atMs, world.gatherers], [world.losses[0], 0]);
+});
 
 test('does not count the time for which the page was frozen', async () => {
   const world = await start();

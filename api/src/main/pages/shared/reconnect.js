@@ -19,6 +19,8 @@ const STANDBY_SILENCE_MS = 13_000;
 const MIGRATION_MS = 5000;
 /** The SDK would wait a minute for an attempt that began in a network that is gone. */
 const CONNECT_TIMEOUT_MS = 15_000;
+/** Without a network, gathering may never complete. Chromium on Linux needs 2 s to notice a new address. */
+const GATHER_TIMEOUT_MS = 3000;
 const FIRST_BACKOFF_MS = 250;
 const MAX_BACKOFF_MS = 8000;
 /** A connection that ends sooner does not reset the backoff. */
@@ -126,7 +128,7 @@ export class Reconnector {
     if (!mayContinue()) {
       return;
     }
-    const watchdog = new Watchdog(connection, this.#nodes, () => lost({ silence: true }));
+    const watchdog = new Watchdog(connection, this.#nodes, (details) => lost({ silence: true, ...details }));
     this.connection = connection;
     this.#watchdog = watchdog;
     resume(connection, { previous_connection_id: this.#previousId, session_token: this.#ticket });
@@ -216,7 +218,7 @@ export class Reconnector {
     }
     if (retries ?? (isTemporary && this.#wasConnected)) {
       const ceilingMs = Math.min(FIRST_BACKOFF_MS * 2 ** this.#attempts++, MAX_BACKOFF_MS);
-      this.#timer = setTimeout(() => this.#connect(), ceilingMs * (0.25 + 0.75 * Math.random()));
+      this.#timer = setTimeout(() => this.#connect(), cause.addressChanged ? 0 : ceilingMs * (0.25 + 0.75 * Math.random()));
       onReconnecting?.(cause);
     } else {
       onEnded?.(cause);
@@ -224,7 +226,31 @@ export class Reconnector {
   }
 }
 
-/** Detects that a connection's node is gone, several seconds before ICE does. */
+/** Returns the device's addresses. Browsers reveal them only to a page that may capture, which also sees device labels. */
+async function localAddresses() {
+  const addresses = [];
+  let pc;
+  let timer;
+  try {
+    if ((await navigator.mediaDevices.enumerateDevices()).some(({ label }) => label)) {
+      pc = new RTCPeerConnection();
+      pc.createDataChannel('');
+      await new Promise((resolve, reject) => {
+        timer = setTimeout(resolve, GATHER_TIMEOUT_MS);
+        // Only a UDP candidate shows that the address can still be bound.
+        pc.onicecandidate = ({ candidate }) => (candidate ? candidate.protocol === 'udp' && addresses.push(candidate.address) : resolve());
+        pc.setLocalDescription().catch(reject);
+      });
+    }
+  } catch {
+    // The watchdog's timeouts still apply.
+  }
+  clearTimeout(timer);
+  pc?.close();
+  return addresses.filter((address) => !address?.endsWith('.local'));
+}
+
+/** Detects that a connection's node or the client's address is gone, several seconds before ICE does. */
 class Watchdog {
   /** The wall clock at the last poll, or before a sleep that the connection may not have survived. */
   lastAwakeMs = Date.now();
@@ -239,6 +265,8 @@ class Watchdog {
   #canPing = false;
   #reachesStandby = false;
   #ufrag;
+  /** A promise of the device's addresses when the connection began. */
+  #addresses;
   #counters = new Map();
   /** Advances only while the page runs. All times below are on this clock. */
   #nowMs = 0;
@@ -265,6 +293,7 @@ class Watchdog {
       this.#ufrag = ufrag;
     } else if (type === 'onmessage-switched') {
       this.#canPing = 'rpc' in this.#connection;
+      this.#addresses = localAddresses();
     }
   }
 
@@ -315,6 +344,15 @@ class Watchdog {
     this.#silence = { sinceMs: this.#nowMs };
   }
 
+  /** Browsers gather no candidates on a new network, and the node's offer of an ICE restart cannot reach them there. */
+  async #checkAddresses(silence) {
+    const [before, now] = await Promise.all([this.#addresses, localAddresses()]);
+    silence.addressCheck = undefined;
+    if (silence === this.#silence && before.some((address) => !now.includes(address)) && now.some((address) => !before.includes(address))) {
+      this.#onSilence({ addressChanged: true });
+    }
+  }
+
   #judge() {
     const [nowMs, silence] = [this.#nowMs, this.#silence];
     const silentMs = nowMs - silence.sinceMs;
@@ -341,6 +379,9 @@ class Watchdog {
       silence.lastPingMs = nowMs;
       // The node answers "no such method", which needs no permission and does not count against the rate limit.
       this.#connection.rpc('ping').catch(() => {}).then(() => this.#heard());
+      if (unansweredMs > 0) {
+        silence.addressCheck ??= this.#checkAddresses(silence);
+      }
       if (unansweredMs > 0 && !this.#reachesStandby) {
         silence.onlineCheck ??= this.#nodes.reachAny().then(() => { silence.onlineMs = this.#nowMs; }, () => {});
         // If the node lives, ICE may find another path to it. After a migration its URL is unknown.
