@@ -19,7 +19,7 @@ const SMALL = { width: 320, height: 180, fps: 15, kbps: 500 }, LARGE = { width: 
 export const CALLS = {
   audio: { help: 'a sender and a viewer, audio only' },
   video: { help: 'the same with VP8 at 320x180, 15 frames/s and 500 kbit/s', video: SMALL },
-  simulcast: { help: 'the same with simulcast from 640x360, at 700 kbit/s', video: LARGE, simulcast: true },
+  simulcast: { help: 'the same with simulcast: 160x90 and 320x180, at 700 kbit/s together', video: LARGE, simulcast: true },
   encrypted: { help: 'simulcast with e2ee.js', video: LARGE, simulcast: true, secret: 'the secret of the benchmark' },
   audience: { help: 'video, with a second viewer on a good network', video: SMALL, viewers: 2 },
   meeting: { help: 'what one of four receives: three simulcast senders; also with a second viewer', video: LARGE, simulcast: true, senders: 3, viewers: 2 },
@@ -49,8 +49,8 @@ export function parseCase(name) {
 
 export const eventOf = (call, name) => call.events.find((event) => event.name === name);
 
-/** A direct call has two ends, and no signaling by which it could follow an address. */
-export const hasDirectCall = (call) => call.viewers === 1 && !call.secret && !eventOf(call, 'address') && !eventOf(call, 'nat');
+/** A direct call has two ends, no simulcast, and no signaling by which it could follow an address. */
+export const hasDirectCall = (call) => call.viewers === 1 && !call.simulcast && !eventOf(call, 'address') && !eventOf(call, 'nat');
 
 /** The state of the impaired link. Events begin at second 0. */
 export function linkAt(call, second) {

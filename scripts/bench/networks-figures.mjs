@@ -17,9 +17,11 @@ export class View {
 
   samples(from, to) { return this.call.samples.filter(({ second }) => second >= from && second <= to); }
 
-  /** The growth of a counter in all streams of a kind. Counters restart with a new connection. */
+  /** The growth of a counter in all streams of a kind. A sender that reconnects leaves its old stream behind. */
   growth(kind, counter, from, to, client = this.viewer) {
-    const streams = this.samples(from, to).map(({ clients }) => clients[client].stats.filter((s) => s.kind === kind && s[counter] !== undefined));
+    const streams = this.samples(from, to).map(({ clients }) => clients[client].stats.filter((s) => s.kind === kind && s[counter] !== undefined)
+      .sort((a, b) => b.lastPacketReceivedTimestamp - a.lastPacketReceivedTimestamp).filter((s, i) => s.type !== 'inbound-rtp' || i < this.call.senders));
+    if (!streams.flat().length) return NaN;
     return sum(streams.slice(1).flatMap((now, i) => now.map((s) => Math.max(0, s[counter] - (streams[i].find(({ id }) => id === s.id) ?? s)[counter]))));
   }
 
@@ -32,11 +34,16 @@ export class View {
 
   /** How far playout is behind capture, plus an unknown constant. A busy machine skips samples at capture, which is no delay. */
   lagMs(from, to) {
-    const [first] = this.samples(...BEFORE);
-    return median(this.samples(from, to).filter(({ clients }) => clients.every(({ id }, i) => id === first.clients[i].id)).map(({ clients }) => {
-      const { played } = clients[this.viewer], source = clients[0].stats.find((s) => s.type === 'media-source' && s.totalSamplesDuration);
+    const [{ clients: first }] = this.samples(...BEFORE);
+    return median(this.samples(from, to).filter(({ clients }) => clients.every(({ id, stats }, i) => id === first[i].id && stats.length)).map(({ clients }) => {
+      const { played, stats } = clients[this.viewer], origin = first[this.viewer].played?.rtpTimestamp;
+      if (!origin) { // The native engine has only this estimate, and only beside video.
+        const audio = stats.find(({ kind }) => kind === 'audio');
+        return audio?.timestamp - audio?.estimatedPlayoutTimestamp;
+      }
+      const source = clients[0].stats.find((s) => s.type === 'media-source' && s.totalSamplesDuration);
       const skippedMs = source ? source.timestamp - 1000 * source.totalSamplesDuration : 0;
-      return played?.rtpTimestamp && clients[0].stats.length ? played.timestamp - (played.rtpTimestamp - first.clients[this.viewer].played?.rtpTimestamp | 0) / 48 - skippedMs : NaN;
+      return played?.timestamp - (played?.rtpTimestamp - origin | 0) / 48 - skippedMs;
     }).filter(Number.isFinite));
   }
 
@@ -80,7 +87,7 @@ export class View {
       cell(0, this.delayMs(...BEFORE), peakMs, this.delayMs(seconds + 9, seconds + 11)), cell(0, this.kbps('audio', ...BEFORE), this.kbps('audio', ...late)),
       ...video ? [cell(0, this.kbps('video', ...BEFORE), this.kbps('video', ...late)), cell(1, this.fps(...BEFORE), this.fps(...late)),
         cell(1, sum(this.gaps(0).filter((gap) => gap > FREEZE_S)) / senders, Math.max(...this.gaps(seconds))), this.recovery(),
-        sum(first.slice(0, senders).map((_, i) => this.growth('video', 'keyFramesEncoded', 0, this.end, i)))] : Array(5).fill(''),
+        cell(0, this.growth('video', 'keyFramesDecoded', 0, this.end))] : Array(5).fill(''),
       sum(last.map(({ offers = 0 }, i) => offers - (first[i].offers ?? 0))), last.find(({ ended }) => ended)?.ended ?? Math.max(0, ids.size - first.length)];
   }
 }
