@@ -9,4 +9,9 @@ public interface IcePath {
     default boolean isStream() {
         return false;
     }
+
+    /** Whether a packet other than a check has arrived on this path after that time. */
+    default boolean hasReceivedSince(long sinceNanos) {
+        return false;
+    }
 }

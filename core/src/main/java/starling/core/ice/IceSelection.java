@@ -10,6 +10,8 @@ final class IceSelection {
     private static final long OTHERS_GAP_NANOS = 500_000_000L;
     /** A path that is not selected is asked again after this time if requests come from it. */
     private static final long STALE_NANOS = 2_500_000_000L;
+    /** A receiver of video sends RTCP at least this often. */
+    private static final long RECEIVING_NANOS = 1_500_000_000L;
 
     private final IceRole role;
     private final IcePairs pairs;
@@ -142,6 +144,9 @@ final class IceSelection {
 
     /** Takes it if there is no better one; else the selected path has to show that it still works. */
     private void onOtherPathWorks(IcePair pair, boolean first, long nowNanos) {
+        if (pair.path.isStream() && isUdpStillInUse(nowNanos)) {
+            return;
+        }
         boolean fellSilent = selected != null && monitor.state() != IceState.CONNECTED;
         if (fellSilent) {
             selected.onFellSilent(nowNanos);
@@ -155,6 +160,13 @@ final class IceSelection {
             challenge.begin(pair, selected.roundTripNanos, nowNanos);
             checkNow(selected, nowNanos);
         }
+    }
+
+    /** Congestion drops checks over UDP, while TCP retransmits them. Media over TCP would be seconds late on such a network. */
+    private boolean isUdpStillInUse(long nowNanos) {
+        return role.isControlling() && selected != null && !selected.path.isStream()
+                && monitor.state() != IceState.DISCONNECTED
+                && selected.path.hasReceivedSince(nowNanos - RECEIVING_NANOS);
     }
 
     private boolean isBetter(IcePair pair, long nowNanos) {

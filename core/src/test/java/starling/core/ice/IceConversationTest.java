@@ -339,6 +339,36 @@ class IceConversationTest {
     }
 
     @Test
+    void shouldKeepUdpThatLosesChecksButDeliversMediaUntilItIsDisconnected() {
+        connect();
+        second.stream = true;
+        client.addPath(second, second.serverAddress, net.now);
+        net.runFor(5 * SECOND);
+        first.up = false;
+        first.mediaUntilNanos = Long.MAX_VALUE;
+
+        net.runFor(5 * SECOND);
+        assertSame(first, server.selected());
+
+        net.runFor(4 * SECOND);
+        assertSame(second, server.selected(), "UDP works in one direction only");
+    }
+
+    @Test
+    void shouldLeaveUdpWhoseMediaHasStopped() {
+        connect();
+        second.stream = true;
+        client.addPath(second, second.serverAddress, net.now);
+        net.runFor(4_950 * MILLI);
+        first.up = false;
+        first.mediaUntilNanos = net.now;
+
+        net.runFor(3_100 * MILLI);
+
+        assertSame(second, server.selected());
+    }
+
+    @Test
     void shouldReturnAtOnceToUdpThatWasOnlyLate() {
         connect();
         second.stream = true;

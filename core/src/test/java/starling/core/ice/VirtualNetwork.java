@@ -31,6 +31,7 @@ final class VirtualNetwork {
         final InetSocketAddress serverAddress = new InetSocketAddress("192.0.2.1", 40_000);
         boolean up = true;
         boolean stream;
+        long mediaUntilNanos = Long.MIN_VALUE;
         /** Beside the delay of all paths. */
         long lateNanos;
         int toServer;
@@ -44,6 +45,11 @@ final class VirtualNetwork {
         @Override
         public boolean isStream() {
             return stream;
+        }
+
+        @Override
+        public boolean hasReceivedSince(long sinceNanos) {
+            return mediaUntilNanos > sinceNanos;
         }
 
         @Override

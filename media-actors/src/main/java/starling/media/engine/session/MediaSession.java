@@ -296,6 +296,7 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
         if (tap != null) {
             tap.datagram(from, false, packet.bytes, packet.offset, packet.length);
         }
+        from.onReceived(nowNanos);
         Protocol protocol = Protocol.of(packet);
         if (media == null && move != null && (move.standby().drops(nowNanos) || protocol != Protocol.DTLS)) {
             return false;

@@ -12,6 +12,7 @@ import starling.media.engine.wire.Target;
 /** One way to a client of one session: straight over UDP or TCP, or through a TURN allocation. Owned by the loop's thread. */
 public abstract sealed class MediaPath implements IcePath {
     final Owner owner;
+    private long receivedNanos = Long.MIN_VALUE;
 
     /** The session whose client is reached by it. One class alone implements it, so that the compiler calls that directly. */
     public interface Owner {
@@ -37,6 +38,16 @@ public abstract sealed class MediaPath implements IcePath {
 
     private MediaPath(Owner owner) {
         this.owner = owner;
+    }
+
+    /** A packet other than a check has arrived. */
+    public final void onReceived(long nowNanos) {
+        receivedNanos = nowNanos;
+    }
+
+    @Override
+    public final boolean hasReceivedSince(long sinceNanos) {
+        return receivedNanos > sinceNanos;
     }
 
     /** The address that the client's packets come from. */
