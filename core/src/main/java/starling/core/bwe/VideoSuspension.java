@@ -19,6 +19,7 @@ public final class VideoSuspension {
     private static final long LOOK_PROBE = 15_000;
     /** A token bucket may pass a short probe. */
     private static final long CONFIRM_PROBE = 40_000;
+    private static final long AUDIO_WINDOW = 1_000_000;
 
     private enum Stage {
         OFF, WAITING, LOOK, CONFIRM
@@ -29,9 +30,9 @@ public final class VideoSuspension {
     private boolean allowed = true;
     /** Whether a confirming probe has failed in this suspension. */
     private boolean misled;
-    /** The mean since the suspension began. */
     private double audioKbps;
     private long audioBytesBefore;
+    private long audioMeasured;
     private long began;
     private long probed;
 
@@ -51,10 +52,10 @@ public final class VideoSuspension {
 
     /** Takes the total so far. */
     void onAudioBytes(long bytes, long now) {
-        if (now == began) {
+        if (now - audioMeasured >= AUDIO_WINDOW) {
+            audioKbps = Math.max(0, bytes - audioBytesBefore) * 8e3 / (now - audioMeasured);
             audioBytesBefore = bytes;
-        } else {
-            audioKbps = Math.max(0, bytes - audioBytesBefore) * 8e3 / (now - began);
+            audioMeasured = now;
         }
     }
 
