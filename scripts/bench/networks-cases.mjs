@@ -15,14 +15,16 @@ export const EVENTS = {
   rtt: { value: 200, help: 'an RTT of N ms', bothWays: true, shape: (ms) => ({ delay_ms: ms / 2 }) },
 };
 
-const SMALL = { width: 320, height: 180, fps: 15, kbps: 500 }, LARGE = { width: 640, height: 360, fps: 15, kbps: 700 };
+const SMALL = { width: 320, height: 180, fps: 15, kbps: 500, changingCells: 192 }, LARGE = { ...SMALL, width: 640, height: 360, kbps: 700 };
+/** 400 kbit/s just carry three of its smallest encoding, with audio. */
+const CALM = { ...LARGE, changingCells: 16 };
 export const CALLS = {
   audio: { help: 'a sender and a viewer, audio only' },
   video: { help: 'the same with VP8 at 320x180, 15 frames/s and 500 kbit/s', video: SMALL },
   simulcast: { help: 'the same with simulcast: 160x90 and 320x180, at 700 kbit/s together', video: LARGE, simulcast: true },
   encrypted: { help: 'simulcast with e2ee.js', video: LARGE, simulcast: true, secret: 'the secret of the benchmark' },
   audience: { help: 'video, with a second viewer on a good network', video: SMALL, viewers: 2 },
-  meeting: { help: 'what one of four receives: three simulcast senders; also with a second viewer', video: LARGE, simulcast: true, senders: 3, viewers: 2 },
+  meeting: { help: 'what one of four receives: three simulcast senders with little motion; also with a second viewer', video: CALM, simulcast: true, senders: 3, viewers: 2 },
 };
 
 const GOOD = { delay_ms: 25, kbps: 5000 };

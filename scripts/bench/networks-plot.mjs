@@ -26,7 +26,7 @@ ${lines.map((line, i) => `<polyline points="${points(line)}" fill="none" stroke=
 export function plot(calls) {
   const rows = calls.flatMap((call, i) => (call.direct ? [] : [[call, ...calls[i + 1]?.direct ? [calls[i + 1]] : []].flatMap(View.allOf)]));
   const row = (views, i) => `<g transform="translate(10 ${20 + i * ROW})"><text font-weight="bold">${views[0].call.name} in ${views[0].call.engine}:
-${views.map(({ title }) => `<tspan fill="${COLORS[title]}">${title}</tspan>`).join(', ')}</text>${PANELS.map((one, column) => panel(views, one, column)).join('')}</g>`;
+ ${views.map(({ title }) => `<tspan fill="${COLORS[title]}">${title}</tspan>`).join(', ')}</text>${PANELS.map((one, column) => panel(views, one, column)).join('')}</g>`;
   return `<svg xmlns="http://www.w3.org/2000/svg" width="${PANELS.length * COLUMN + 10}" height="${rows.length * ROW}" font-family="sans-serif" font-size="12">
 <rect width="100%" height="100%" fill="white"/>${rows.map(row).join('\n')}</svg>\n`;
 }

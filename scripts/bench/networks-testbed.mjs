@@ -45,8 +45,9 @@ export class Testbed {
     this.roamingAddress = 10;
     const conf = join(this.out, 'sora.conf');
     // The engines share the node's cores, which must not cost a viewer its video.
-    writeFileSync(conf, [`listen_address = ${NODE}`, 'media_loops = 1', 'overload_protection = false', 'e2ee_allowed = true', `log_dir = ${this.out}/log`,
-      `data_dir = ${this.out}/data`, `auth_webhook_url = http://127.0.0.1:${BACKEND}/auth`, ...this.set, ''].join('\n'));
+    writeFileSync(conf, [`listen_address = ${NODE}`, 'media_loops = 1', 'overload_protection = false', 'e2ee_allowed = true',
+      'multistream_auto_sharing_video_bit_rate = false', `log_dir = ${this.out}/log`, `data_dir = ${this.out}/data`,
+      `auth_webhook_url = http://127.0.0.1:${BACKEND}/auth`, ...this.set, ''].join('\n'));
     const node = this.processes.launch([join(this.tree, 'scripts/starling'), 'foreground', '--config', conf], 'node.log');
     execFileSync('ffmpeg', ['-nostdin', '-loglevel', 'error', '-f', 'lavfi', '-i', `flite=voice=slt:text='${TEXT}'`,
       '-af', 'aresample=48000,aeval=val(0)+0.002*(random(0)-0.5)', '-bitexact', this.speech]);

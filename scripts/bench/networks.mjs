@@ -102,8 +102,7 @@ async function connect(call, engines) {
       ...media, link, secret, url: `ws://${addressFrom(link)}:${SIGNALING}/signaling`,
       connect: {
         role: i < call.senders ? 'sendonly' : 'recvonly', channel_id: call.channel, metadata: { link }, simulcast, data_channel_signaling: true,
-        // The node divides the bit rate among the senders.
-        ignore_disconnect_websocket: true, video: video ? { codec_type: 'VP8', bit_rate: video.kbps * call.senders } : false,
+        ignore_disconnect_websocket: true, video: video ? { codec_type: 'VP8', bit_rate: video.kbps } : false,
       },
     });
   }

@@ -41,8 +41,8 @@ function generate(samples, video, paint) {
   return { stream, timers };
 }
 
-function paintCells(data, { width, height }) {
-  const [cells, side] = [nextCells(), height / ROWS];
+function paintCells(data, { width, height, changingCells }) {
+  const [cells, side] = [nextCells(changingCells), height / ROWS];
   for (let i = 0; i < width * height; i += side) {
     data.fill(cells[Math.floor(i / width / side) * COLUMNS + i % width / side], i, i + side);
   }

@@ -5,14 +5,14 @@ import { Reconnector } from '/reconnect.js';
 import { connectionOf, microphone } from './browser.mjs';
 import { COLUMNS, ROWS, measuredClientsOf, nextCells } from './measured.mjs';
 
-/** By width. */
+/** By their options. */
 const cameras = {};
 let voice;
 
-function camera({ width, height, fps }) {
+function camera({ width, height, fps, changingCells }) {
   const canvas = Object.assign(document.createElement('canvas'), { width, height });
   const [context, side] = [canvas.getContext('2d', { alpha: false }), height / ROWS];
-  setInterval(() => nextCells().forEach((cell, i) => {
+  setInterval(() => nextCells(changingCells).forEach((cell, i) => {
     context.fillStyle = `rgb(${cell},${cell},${cell})`;
     context.fillRect(i % COLUMNS * side, Math.floor(i / COLUMNS) * side, side, side);
   }), 1000 / fps);
@@ -32,7 +32,7 @@ async function speak(speech) {
 }
 
 async function capture({ speech, video }) {
-  const sources = [await (voice ??= speak(speech)), ...video ? [cameras[video.width] ??= camera(video)] : []];
+  const sources = [await (voice ??= speak(speech)), ...video ? [cameras[JSON.stringify(video)] ??= camera(video)] : []];
   return new MediaStream(sources.map((source) => source.getTracks()[0].clone()));
 }
 

@@ -5,9 +5,9 @@ import { statsOf, withNoise } from './clients.mjs';
 export const [COLUMNS, ROWS] = [32, 18];
 const BACKGROUND = withNoise(new Uint8Array(COLUMNS * ROWS), COLUMNS * ROWS);
 
-/** The brightness of each cell of the next frame. Only a third changes, so key frames are larger than other frames, as with a camera. */
-export function nextCells() {
-  return withNoise(BACKGROUND.slice(), BACKGROUND.length / 3).map((cell) => 96 + cell / 4);
+/** The brightness of each cell of the next frame. Only some change, so key frames are larger than other frames, as with a camera. */
+export function nextCells(changingCells) {
+  return withNoise(BACKGROUND.slice(), changingCells).map((cell) => 96 + cell / 4);
 }
 
 /** The engine supplies `connect` as for `clientsOf`, `capture(options)` for the stream to send, `play(track)` and `watchFrames(track, onFrame)`. */
