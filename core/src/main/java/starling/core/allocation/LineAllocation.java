@@ -25,6 +25,7 @@ public final class LineAllocation {
     private long takenKbps;
     private long nextKbps;
     private long wantedKbps;
+    private long wantedVideoKbps;
 
     /** @param pauses whether tracks of one size may get nothing */
     public LineAllocation(boolean pauses) {
@@ -130,6 +131,7 @@ public final class LineAllocation {
                 nextKbps = nextKbps == total ? next : Math.min(nextKbps, next);
             }
         }
+        wantedVideoKbps = wantedKbps - otherKbps;
     }
 
     /** What all tracks take now with what else goes over the line, kbit/s. */
@@ -145,5 +147,10 @@ public final class LineAllocation {
     /** What everything would take that the receiver wants. */
     public long wantedKbps() {
         return wantedKbps;
+    }
+
+    /** The same without audio. */
+    public long wantedVideoKbps() {
+        return wantedVideoKbps;
     }
 }

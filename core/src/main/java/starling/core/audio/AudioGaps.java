@@ -10,10 +10,12 @@ public final class AudioGaps {
     private static final int REACH = 64;
     /** 120 ms, the longest Opus packet. */
     private static final int MAX_SAMPLES = 5760;
+    private static final int SAMPLES_PER_MILLISECOND = 48;
 
     private final ReceiveStream stream;
     private long newestSequence = -1;
     private int newestTimestamp;
+    private long newestArrivalNanos;
     /** The duration of a packet, 20 ms at first. It is taken from timestamps, because the payload may be encrypted. */
     private int samples = 960;
     private int previousStep;
@@ -39,8 +41,20 @@ public final class AudioGaps {
         lostPadding += missing - audio;
         newestSequence = packet.sequence;
         newestTimestamp = timestamp;
+        newestArrivalNanos = packet.arrivalNanos;
         previousStep = step;
         return audio;
+    }
+
+    /** How long after its time a packet has arrived that is older than the newest. */
+    public long latenessNanos(PacketBuffer packet) {
+        return newestSequence < 0 ? 0 : packet.arrivalNanos - newestArrivalNanos + nanosUntil(packet, newestTimestamp);
+    }
+
+    /** The media time from a packet to an RTP timestamp; 0 if that is not later. */
+    static long nanosUntil(PacketBuffer packet, int timestamp) {
+        int ahead = timestamp - (int) RtpHeader.timestamp(packet.bytes, packet.offset);
+        return Math.max(0, ahead) * 1_000_000L / SAMPLES_PER_MILLISECOND;
     }
 
     public long lostPadding() {

@@ -1,13 +1,14 @@
 package starling.core.audio;
 
+
 /**
- * The audio loss of one direction that is worth repairing: the worst five seconds of the last fifteen, so that repair starts early and does not
+ * The audio loss of one direction that is worth repairing: the worst five seconds of the last ten, so that repair starts early and does not
  * flap. Loss during congestion does not count, since more packets would make it worse. Not thread safe.
  */
 public final class LossMeter {
     /** Browsers report on audio every five seconds. */
     private static final int WINDOW_SECONDS = 5;
-    private static final int HOLD_SECONDS = 10;
+    private static final int HOLD_SECONDS = 5;
     /** A few packets, as with DTX, say little. */
     private static final int MIN_PACKETS = 150;
     /** An RTT so far above the lowest one means a full queue. */

@@ -5,52 +5,106 @@ import starling.core.media.HeaderExtension;
 import starling.core.pacing.Pacer;
 import starling.core.rtp.RtpExtensions;
 
-/** Decides how much redundancy the audio to one receiver gets: by its loss, within a budget, and less while its downlink is congested. */
+/**
+ * Decides which redundancy the audio to one receiver gets. A packet repeats at most one earlier packet, from as far back as the bursts are long.
+ * Not thread safe.
+ */
 public final class RedundancyControl {
-    /** Each so much loss adds a block. */
-    public static final int PERCENT_PER_BLOCK = 2;
-    /** For all tracks together: two speakers at 64 kbit/s with three blocks each. */
-    static final long BUDGET_BPS = 400_000;
+    /** Less loss is left to retransmission. */
+    public static final int MIN_LOSS_PERCENT = 2;
+    /** For all tracks together. */
+    static final long MAX_KBPS = 400;
+    /** Heavy loss also hits too many retransmissions and blocks. It begins and ends at these values. */
+    private static final int HEAVY_PERCENT = 8;
+    private static final int LIGHT_PERCENT = 5;
+    /** Jitter buffers wait for retransmissions up to about this RTT. */
+    private static final long SHORT_RTT_NANOS = 100_000_000L;
+    /** Opus at the default rate, with RED's headers. */
+    private static final long SPEAKER_KBPS = 70;
+    private static final int ESTIMATE_PERCENT = 25;
     private static final long BURST_NANOS = 200_000_000L;
     /** In -dBov (RFC 6464): quieter audio is background noise. */
     private static final int QUIET_LEVEL = 50;
-    private static final int CALM_SECONDS_PER_BLOCK = 5;
+    private static final int MAX_PAUSE_SECONDS = 32;
+    private static final double FADE = 0.9;
 
     private final Pacer budget = new Pacer(100, BURST_NANOS);
-    /** What congestion allows. */
-    private int allowed = RedBlocks.MAX_DEPTH;
+    private boolean heavy;
+    private boolean coversAll;
+    /** Doubles each time that congestion interrupts the redundancy, which may have caused it. */
+    private int pauseSeconds = 1;
     private int calmSeconds;
-    private int depth;
+    /** Of the last seconds, fading. */
+    private double requested;
+    private double requestedBursts;
+    private int distance;
     private long packets;
     private long bytes;
 
-    public RedundancyControl() {
-        budget.rate(BUDGET_BPS);
-    }
-
-    public void onSecond(LossMeter loss) {
-        calmSeconds = loss.isCongested() ? 0 : calmSeconds + 1;
-        if (loss.isCongested()) {
-            allowed = Math.max(0, allowed - 1);
-        } else if (calmSeconds % CALM_SECONDS_PER_BLOCK == 0) {
-            allowed = Math.min(RedBlocks.MAX_DEPTH, allowed + 1);
+    /**
+     * A receiver's downlink in the last second.
+     *
+     * @param audioKbps without redundancy
+     * @param estimateKbps of the bandwidth
+     * @param spareKbps what neither video nor plain audio needs
+     */
+    public record Link(long rttNanos, long audioKbps, long estimateKbps, long spareKbps) {
+        public static Link withoutVideo(long rttNanos, long audioKbps) {
+            return new Link(rttNanos, audioKbps, MAX_KBPS, MAX_KBPS);
         }
-        depth = Math.min(allowed, loss.percent() / PERCENT_PER_BLOCK);
     }
 
-    /** How many earlier packets each packet repeats. */
-    public int depth() {
-        return depth;
+    /** The receiver has requested a lost packet for the first time. */
+    void onRequested(boolean beginsBurst) {
+        requested++;
+        requestedBursts += beginsBurst ? 1 : 0;
+    }
+
+    public void onSecond(LossMeter loss, Link link) {
+        heavy = loss.percent() >= HEAVY_PERCENT || (heavy && loss.percent() > LIGHT_PERCENT);
+        calmSeconds = loss.isCongested() ? 0 : calmSeconds + 1;
+        if (loss.isCongested() && distance > 0) {
+            pauseSeconds = Math.min(MAX_PAUSE_SECONDS, 2 * pauseSeconds);
+        } else if (calmSeconds > 2 * MAX_PAUSE_SECONDS) {
+            pauseSeconds = 1;
+        }
+        long kbps = loss.percent() < MIN_LOSS_PERCENT || calmSeconds < pauseSeconds ? 0 : budgetKbps(link);
+        budget.rate(1_000 * kbps);
+        coversAll = kbps > link.audioKbps();
+        // With heavy loss, in-band FEC already repeats the previous packet.
+        long burst = Math.max(heavy ? 2 : 1, Math.round(requested / Math.max(1, requestedBursts)));
+        distance = kbps == 0 ? 0 : (int) Math.min(RedBlocks.MAX_DISTANCE, burst);
+        requested *= FADE;
+        requestedBursts *= FADE;
+    }
+
+    /** Redundancy takes bandwidth from the video only where retransmission is not enough. */
+    private long budgetKbps(Link link) {
+        long kbps = link.spareKbps() >= SPEAKER_KBPS ? link.spareKbps() : 0;
+        if (heavy || link.rttNanos() > SHORT_RTT_NANOS) {
+            kbps = Math.max(kbps, link.estimateKbps() * ESTIMATE_PERCENT / 100);
+        }
+        return Math.min(MAX_KBPS, heavy ? Math.max(kbps, SPEAKER_KBPS) : kbps);
+    }
+
+    /** Whether RED leaves so much loss that the senders should add in-band FEC, which needs no bandwidth. */
+    public boolean needsFec() {
+        return heavy || !coversAll;
+    }
+
+    /** How many packets back the repeated one is; 0 = no redundancy. */
+    public int distance() {
+        return distance;
     }
 
     /** The same for one packet. Quiet audio leaves half of the budget's burst to speech. */
-    int depthFor(PacketBuffer packet, long nowNanos) {
-        if (depth == 0) {
+    int distanceFor(PacketBuffer packet, long nowNanos) {
+        if (distance == 0) {
             return 0;
         }
         long level = RtpExtensions.unsigned(packet.bytes, packet.offset, HeaderExtension.AUDIO_LEVEL.id());
         boolean quiet = level >= 0 && (level & 0x7F) > QUIET_LEVEL;
-        return budget.admits(quiet ? nowNanos - BURST_NANOS / 2 : nowNanos) ? depth : 0;
+        return budget.admits(quiet ? nowNanos - BURST_NANOS / 2 : nowNanos) ? distance : 0;
     }
 
     void onSent(int redundantBytes, long nowNanos) {

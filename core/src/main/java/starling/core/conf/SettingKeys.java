@@ -164,13 +164,13 @@ final class SettingKeys {
     static final SettingKey<Boolean> AUDIO_NACK = key("audio_nack", SettingTypes.bool(), "true",
             "Lost audio packets are retransmitted, from senders and to receivers.");
     static final SettingKey<Boolean> AUDIO_RED_TO_RECEIVERS = key("audio_red_to_receivers", SettingTypes.bool(), "true",
-            "While a receiver loses audio, each packet to it repeats up to three earlier ones (RED).");
+            "While a receiver loses audio, each packet to it repeats an earlier one (RED), as far as its bandwidth allows.");
     static final SettingKey<SenderRed> AUDIO_RED_FROM_SENDERS = key("audio_red_from_senders",
             SettingTypes.choice(SenderRed.class), "on_loss",
             "When senders add RED, which doubles their audio. on_loss asks for it by a re-offer while their uplink loses packets.");
     static final SettingKey<Integer> AUDIO_FEC_MAX_RECEIVERS = key("audio_fec_max_receivers",
             SettingTypes.integer(0, 100), "8",
-            "Requests in-band FEC while a receiver without RED loses audio, from senders with at most this many"
+            "Requests in-band FEC while a receiver loses audio that RED does not cover, from senders with at most this many"
                     + " receivers. FEC slightly lowers the quality for all of them. 0 = never.");
     static final SettingKey<Boolean> RTP_HDREXT_ABS_CAPTURE_TIME = key("rtp_hdrext_abs_capture_time",
             SettingTypes.bool(), "true",

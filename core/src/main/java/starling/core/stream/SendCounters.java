@@ -13,6 +13,7 @@ public final class SendCounters {
     long repaired;
     long reportedRepaired;
     private long takenPackets;
+    private long takenOctets;
     private long takenLosses;
     /** The first report after a move includes the losses on the nodes before. */
     private boolean resumed;
@@ -62,6 +63,7 @@ public final class SendCounters {
     /** The packets so far were sent by another node. */
     void resume() {
         takenPackets = packets;
+        takenOctets = octets;
         resumed = true;
     }
 
@@ -69,6 +71,13 @@ public final class SendCounters {
     public long takeNewPackets() {
         long grown = packets - takenPackets;
         takenPackets = packets;
+        return grown;
+    }
+
+    /** Returns the growth of {@link #octets} since the last call. */
+    public long takeNewOctets() {
+        long grown = octets - takenOctets;
+        takenOctets = octets;
         return grown;
     }
 

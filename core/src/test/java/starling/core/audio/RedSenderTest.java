@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import starling.core.buffer.PacketBuffer;
 import starling.core.rtp.RtpHeader;
@@ -16,9 +17,13 @@ class RedSenderTest {
     private long now;
 
     RedSenderTest() {
+        secondWithLoss();
+    }
+
+    private void secondWithLoss() {
         LossMeter loss = new LossMeter();
         loss.onSecond(200, 20, 0, false);
-        control.onSecond(loss);
+        control.onSecond(loss, RedundancyControl.Link.withoutVideo(0, 64));
     }
 
     private PacketBuffer arrives(long sequence, long timestamp, int payloadBytes) {
@@ -70,5 +75,19 @@ class RedSenderTest {
         assertEquals(0, lengthAgain(12), "a block has expired");
         send(13 + 128, 200 * 960, 100);
         assertEquals(0, lengthAgain(13), "its blocks are forgotten");
+    }
+
+    @Test
+    void shouldRepeatOnePacketFromAsFarBackAsTheRequestedBurstsAreLong() {
+        for (int sequence = 10; sequence < 20; sequence++) {
+            send(sequence, sequence * 960L, sequence);
+        }
+        assertEquals(5 + 18, send(20, 20 * 960, 20));
+
+        LongStream.of(11, 12, 13, 12, 16, 17, 18, 11).forEach(this::lengthAgain);
+        secondWithLoss();
+
+        assertEquals(5 + 18, send(21, 21 * 960, 21));
+        assertEquals(12 + 20 + 5 + 18, lengthAgain(20));
     }
 }

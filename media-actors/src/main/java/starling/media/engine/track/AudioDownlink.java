@@ -10,8 +10,8 @@ import starling.media.engine.way.ConnectionCounters;
 import starling.media.engine.way.SessionTools;
 
 /**
- * Protects the audio that one client receives while its downlink loses packets: with RED if it can decode that, else by asking the senders for
- * in-band FEC. Used by the loop's thread alone.
+ * Protects the audio that one client receives while its downlink loses packets: with RED, and by asking the senders for in-band FEC where
+ * RED is not possible or not enough. Used by the loop's thread alone.
  */
 final class AudioDownlink {
     /** Opus encoders in browsers add no more FEC above this. */
@@ -21,6 +21,7 @@ final class AudioDownlink {
     private final LossMeter loss = new LossMeter();
     /** Null until the first loss. */
     private @Nullable RedundancyControl redundancy;
+    private long audioKbps;
     private int redundancyKbps;
     private long countedPackets;
     private long countedBytes;
@@ -30,12 +31,12 @@ final class AudioDownlink {
     }
 
     /**
-     * @param queueing whether the bandwidth estimation sees a growing queue
+     * @param video null without bandwidth estimation
      * @param marked whether the client has declared encryption
      */
-    void onSecond(OutgoingTrack[] tracks, boolean queueing, boolean marked) {
-        measure(tracks, queueing);
-        boolean lossy = loss.percent() >= RedundancyControl.PERCENT_PER_BLOCK;
+    void onSecond(OutgoingTrack[] tracks, @Nullable Downlink video, boolean marked, long nowNanos) {
+        measure(tracks, video != null && video.estimator().isQueueing(nowNanos));
+        boolean lossy = loss.percent() >= RedundancyControl.MIN_LOSS_PERCENT;
         if (lossy && redundancy == null) {
             redundancy = new RedundancyControl();
         }
@@ -43,7 +44,7 @@ final class AudioDownlink {
         if (control == null) {
             return;
         }
-        control.onSecond(loss);
+        control.onSecond(loss, link(video));
         boolean red = false;
         for (OutgoingTrack track : tracks) {
             if (!track.isVideo()) {
@@ -51,23 +52,37 @@ final class AudioDownlink {
                         && (marked || track.sender().isPlainOpus());
                 red |= withRed;
                 track.sender().setRedundancy(control, withRed);
-                track.feedback(lossy && !withRed ? Math.min(loss.percent(), MAX_FEC_PERCENT) : 0);
+                boolean withFec = lossy && (!withRed || control.needsFec());
+                track.feedback(withFec ? Math.min(loss.percent(), MAX_FEC_PERCENT) : 0);
             }
         }
-        session.counters().set(ConnectionCounter.AUDIO_DOWNLINK_RED_DEPTH, red ? control.depth() : 0);
+        session.counters().set(ConnectionCounter.AUDIO_DOWNLINK_RED_DEPTH, red && control.distance() > 0 ? 1 : 0);
         count(control);
+    }
+
+    private RedundancyControl.Link link(@Nullable Downlink video) {
+        long rttNanos = session.session().roundTripNanos();
+        if (video == null || video.allocation().wantedVideoKbps() == 0) {
+            return RedundancyControl.Link.withoutVideo(rttNanos, audioKbps);
+        }
+        long estimateKbps = video.estimator().targetBps() / 1_000;
+        long spareKbps = video.isThin() ? 0 : estimateKbps - video.allocation().wantedVideoKbps() - audioKbps;
+        return new RedundancyControl.Link(rttNanos, audioKbps, estimateKbps, spareKbps);
     }
 
     private void measure(OutgoingTrack[] tracks, boolean queueing) {
         long sent = 0;
         long lost = 0;
+        long octets = 0;
         for (OutgoingTrack track : tracks) {
             if (!track.isVideo()) {
                 SendCounters counters = track.stream().counters();
                 sent += counters.takeNewPackets();
                 lost += counters.takeNewLosses();
+                octets += counters.takeNewOctets();
             }
         }
+        audioKbps = Byte.SIZE * octets / 1_000;
         session.counters().add(ConnectionCounter.AUDIO_DOWNLINK_LOST, lost);
         // Redundancy would only add to the load of a loop that loses packets itself.
         boolean own = session.loop().load().explainsLoss(session.loop().nowNanos());

@@ -2,6 +2,7 @@ package starling.media.engine.track;
 
 import java.util.concurrent.TimeUnit;
 import starling.core.audio.AudioGaps;
+import starling.core.audio.DelayControl;
 import starling.core.audio.LossMeter;
 import starling.core.audio.RedReceiver;
 import starling.core.audio.RepairDelay;
@@ -36,6 +37,7 @@ final class AudioUplink {
     private final RedReceiver red;
     private final AudioGaps gaps;
     private final RepairDelay delay = new RepairDelay();
+    private final DelayControl delayControl = new DelayControl();
     private final LossMeter loss = new LossMeter();
     private long countedPackets;
     private long countedLost;
@@ -91,13 +93,17 @@ final class AudioUplink {
 
     private boolean pass(PacketBuffer packet, long sequence, boolean late, long nowNanos) {
         boolean audio = sequence >= 0 && !packet.isEmpty();
+        long latenessNanos = 0;
         if (audio && !red.onAudio(packet, late)) {
             packet.length = 0;
             countedRetransmitted++; // RED has recovered it already
-        } else if (audio && !late) {
-            delay.onAudio(gaps.onNewest(packet));
+        } else if (audio && late) {
+            latenessNanos = gaps.latenessNanos(packet);
+            delayControl.onLate(latenessNanos);
+        } else if (audio) {
+            delayControl.onAudio(gaps.onNewest(packet));
         }
-        boolean kept = sequence >= 0 && delay.holds(packet) || output.forward(packet, sequence, nowNanos);
+        boolean kept = (sequence >= 0 && delay.holds(packet, latenessNanos, nowNanos)) || output.forward(packet, sequence, nowNanos);
         release(nowNanos);
         return kept;
     }
@@ -146,7 +152,7 @@ final class AudioUplink {
         }
         loss.onSecond(packets + lost, lost, rttNanos, false);
         recoveredThisSecond = 0;
-        delay.onSecond(loss.isCongested() ? 0 : retransmitted, rttNanos);
+        delay.setTarget(delayControl.onSecond(rttNanos));
         session.counters().set(ConnectionCounter.AUDIO_UPLINK_DELAY_MS, TimeUnit.NANOSECONDS.toMillis(delay.nanos()));
     }
 
@@ -164,5 +170,9 @@ final class AudioUplink {
     /** Whether redundancy would help now. */
     boolean needsRed() {
         return loss.percent() >= LOSSY_PERCENT && !loss.isCongested();
+    }
+
+    boolean isCongested() {
+        return loss.isCongested();
     }
 }

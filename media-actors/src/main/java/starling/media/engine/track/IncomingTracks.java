@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
+import starling.core.audio.UplinkRedControl;
 import starling.core.media.ReceiveTrack;
 import starling.core.media.Sparing;
 import starling.core.stream.ReceiveStream;
@@ -15,8 +16,6 @@ import starling.media.engine.way.SessionTools;
 /** What one client sends, as each negotiation has it as a whole. Used by the loop's thread alone. */
 final class IncomingTracks {
     private static final IncomingTrack[] NONE = {};
-    /** Each change of RED costs a re-offer. */
-    private static final int RED_SECONDS = 30;
 
     private final SessionTools session;
     private final SourceTable sources;
@@ -28,8 +27,7 @@ final class IncomingTracks {
     private IncomingEncoding[] encodings = {};
     /** A bit for each. */
     private int pausedKinds;
-    /** How much longer the client is to send RED, in seconds. */
-    private int redSeconds;
+    private final UplinkRedControl redControl = new UplinkRedControl();
     /** Whether the client has declared encryption. */
     private boolean marked;
 
@@ -90,18 +88,18 @@ final class IncomingTracks {
     /** Measures the loss of the audio, and asks the sender for the redundancy and FEC that it and its receivers need. */
     void onSecond() {
         boolean red = false;
+        boolean congested = false;
         for (IncomingEncoding in : encodings) {
             AudioUplink audio = in.audio();
             if (audio != null) {
                 audio.onSecond();
                 in.stream().reportAtLeast(in.fecPercent());
                 red |= audio.needsRed() && (marked || in.source().isPlainOpus());
+                congested |= audio.isCongested();
             }
         }
-        boolean before = redSeconds > 0;
-        redSeconds = red ? RED_SECONDS : Math.max(0, redSeconds - 1);
-        if (before != (redSeconds > 0)) {
-            session.events().lossyUplink(!before);
+        if (redControl.onSecond(red, congested)) {
+            session.events().lossyUplink(redControl.isOn());
         }
     }
 

@@ -61,7 +61,7 @@ final class OutgoingTracks {
     }
 
     void onSecond(long nowNanos) {
-        audio.onSecond(all, line != null && line.estimator().isQueueing(nowNanos), marked);
+        audio.onSecond(all, line, marked, nowNanos);
     }
 
     /** What redundant audio takes of the downlink. */

@@ -113,7 +113,7 @@ final class TrackSender {
     void setRedundancy(RedundancyControl control, boolean enabled) {
         if (red != null) {
             red.setPaused(!enabled);
-        } else if (enabled && source != null && control.depth() > 0) {
+        } else if (enabled && source != null && control.distance() > 0) {
             red = new RedSender(control, source.redBlocks(), stream.track().redPayloadType(),
                     stream.nextSourceSequence());
         }

@@ -62,20 +62,39 @@ class AudioRepairTest extends MovingRoom {
     void shouldAddRedundancyOnlyForALossyReceiverAndOnlyWhileItLoses(int percent, int burst, double concealedLimit) {
         Listener lossy = listener(b.node.join(false), true);
         Listener clean = listener(b.node.join(false), true);
-        lossy.sendsNacks = false;
+        lossy.rttMillis = 200; // retransmissions come too late
+        lossy.decodesFec = true;
         lossy.loses = loss(percent, burst, 1);
         run(6_000);
 
+        lossy.bytes = 0;
         double concealed = concealedPercent(lossy, 20);
         assertTrue(concealed < concealedLimit, concealed + " % with seed 1");
-        assertEquals(3, counted(lossy.client, ConnectionCounter.AUDIO_DOWNLINK_RED_DEPTH));
+        assertTrue(lossy.bytes <= 2.2 * 20 * 50 * PLAIN_BYTES, lossy.bytes + " bytes");
+        assertEquals(1, counted(lossy.client, ConnectionCounter.AUDIO_DOWNLINK_RED_DEPTH));
         assertEquals(percent, 100.0 * counted(lossy.client, ConnectionCounter.AUDIO_DOWNLINK_LOST) / speaker.frames, 4);
-        assertEquals(0, speaker.reportedLossPercent, "FEC is not needed");
 
         lossy.loses = NO_LOSS;
-        run(20_000);
+        run(11_000);
+        assertEquals(0, speaker.reportedLossPercent);
         assertEquals(PLAIN_BYTES, lossy.latestBytes);
         assertEquals(0, clean.redPackets);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"30, false", "8, true"})
+    void shouldTakeBandwidthFromVideoOnlyAtHeavyLoss(int losesOneIn, boolean red) {
+        Listener listener = listener(a.node.join(false), true);
+        NumberedCamera camera = camera(a.node.join(false)); // 400 kbit/s, more than the first estimate
+        listener.client.negotiate(List.of(), List.of(
+                Tracks.received(speaker.client.id, Codec.OPUS, SimulatedClient.FIRST_SSRC).with(MediaOptions.STANDARD, LossyAudio.RED_PT),
+                Tracks.received(camera.client.id, Codec.VP8, SimulatedClient.FIRST_SSRC + 2)));
+        int[] packets = {0};
+        listener.loses = () -> ++packets[0] % losesOneIn == 0;
+
+        assertEquals(0, concealedPercent(listener, 6));
+        assertEquals(red, listener.redPackets > 0);
+        assertTrue(speaker.reportedLossPercent > 0, "FEC");
     }
 
     /** Lost uplink packets and padding make the blocks differ from packet to packet, and late ones would change them afterwards. */
@@ -237,18 +256,37 @@ class AudioRepairTest extends MovingRoom {
                 0.1 * lost);
     }
 
-    @Test
-    void shouldEndTheDelayAndRedWhenTheUplinkIsCleanAgain() {
+    @ParameterizedTest
+    @CsvSource({"20, 3, 60, 180", "60, 5, 160, 225", "300, 3, 0, 0"})
+    void shouldDelayEvenlyWithinTheBudgetAndStopSoonAfterTheLoss(int rttMillis, int burst, int least, int most) {
         Listener listener = listener(a.node.join(false), false);
-        speaker.loses = loss(10, 3, 7);
-        run(8_000);
-        assertTrue(counted(speaker.client, ConnectionCounter.AUDIO_UPLINK_DELAY_MS) > 0);
+        speaker.rttMillis = rttMillis;
+        speaker.loses = loss(15, burst, 7);
+        run(15_000);
+        long delay = counted(speaker.client, ConnectionCounter.AUDIO_UPLINK_DELAY_MS);
+        assertTrue(delay >= least && delay <= most, delay + " ms with seed 7");
 
         speaker.loses = NO_LOSS;
-        run(46_000);
+        run(7_000);
+
+        assertEquals(0, listener.delayMillis(listener.heardAt.lastKey()), 2);
+        assertTrue(listener.maxJitterMillis() < 60, listener.maxJitterMillis() + " ms of jitter");
+    }
+
+    @Test
+    void shouldAskOnceForRedOnAFlappingUplinkAndEndItAfterwards() {
+        listener(a.node.join(false), false);
+        for (int round = 0; round < 4; round++) {
+            speaker.loses = loss(20, 3, round);
+            run(2_000);
+            speaker.loses = NO_LOSS;
+            run(4_000);
+        }
+        assertEquals(List.of(true), speaker.client.lossyUplink);
+
+        run(16_000);
 
         assertEquals(List.of(true, false), speaker.client.lossyUplink);
-        assertEquals(speaker.frames - 1, listener.heardAt.lastKey(), 1);
     }
 
     @Test

@@ -55,8 +55,8 @@ final class LossyAudio {
         return frame;
     }
 
-    private static boolean isRtcp(byte[] packet) {
-        return (packet[1] & 0xE0) == 0xC0;
+    private static boolean isAudio(byte[] packet) {
+        return (packet[1] & 0xE0) != 0xC0 && RtpHeader.ssrc(packet, 0) == SimulatedClient.FIRST_SSRC;
     }
 
     static final class Speaker {
@@ -157,6 +157,11 @@ final class LossyAudio {
         final SimulatedClient client;
         BooleanSupplier loses = NO_LOSS;
         boolean sendsNacks;
+        boolean decodesFec;
+        /** From a request to its retransmission. */
+        int rttMillis;
+        /** Of all RTP packets that arrived. */
+        long bytes;
         /** The frame of each packet that came, in their order. */
         final List<Integer> primaries = new ArrayList<>();
         /** By frame, from any block: when it came first. */
@@ -168,13 +173,18 @@ final class LossyAudio {
         private final Map<Integer, byte[]> onTheWire = new HashMap<>();
         /** SRTP has decrypted them, and would drop a retransmission as a replay. */
         private final Map<Integer, byte[]> dropped = new HashMap<>();
-        private final List<Integer> resent = new ArrayList<>();
+        /** By sequence number: when its retransmission arrives. */
+        private final Map<Integer, Integer> resent = new TreeMap<>();
+        /** By frame: when it came first, also as in-band FEC in the next frame. */
+        private final Map<Integer, Integer> decodableAt = new HashMap<>();
+        private final Speaker speaker;
         private int expected;
         private int received;
         private int millis;
 
         Listener(SimulatedClient client, Speaker of, boolean takesRed, MediaOptions options) {
             this.client = client;
+            this.speaker = of;
             client.negotiate(List.of(), List.of(
                     Tracks.received(of.client.id, Codec.OPUS, SimulatedClient.FIRST_SSRC).with(options,
                             takesRed ? RED_PT : 0)));
@@ -182,26 +192,26 @@ final class LossyAudio {
         }
 
         private void onWire(byte[] sealed) {
-            if ((sealed[0] & 0xC0) == 0x80 && !isRtcp(sealed)) {
+            if ((sealed[0] & 0xC0) == 0x80 && isAudio(sealed)) {
                 byte[] first = onTheWire.putIfAbsent(RtpHeader.sequenceNumber(sealed, 0), sealed.clone());
                 if (first != null) {
                     assertArrayEquals(first, sealed, "an SRTP index with other content");
                     retransmissions++;
-                    resent.add(RtpHeader.sequenceNumber(sealed, 0));
+                    resent.putIfAbsent(RtpHeader.sequenceNumber(sealed, 0), millis + rttMillis);
                 }
             }
         }
 
         void onMillisecond() {
-            for (int number : resent) {
-                if (dropped.containsKey(number) && !loses.getAsBoolean()) {
+            resent.forEach((number, due) -> {
+                if (due <= millis && dropped.containsKey(number) && !loses.getAsBoolean()) {
                     received++;
                     hear(dropped.remove(number));
                 }
-            }
-            resent.clear();
+            });
+            resent.values().removeIf(due -> due <= millis);
             for (byte[] packet = client.media.poll(); packet != null; packet = client.media.poll()) {
-                if (!isRtcp(packet)) {
+                if (isAudio(packet)) {
                     receive(packet);
                 }
             }
@@ -225,7 +235,7 @@ final class LossyAudio {
             expected += ahead;
             received++;
             hear(packet);
-            IntStream.range(number - 10, number).filter(each -> sendsNacks && dropped.containsKey(each))
+            IntStream.range(number - 10 - rttMillis / 10, number).filter(each -> sendsNacks && dropped.containsKey(each))
                     .forEach(each -> MovingRoom.nack(client, each));
         }
 
@@ -234,6 +244,7 @@ final class LossyAudio {
                 return;
             }
             latestBytes = packet.length;
+            bytes += packet.length;
             ByteBuffer payload = ByteBuffer.wrap(packet).position(RtpHeader.payloadOffset(packet, 0));
             List<Integer> offsets = new ArrayList<>();
             if (RtpHeader.payloadType(packet, 0) == RED_PT) {
@@ -253,14 +264,39 @@ final class LossyAudio {
                 byte[] block = new byte[FRAME_BYTES];
                 payload.get(block);
                 assertArrayEquals(frame(primary - offset / SAMPLES, block[0] == 0x19), block);
-                heardAt.putIfAbsent(primary - offset / SAMPLES, millis);
+                int frame = primary - offset / SAMPLES;
+                heardAt.putIfAbsent(frame, millis);
+                decodableAt.putIfAbsent(frame, millis);
+                if (decodesFec && speaker.reportedLossPercent > 0) {
+                    decodableAt.putIfAbsent(frame - 1, millis);
+                }
             }
+        }
+
+        /** From the speaker to here, for a frame that came. Both must have started in the same millisecond. */
+        int delayMillis(int frame) {
+            return heardAt.get(frame) - 20 * (frame + 1);
+        }
+
+        /** What NetEq sizes its buffer by: how much later a packet in order is than the fastest of the last 2 s. */
+        int maxJitterMillis() {
+            int jitter = 0;
+            int newest = -1;
+            for (int frame : primaries) {
+                if (frame > newest) {
+                    newest = frame;
+                    for (int earlier : heardAt.subMap(frame - 100, frame).keySet()) {
+                        jitter = Math.max(jitter, delayMillis(frame) - delayMillis(earlier));
+                    }
+                }
+            }
+            return jitter;
         }
 
         /** Of these frames: those that never came, or later than a jitter buffer waits. */
         double concealedPercent(int from, int to) {
-            long concealed = IntStream.range(from, to).filter(frame -> !heardAt.containsKey(frame)
-                    || heardAt.getOrDefault(frame + 4, Integer.MAX_VALUE) < heardAt.get(frame)).count();
+            long concealed = IntStream.range(from, to).filter(frame -> !decodableAt.containsKey(frame)
+                    || heardAt.getOrDefault(frame + 4, Integer.MAX_VALUE) < decodableAt.get(frame)).count();
             return 100.0 * concealed / (to - from);
         }
     }
