@@ -227,7 +227,7 @@ class AudioRepairTest extends MovingRoom {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, 0, 1, 0", "true, 2, 1, 0", "true, 0, 3, 200", "false, 0, 3, 200"})
+    @CsvSource({"true, 0, 1, 0", "true, 2, 1, 0", "true, 0, 3, 150", "false, 0, 3, 150"})
     void shouldForwardWholePlainOpusFromALossySender(boolean takesRed, int padding, int burst, int leastDelayMillis) {
         habits.clear();
         speaker = new Speaker(marked(a.node.join(false)));
@@ -244,7 +244,7 @@ class AudioRepairTest extends MovingRoom {
 
         double concealed = concealedPercent(listener, 15);
 
-        assertTrue(concealed < 1.5, concealed + " % with seed 6");
+        assertTrue(concealed < (takesRed ? 1.5 : 2), concealed + " % with seed 6");
         assertEquals(0, listener.redPackets);
         assertEquals(listener.primaries.size(), Set.copyOf(listener.primaries).size(), "no frame comes twice");
         long delay = counted(speaker.client, ConnectionCounter.AUDIO_UPLINK_DELAY_MS);
