@@ -4,7 +4,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Decides how long a sender's audio waits at the node: as long as its recent retransmissions took, within a budget, and only while the uplink loses
- * bursts that neither RED nor FEC covers. Not thread safe.
+ * audio that neither RED nor FEC covers. Not thread safe.
  */
 @NullMarked
 public final class DelayControl {
@@ -18,44 +18,57 @@ public final class DelayControl {
     private static final int MIN_PACKETS = 400;
     /** Longer gaps are outages, which no delay bridges. */
     static final int LONGEST_BURST = 10;
-    private static final int WINDOW_SECONDS = 4;
+    /** In-band FEC covers the last packet of a gap, but not all packets have it. */
+    private static final double FEC_SHARE = 0.8;
+    /** The mean length of a gap from which on most loss is in bursts. */
+    private static final double BURST_PACKETS = 1.6;
+    /** Each second. Slow, because the delay can rise only slowly again. */
+    private static final long DECAY_NANOS = 5_000_000L;
+    /** So long without a useful retransmission ends the delay. */
+    private static final int IDLE_SECONDS = 3;
 
-    /** For each second, the latest retransmission that was within the budget. */
-    private final long[] latestNanos = new long[WINDOW_SECONDS];
-    private int second;
+    /** For the slowest recent retransmission that was within the budget. */
+    private long neededNanos;
+    private int idleSeconds;
     private long limitNanos = BUDGET_NANOS;
     private double packets;
-    private double uncovered;
+    private double lost;
+    private double gaps;
     private double inTime;
     private boolean helps;
 
     /** @param gap the packets of audio that are missing just before the newest one, after RED */
     public void onAudio(int gap) {
         packets++;
-        uncovered += gap > 1 && gap <= LONGEST_BURST ? gap - 1 : 0; // in-band FEC covers the last one
+        if (gap > 0 && gap <= LONGEST_BURST) {
+            lost += gap;
+            gaps++;
+        }
     }
 
     /** A missing packet has arrived, so long after it was due. */
     public void onLate(long latenessNanos) {
         if (latenessNanos <= limitNanos) {
             inTime++;
-            latestNanos[second] = Math.max(latestNanos[second], latenessNanos);
+            idleSeconds = 0;
+            neededNanos = Math.max(neededNanos, latenessNanos + DECAY_NANOS);
         }
     }
 
     /** Returns the delay to aim for, in nanoseconds. */
     public long onSecond(long rttNanos) {
         limitNanos = Math.max(0, BUDGET_NANOS - rttNanos / 2);
+        double uncovered = lost - FEC_SHARE * gaps;
         helps = uncovered / Math.max(packets, MIN_PACKETS) >= (helps ? STOP : START) && inTime >= uncovered / 4;
-        long neededNanos = 0;
-        for (long each : latestNanos) {
-            neededNanos = Math.max(neededNanos, each);
-        }
-        second = (second + 1) % WINDOW_SECONDS;
-        latestNanos[second] = 0;
+        neededNanos = ++idleSeconds > IDLE_SECONDS ? 0 : Math.max(0, neededNanos - DECAY_NANOS);
         packets *= FADE;
-        uncovered *= FADE;
+        lost *= FADE;
+        gaps *= FADE;
         inTime *= FADE;
         return helps ? Math.min(neededNanos, limitNanos) : 0;
+    }
+
+    public boolean losesBursts() {
+        return lost > BURST_PACKETS * gaps;
     }
 }

@@ -1,6 +1,7 @@
 package starling.core.audio;
 
 
+
 /**
  * The audio loss of one direction that is worth repairing: the worst five seconds of the last ten, so that repair starts early and does not
  * flap. Loss during congestion does not count, since more packets would make it worse. Not thread safe.
@@ -17,13 +18,20 @@ public final class LossMeter {
     private static final long BASE_RISE_NANOS = 1_000_000L;
     /** More loss than any radio link has: a policer drops the excess. */
     private static final int POLICED_PERCENT = 40;
+    /** Heavy loss also hits too many retransmissions and blocks. It begins and ends at these values. */
+    private static final int HEAVY_PERCENT = 8;
+    private static final int LIGHT_PERCENT = 5;
+    /** Retransmissions arrive in time up to about this RTT. */
+    private static final long SHORT_RTT_NANOS = 100_000_000L;
+    private static final long UNKNOWN = Long.MAX_VALUE / 2;
 
     private final int[] expected = new int[WINDOW_SECONDS];
     private final int[] lost = new int[WINDOW_SECONDS];
     private final byte[] percents = new byte[HOLD_SECONDS];
     private int second;
-    private long baseRttNanos = Long.MAX_VALUE / 2;
+    private long baseRttNanos = UNKNOWN;
     private boolean congested;
+    private boolean heavy;
     private int percent;
 
     /**
@@ -53,6 +61,7 @@ public final class LossMeter {
         for (byte each : percents) {
             percent = Math.max(percent, each);
         }
+        heavy = percent >= HEAVY_PERCENT || (heavy && percent > LIGHT_PERCENT);
     }
 
     public int percent() {
@@ -61,5 +70,14 @@ public final class LossMeter {
 
     public boolean isCongested() {
         return congested;
+    }
+
+    public boolean isHeavy() {
+        return heavy;
+    }
+
+    /** By the RTT without queues: a queue is no reason for redundancy. */
+    public boolean hasShortRtt() {
+        return baseRttNanos <= SHORT_RTT_NANOS || baseRttNanos == UNKNOWN;
     }
 }

@@ -14,11 +14,6 @@ public final class RedundancyControl {
     public static final int MIN_LOSS_PERCENT = 2;
     /** For all tracks together. */
     static final long MAX_KBPS = 400;
-    /** Heavy loss also hits too many retransmissions and blocks. It begins and ends at these values. */
-    private static final int HEAVY_PERCENT = 8;
-    private static final int LIGHT_PERCENT = 5;
-    /** Jitter buffers wait for retransmissions up to about this RTT. */
-    private static final long SHORT_RTT_NANOS = 100_000_000L;
     /** Opus at the default rate, with RED's headers. */
     private static final long SPEAKER_KBPS = 70;
     private static final int ESTIMATE_PERCENT = 25;
@@ -29,8 +24,7 @@ public final class RedundancyControl {
     private static final double FADE = 0.9;
 
     private final Pacer budget = new Pacer(100, BURST_NANOS);
-    private boolean heavy;
-    private boolean coversAll;
+    private boolean needsFec;
     /** Doubles each time that congestion interrupts the redundancy, which may have caused it. */
     private int pauseSeconds = 1;
     private int calmSeconds;
@@ -48,9 +42,9 @@ public final class RedundancyControl {
      * @param estimateKbps of the bandwidth
      * @param spareKbps what neither video nor plain audio needs
      */
-    public record Link(long rttNanos, long audioKbps, long estimateKbps, long spareKbps) {
-        public static Link withoutVideo(long rttNanos, long audioKbps) {
-            return new Link(rttNanos, audioKbps, MAX_KBPS, MAX_KBPS);
+    public record Link(long audioKbps, long estimateKbps, long spareKbps) {
+        public static Link withoutVideo(long audioKbps) {
+            return new Link(audioKbps, MAX_KBPS, MAX_KBPS);
         }
     }
 
@@ -61,35 +55,34 @@ public final class RedundancyControl {
     }
 
     public void onSecond(LossMeter loss, Link link) {
-        heavy = loss.percent() >= HEAVY_PERCENT || (heavy && loss.percent() > LIGHT_PERCENT);
         calmSeconds = loss.isCongested() ? 0 : calmSeconds + 1;
         if (loss.isCongested() && distance > 0) {
             pauseSeconds = Math.min(MAX_PAUSE_SECONDS, 2 * pauseSeconds);
         } else if (calmSeconds > 2 * MAX_PAUSE_SECONDS) {
             pauseSeconds = 1;
         }
-        long kbps = loss.percent() < MIN_LOSS_PERCENT || calmSeconds < pauseSeconds ? 0 : budgetKbps(link);
+        long kbps = loss.percent() < MIN_LOSS_PERCENT || calmSeconds < pauseSeconds ? 0 : budgetKbps(loss, link);
         budget.rate(1_000 * kbps);
-        coversAll = kbps > link.audioKbps();
+        needsFec = loss.isHeavy() || kbps <= link.audioKbps();
         // With heavy loss, in-band FEC already repeats the previous packet.
-        long burst = Math.max(heavy ? 2 : 1, Math.round(requested / Math.max(1, requestedBursts)));
+        long burst = Math.max(loss.isHeavy() ? 2 : 1, Math.round(requested / Math.max(1, requestedBursts)));
         distance = kbps == 0 ? 0 : (int) Math.min(RedBlocks.MAX_DISTANCE, burst);
         requested *= FADE;
         requestedBursts *= FADE;
     }
 
     /** Redundancy takes bandwidth from the video only where retransmission is not enough. */
-    private long budgetKbps(Link link) {
+    private long budgetKbps(LossMeter loss, Link link) {
         long kbps = link.spareKbps() >= SPEAKER_KBPS ? link.spareKbps() : 0;
-        if (heavy || link.rttNanos() > SHORT_RTT_NANOS) {
+        if (loss.isHeavy() || !loss.hasShortRtt()) {
             kbps = Math.max(kbps, link.estimateKbps() * ESTIMATE_PERCENT / 100);
         }
-        return Math.min(MAX_KBPS, heavy ? Math.max(kbps, SPEAKER_KBPS) : kbps);
+        return Math.min(MAX_KBPS, loss.isHeavy() ? Math.max(kbps, SPEAKER_KBPS) : kbps);
     }
 
     /** Whether RED leaves so much loss that the senders should add in-band FEC, which needs no bandwidth. */
     public boolean needsFec() {
-        return heavy || !coversAll;
+        return needsFec;
     }
 
     /** How many packets back the repeated one is; 0 = no redundancy. */

@@ -16,8 +16,6 @@ public final class RepairDelay {
     /** Of the time that passes. NetEq takes a rising delay for jitter, but not a falling one. */
     private static final double RISE = 0.018;
     private static final double FALL = 0.1;
-    /** Any jitter buffer absorbs this. */
-    private static final long TOLERANCE_NANOS = 20_000_000L;
 
     /** Ordered by sequence number; empty until the first delay. */
     private PacketBuffer[] held = {};
@@ -55,7 +53,7 @@ public final class RepairDelay {
             onReleased(packet);
             return false;
         }
-        if (latenessNanos > delayNanos + TOLERANCE_NANOS && overdue.size() < DelayControl.LONGEST_BURST) {
+        if (latenessNanos > delayNanos && overdue.size() < DelayControl.LONGEST_BURST) {
             return overdue.add(packet);
         }
         held = held.length == 0 ? new PacketBuffer[CAPACITY] : held;

@@ -167,7 +167,7 @@ final class SettingKeys {
             "While a receiver loses audio, each packet to it repeats an earlier one (RED), as far as its bandwidth allows.");
     static final SettingKey<SenderRed> AUDIO_RED_FROM_SENDERS = key("audio_red_from_senders",
             SettingTypes.choice(SenderRed.class), "on_loss",
-            "When senders add RED, which doubles their audio. on_loss asks for it by a re-offer while their uplink loses packets.");
+            "When senders add RED, which doubles their audio. on_loss asks for it by a re-offer while their uplink loses packets and retransmission is not the better repair.");
     static final SettingKey<Integer> AUDIO_FEC_MAX_RECEIVERS = key("audio_fec_max_receivers",
             SettingTypes.integer(0, 100), "8",
             "Requests in-band FEC while a receiver loses audio that RED does not cover, from senders with at most this many"

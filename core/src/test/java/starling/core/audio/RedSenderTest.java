@@ -23,7 +23,7 @@ class RedSenderTest {
     private void secondWithLoss() {
         LossMeter loss = new LossMeter();
         loss.onSecond(200, 20, 0, false);
-        control.onSecond(loss, RedundancyControl.Link.withoutVideo(0, 64));
+        control.onSecond(loss, RedundancyControl.Link.withoutVideo(64));
     }
 
     private PacketBuffer arrives(long sequence, long timestamp, int payloadBytes) {

@@ -16,7 +16,7 @@ class RedundancyControlTest {
 
     private final LossMeter loss = new LossMeter();
     private final RedundancyControl control = new RedundancyControl();
-    private RedundancyControl.Link link = RedundancyControl.Link.withoutVideo(50 * MILLIS, 64);
+    private RedundancyControl.Link link = RedundancyControl.Link.withoutVideo(64);
 
     private int distanceAfter(int seconds, int lossPercent, int rttMillis, boolean queueing) {
         for (int i = 0; i < seconds; i++) {
@@ -58,7 +58,7 @@ class RedundancyControlTest {
             "10, 50, 400, 0, 100, true", "10, 50, 100, 0, 70, true"})
     void shouldTakeFromVideoOnlyWhereRetransmissionIsNotEnough(int percent, int rttMillis, int estimateKbps,
             int spareKbps, int redKbps, boolean fec) {
-        link = new RedundancyControl.Link(rttMillis * MILLIS, 3 * 64, estimateKbps, spareKbps);
+        link = new RedundancyControl.Link(3 * 64, estimateKbps, spareKbps);
         distanceAfter(10, percent, rttMillis, false);
         PacketBuffer speech = withLevel(20);
 

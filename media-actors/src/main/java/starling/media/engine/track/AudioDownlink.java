@@ -61,13 +61,12 @@ final class AudioDownlink {
     }
 
     private RedundancyControl.Link link(@Nullable Downlink video) {
-        long rttNanos = session.session().roundTripNanos();
         if (video == null || video.allocation().wantedVideoKbps() == 0) {
-            return RedundancyControl.Link.withoutVideo(rttNanos, audioKbps);
+            return RedundancyControl.Link.withoutVideo(audioKbps);
         }
         long estimateKbps = video.estimator().targetBps() / 1_000;
         long spareKbps = video.isThin() ? 0 : estimateKbps - video.allocation().wantedVideoKbps() - audioKbps;
-        return new RedundancyControl.Link(rttNanos, audioKbps, estimateKbps, spareKbps);
+        return new RedundancyControl.Link(audioKbps, estimateKbps, spareKbps);
     }
 
     private void measure(OutgoingTrack[] tracks, boolean queueing) {

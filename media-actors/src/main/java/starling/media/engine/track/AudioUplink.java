@@ -167,9 +167,18 @@ final class AudioUplink {
         return (int) Math.min(100, 100 * recentlyRecovered / Math.max(1, recentlyLost));
     }
 
-    /** Whether redundancy would help now. */
-    boolean needsRed() {
-        return loss.percent() >= LOSSY_PERCENT && !loss.isCongested();
+    /**
+     * Whether redundancy would help more than it harms. libwebrtc leaves RED out of its bandwidth allocation, so video and retransmissions queue in
+     * its pacer behind it, and lip sync then delays the audio too.
+     */
+    boolean needsRed(boolean sendsVideo) {
+        if (loss.percent() < LOSSY_PERCENT || loss.isCongested()) {
+            return false;
+        }
+        if (!stream.track().feedback().nack()) {
+            return true;
+        }
+        return loss.hasShortRtt() ? !sendsVideo && !delayControl.losesBursts() : !sendsVideo || loss.isHeavy();
     }
 
     boolean isCongested() {

@@ -7,6 +7,7 @@ import static starling.media.engine.node.LossyAudio.loss;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import starling.core.media.Codec;
 import starling.core.media.MediaKind;
 import starling.core.media.MediaOptions;
+import starling.core.media.SendTrack;
 import starling.core.media.TrackKey;
 import starling.core.rights.Sending;
 import starling.core.rtp.RtpHeader;
@@ -82,19 +84,21 @@ class AudioRepairTest extends MovingRoom {
     }
 
     @ParameterizedTest
-    @CsvSource({"30, false", "8, true"})
-    void shouldTakeBandwidthFromVideoOnlyAtHeavyLoss(int losesOneIn, boolean red) {
+    @CsvSource({"1, 30, true, false", "2, 30, false, true", "2, 8, true, true"})
+    void shouldTakeBandwidthFromVideoOnlyAtHeavyLoss(int videos, int losesOneIn, boolean red, boolean fec) {
         Listener listener = listener(a.node.join(false), true);
-        NumberedCamera camera = camera(a.node.join(false)); // 400 kbit/s, more than the first estimate
-        listener.client.negotiate(List.of(), List.of(
-                Tracks.received(speaker.client.id, Codec.OPUS, SimulatedClient.FIRST_SSRC).with(MediaOptions.STANDARD, LossyAudio.RED_PT),
-                Tracks.received(camera.client.id, Codec.VP8, SimulatedClient.FIRST_SSRC + 2)));
+        List<SendTrack> tracks = new ArrayList<>();
+        tracks.add(Tracks.received(speaker.client.id, Codec.OPUS, SimulatedClient.FIRST_SSRC).with(MediaOptions.STANDARD, LossyAudio.RED_PT));
+        for (int i = 1; i <= videos; i++) { // each has 400 kbit/s, and the estimate stays at 600
+            tracks.add(Tracks.received(camera(a.node.join(false)).client.id, Codec.VP8, SimulatedClient.FIRST_SSRC + 2L * i));
+        }
+        listener.client.negotiate(List.of(), tracks);
         int[] packets = {0};
         listener.loses = () -> ++packets[0] % losesOneIn == 0;
 
         assertEquals(0, concealedPercent(listener, 6));
         assertEquals(red, listener.redPackets > 0);
-        assertTrue(speaker.reportedLossPercent > 0, "FEC");
+        assertEquals(fec, speaker.reportedLossPercent > 0);
     }
 
     /** Lost uplink packets and padding make the blocks differ from packet to packet, and late ones would change them afterwards. */
@@ -122,8 +126,9 @@ class AudioRepairTest extends MovingRoom {
         Listener listener = listener(a.node.join(false), true);
         listener.loses = loss(20, 1, 4);
         speaker.sendsRed = true;
-        speaker.loses = loss(20, 3, 5);
+        speaker.loses = loss(20, 1, 5); // bursts would not ask for RED
         run(4_000);
+        speaker.loses = loss(20, 3, 5);
 
         for (int round = 0; round < 15; round++) {
             speaker.client.session().orders().restrict(MUTED);
@@ -238,7 +243,7 @@ class AudioRepairTest extends MovingRoom {
         speaker.paddingPackets = padding;
         speaker.rttMillis = 90;
         run(3_000);
-        assertEquals(List.of(true), speaker.client.lossyUplink);
+        assertEquals(burst == 1 ? List.of(true) : List.of(), speaker.client.lossyUplink);
         speaker.sendsRed = takesRed;
         run(9_000);
 
@@ -274,10 +279,24 @@ class AudioRepairTest extends MovingRoom {
     }
 
     @Test
+    void shouldRepairByRetransmissionAloneWhereRedWouldHoldUpTheSendersVideo() {
+        habits.clear();
+        speaker = new Speaker(a.node.join(false), Tracks.sent(Codec.VP8));
+        habits.add(speaker::onMillisecond);
+        Listener listener = listener(a.node.join(false), false);
+        speaker.client.sendMedia(Tracks.packet(Codec.VP8, 1, true, Tracks.SSRC + 10, 100));
+        speaker.loses = loss(10, 1, 1);
+        run(9_000);
+
+        assertTrue(concealedPercent(listener, 6) < 1, "seed 1");
+        assertEquals(List.of(), speaker.client.lossyUplink);
+    }
+
+    @Test
     void shouldAskOnceForRedOnAFlappingUplinkAndEndItAfterwards() {
         listener(a.node.join(false), false);
         for (int round = 0; round < 4; round++) {
-            speaker.loses = loss(20, 3, round);
+            speaker.loses = loss(15, 1, round);
             run(2_000);
             speaker.loses = NO_LOSS;
             run(4_000);

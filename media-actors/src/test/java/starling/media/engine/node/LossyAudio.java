@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import starling.core.media.Codec;
 import starling.core.media.MediaOptions;
 import starling.core.media.ParameterSets;
@@ -77,11 +78,12 @@ final class LossyAudio {
         private int sequence = 65_000;
         private int millis;
 
-        Speaker(SimulatedClient client) {
+        Speaker(SimulatedClient client, ReceiveTrack... others) {
             this.client = client;
             ReceiveTrack plain = Tracks.sent(Codec.OPUS);
-            client.negotiate(List.of(new ReceiveTrack("0", Codec.OPUS, plain.media(), plain.rtx(), plain.feedback(), 0,
-                    plain.extensionBits(), List.of(), ParameterSets.NONE, RED_PT)), List.of());
+            ReceiveTrack audio = new ReceiveTrack("0", Codec.OPUS, plain.media(), plain.rtx(), plain.feedback(), 0,
+                    plain.extensionBits(), List.of(), ParameterSets.NONE, RED_PT);
+            client.negotiate(Stream.concat(Stream.of(audio), Stream.of(others)).toList(), List.of());
         }
 
         void onMillisecond() {
