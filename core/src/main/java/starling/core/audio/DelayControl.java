@@ -17,7 +17,7 @@ public final class DelayControl {
     private static final double FADE = 0.93;
     private static final int MIN_PACKETS = 400;
     /** Longer gaps are outages, which no delay bridges. */
-    static final int LONGEST_BURST = 10;
+    public static final int LONGEST_BURST = 10;
     /** In-band FEC covers the last packet of a gap, but not all packets have it. */
     private static final double FEC_SHARE = 0.8;
     /** The mean length of a gap from which on most loss is in bursts. */
@@ -68,7 +68,8 @@ public final class DelayControl {
         return helps ? Math.min(neededNanos, limitNanos) : 0;
     }
 
-    public boolean losesBursts() {
-        return lost > BURST_PACKETS * gaps;
+    /** Whether the loss is in bursts, and retransmissions fill most of them in time. The latest may be under way. */
+    public boolean repairsBursts() {
+        return lost > BURST_PACKETS * gaps && inTime >= (lost - LONGEST_BURST) / 2;
     }
 }

@@ -47,6 +47,7 @@ final class AudioUplink {
     private double recentlyLost;
     private double recentlyRecovered;
     private int recoveredThisSecond;
+    private boolean outageThisSecond;
     private boolean reportedEncryptedRed;
 
     AudioUplink(SessionTools session, ReceiveStream stream, Output output) {
@@ -101,7 +102,9 @@ final class AudioUplink {
             latenessNanos = gaps.latenessNanos(packet);
             delayControl.onLate(latenessNanos);
         } else if (audio) {
-            delayControl.onAudio(gaps.onNewest(packet));
+            int gap = gaps.onNewest(packet);
+            outageThisSecond |= gap > DelayControl.LONGEST_BURST;
+            delayControl.onAudio(gap);
         }
         boolean kept = (sequence >= 0 && delay.holds(packet, latenessNanos, nowNanos)) || output.forward(packet, sequence, nowNanos);
         release(nowNanos);
@@ -150,7 +153,8 @@ final class AudioUplink {
         if (rttNanos > 0) {
             stream.setRoundTripNanos(rttNanos);
         }
-        loss.onSecond(packets + lost, lost, rttNanos, false);
+        loss.onSecond(packets + lost, outageThisSecond ? 0 : lost, rttNanos, false);
+        outageThisSecond = false;
         recoveredThisSecond = 0;
         delay.setTarget(delayControl.onSecond(rttNanos));
         session.counters().set(ConnectionCounter.AUDIO_UPLINK_DELAY_MS, TimeUnit.NANOSECONDS.toMillis(delay.nanos()));
@@ -178,7 +182,7 @@ final class AudioUplink {
         if (!stream.track().feedback().nack()) {
             return true;
         }
-        return loss.hasShortRtt() ? !sendsVideo && !delayControl.losesBursts() : !sendsVideo || loss.isHeavy();
+        return loss.hasShortRtt() ? !sendsVideo && !delayControl.repairsBursts() : !sendsVideo || loss.isHeavy();
     }
 
     boolean isCongested() {

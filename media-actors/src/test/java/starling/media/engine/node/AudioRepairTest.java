@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import starling.core.media.Codec;
 import starling.core.media.MediaKind;
 import starling.core.media.MediaOptions;
+import starling.core.media.ReceiveTrack;
 import starling.core.media.SendTrack;
 import starling.core.media.TrackKey;
 import starling.core.rights.Sending;
@@ -38,7 +39,12 @@ class AudioRepairTest extends MovingRoom {
     @BeforeEach
     void speak() throws IOException {
         open(true);
-        speaker = new Speaker(a.node.join(false));
+        replaceSpeaker(a.node.join(false));
+    }
+
+    private void replaceSpeaker(SimulatedClient client, ReceiveTrack... otherTracks) {
+        habits.clear();
+        speaker = new Speaker(client, otherTracks);
         habits.add(speaker::onMillisecond);
     }
 
@@ -123,6 +129,7 @@ class AudioRepairTest extends MovingRoom {
     /** A sender's RED and retransmissions reach back into the mute, and so would the node's. */
     @Test
     void shouldNeverRepeatAudioFromAMute() {
+        replaceSpeaker(marked(a.node.join(false))); // too little audio between the mutes to recognize Opus
         Listener listener = listener(a.node.join(false), true);
         listener.loses = loss(20, 1, 4);
         speaker.sendsRed = true;
@@ -234,10 +241,8 @@ class AudioRepairTest extends MovingRoom {
     @ParameterizedTest
     @CsvSource({"true, 0, 1, 0", "true, 2, 1, 0", "true, 0, 3, 150", "false, 0, 3, 150"})
     void shouldForwardWholePlainOpusFromALossySender(boolean takesRed, int padding, int burst, int leastDelayMillis) {
-        habits.clear();
-        speaker = new Speaker(marked(a.node.join(false)));
+        replaceSpeaker(marked(a.node.join(false)));
         speaker.encrypts = true; // repair must not rely on the payload
-        habits.add(speaker::onMillisecond);
         Listener listener = listener(b.node.join(false), false);
         speaker.loses = loss(10, burst, 6);
         speaker.paddingPackets = padding;
@@ -270,6 +275,7 @@ class AudioRepairTest extends MovingRoom {
         run(15_000);
         long delay = counted(speaker.client, ConnectionCounter.AUDIO_UPLINK_DELAY_MS);
         assertTrue(delay >= least && delay <= most, delay + " ms with seed 7");
+        assertEquals(most == 0 ? List.of(true) : List.of(), speaker.client.lossyUplink, "RED only if waiting fails");
 
         speaker.loses = NO_LOSS;
         run(7_000);
@@ -280,15 +286,25 @@ class AudioRepairTest extends MovingRoom {
 
     @Test
     void shouldRepairByRetransmissionAloneWhereRedWouldHoldUpTheSendersVideo() {
-        habits.clear();
-        speaker = new Speaker(a.node.join(false), Tracks.sent(Codec.VP8));
-        habits.add(speaker::onMillisecond);
+        replaceSpeaker(a.node.join(false), Tracks.sent(Codec.VP8));
         Listener listener = listener(a.node.join(false), false);
         speaker.client.sendMedia(Tracks.packet(Codec.VP8, 1, true, Tracks.SSRC + 10, 100));
         speaker.loses = loss(10, 1, 1);
         run(9_000);
 
         assertTrue(concealedPercent(listener, 6) < 1, "seed 1");
+        assertEquals(List.of(), speaker.client.lossyUplink);
+    }
+
+    @Test
+    void shouldNotAskForRedAfterAnOutage() {
+        listener(a.node.join(false), false);
+        run(3_000);
+        speaker.loses = () -> true;
+        run(1_000);
+        speaker.loses = NO_LOSS;
+        run(4_000);
+
         assertEquals(List.of(), speaker.client.lossyUplink);
     }
 
