@@ -130,26 +130,27 @@ class AudioRepairTest extends MovingRoom {
     @Test
     void shouldNeverRepeatAudioFromAMute() {
         replaceSpeaker(marked(a.node.join(false))); // too little audio between the mutes to recognize Opus
-        Listener listener = listener(a.node.join(false), true);
+        Listener listener = listener(marked(a.node.join(false)), true);
         listener.loses = loss(20, 1, 4);
         speaker.sendsRed = true;
-        speaker.loses = loss(20, 1, 5); // bursts would not ask for RED
+        speaker.loses = loss(20, 1, 5);
         run(4_000);
-        speaker.loses = loss(20, 3, 5);
 
         for (int round = 0; round < 15; round++) {
+            speaker.loses = loss(20, round % 3 == 0 ? 1 : 3, round); // bursts alone would end RED
             speaker.client.session().orders().restrict(MUTED);
             int first = speaker.frames;
             run(300 + 7 * round);
             int end = speaker.frames;
             speaker.client.session().orders().restrict(Sending.ALL);
             run(1_200);
-            IntStream.range(0, 100).forEach(back -> nack(listener.client, listener.newestSequence - back));
+            // Only around the mute: requests for all packets would count as congestion, and end RED.
+            IntStream.range(54, 100).forEach(back -> nack(listener.client, listener.newestSequence - back));
             run(20);
 
             assertEquals(Set.of(), listener.heardAt.subMap(first, end).keySet(), "round " + round);
         }
-        assertTrue(listener.redPackets > 150, listener.redPackets + " packets with RED");
+        assertTrue(listener.redPackets > 300, listener.redPackets + " packets with RED");
         assertEquals(List.of(true), speaker.client.lossyUplink, "no re-offers for a mute");
     }
 
