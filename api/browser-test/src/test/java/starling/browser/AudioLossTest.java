@@ -48,6 +48,9 @@ class AudioLossTest {
     /** Two equal runs differ by this much: a jitter buffer grows by whole packets, and other packets get lost. */
     private static final double BUFFER_NOISE_MILLIS = 20;
     private static final double CONCEALED_NOISE_PERCENT = 1;
+    /** Concealed percent where retransmissions miss the delay budget. docs/media-quality.md states these cases as limits. */
+    private static final Map<String, Integer> KNOWN_LIMITS = Map.of("sender-200ms-x3-10", 4, "sender-200ms-x3-20", 10,
+            "sender-50ms-x3-20", 10);
 
     /** By column. */
     private final Map<String, Map<Link, AudioFigures>> results = new LinkedHashMap<>();
@@ -97,13 +100,8 @@ class AudioLossTest {
         assertAll(checks);
     }
 
-    /** At 20 % loss Chromium's bandwidth estimate falls below its audio rate, and its pacer then holds retransmissions back for seconds. */
     private static int concealedLimit(Link link) {
-        if (link.lossPercent() <= 10) {
-            // Equal runs of this case conceal between 0 and 1.3 %.
-            return link.name().equals("sender-50ms-x3-10") ? 2 : 1;
-        }
-        return link.leg().equals("sender") && link.burst() > 1 ? 10 : 3;
+        return KNOWN_LIMITS.getOrDefault(link.name(), link.lossPercent() <= 10 ? 1 : 3);
     }
 
     private double meanConcealed(String column, String leg) {
