@@ -1,7 +1,5 @@
 package starling.core.audio;
 
-
-
 /**
  * The audio loss of one direction that is worth repairing: the worst five seconds of the last ten, so that repair starts early and does not
  * flap. Loss during congestion does not count, since more packets would make it worse. Not thread safe.

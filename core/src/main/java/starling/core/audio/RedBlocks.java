@@ -64,7 +64,8 @@ public final class RedBlocks {
             if (length > room || offset <= 0 || offset > MAX_TIMESTAMP_OFFSET) {
                 break;
             }
-            System.arraycopy(before.bytes, RtpHeader.payloadOffset(before.bytes, before.offset), data[count], 0, length);
+            System.arraycopy(before.bytes, RtpHeader.payloadOffset(before.bytes, before.offset), data[count], 0,
+                    length);
             headers[count++] = offset << 10 | length;
             collected |= 1 << back;
         }

@@ -46,7 +46,8 @@ public final class RepairDelay {
     public boolean holds(PacketBuffer packet, long latenessNanos, long nowNanos) {
         if (delayNanos != targetNanos) {
             long elapsed = nowNanos - adjustedNanos;
-            delayNanos += (long) Math.max(-FALL * elapsed, Math.min(RISE * elapsed, (double) (targetNanos - delayNanos)));
+            delayNanos += (long) Math.max(-FALL * elapsed,
+                    Math.min(RISE * elapsed, (double) (targetNanos - delayNanos)));
         }
         adjustedNanos = nowNanos;
         if (packet.sequence < released || (count == 0 && delayNanos == 0)) {

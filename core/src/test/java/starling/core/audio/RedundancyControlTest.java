@@ -90,7 +90,8 @@ class RedundancyControlTest {
         }
 
         assertEquals(500, protectedSpeech);
-        assertTrue(control.bytes() * 0.8 <= 1.05 * 1_000 * RedundancyControl.MAX_KBPS, control.bytes() + " bytes in 10 s");
+        assertTrue(control.bytes() * 0.8 <= 1.05 * 1_000 * RedundancyControl.MAX_KBPS,
+                control.bytes() + " bytes in 10 s");
     }
 
     private static PacketBuffer withLevel(int level) {

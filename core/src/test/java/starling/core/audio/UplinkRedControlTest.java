@@ -17,6 +17,7 @@ class UplinkRedControlTest {
 
     @Test
     void shouldKeepRedThroughShortCongestion() {
-        assertEquals(1, IntStream.range(0, 60).filter(second -> control.onSecond(second % 6 < 3, second % 6 >= 3)).count());
+        assertEquals(1,
+                IntStream.range(0, 60).filter(second -> control.onSecond(second % 6 < 3, second % 6 >= 3)).count());
     }
 }

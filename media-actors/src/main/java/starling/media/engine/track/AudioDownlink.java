@@ -35,7 +35,8 @@ final class AudioDownlink {
      * @param marked whether the client has declared encryption
      */
     void onSecond(OutgoingTrack[] tracks, @Nullable Downlink video, boolean marked, long nowNanos) {
-        measure(tracks, video != null && (video.estimator().isQueueing(nowNanos) || video.estimator().suspension().isActive()));
+        measure(tracks,
+                video != null && (video.estimator().isQueueing(nowNanos) || video.estimator().suspension().isActive()));
         boolean lossy = loss.percent() >= RedundancyControl.MIN_LOSS_PERCENT;
         if (lossy && redundancy == null) {
             redundancy = new RedundancyControl();

@@ -106,7 +106,8 @@ final class AudioUplink {
             outageThisSecond |= gap > DelayControl.LONGEST_BURST;
             delayControl.onAudio(gap);
         }
-        boolean kept = (sequence >= 0 && delay.holds(packet, latenessNanos, nowNanos)) || output.forward(packet, sequence, nowNanos);
+        boolean kept = (sequence >= 0 && delay.holds(packet, latenessNanos, nowNanos))
+                || output.forward(packet, sequence, nowNanos);
         release(nowNanos);
         return kept;
     }

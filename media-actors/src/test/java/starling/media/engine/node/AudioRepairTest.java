@@ -94,9 +94,11 @@ class AudioRepairTest extends MovingRoom {
     void shouldTakeBandwidthFromVideoOnlyAtHeavyLoss(int videos, int losesOneIn, boolean red, boolean fec) {
         Listener listener = listener(a.node.join(false), true);
         List<SendTrack> tracks = new ArrayList<>();
-        tracks.add(Tracks.received(speaker.client.id, Codec.OPUS, SimulatedClient.FIRST_SSRC).with(MediaOptions.STANDARD, LossyAudio.RED_PT));
+        tracks.add(Tracks.received(speaker.client.id, Codec.OPUS, SimulatedClient.FIRST_SSRC)
+                .with(MediaOptions.STANDARD, LossyAudio.RED_PT));
         for (int i = 1; i <= videos; i++) { // each has 400 kbit/s, and the estimate stays at 600
-            tracks.add(Tracks.received(camera(a.node.join(false)).client.id, Codec.VP8, SimulatedClient.FIRST_SSRC + 2L * i));
+            tracks.add(Tracks.received(camera(a.node.join(false)).client.id, Codec.VP8,
+                    SimulatedClient.FIRST_SSRC + 2L * i));
         }
         listener.client.negotiate(List.of(), tracks);
         int[] packets = {0};

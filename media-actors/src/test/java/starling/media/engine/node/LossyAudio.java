@@ -237,7 +237,8 @@ final class LossyAudio {
             expected += ahead;
             received++;
             hear(packet);
-            IntStream.range(number - 10 - rttMillis / 10, number).filter(each -> sendsNacks && dropped.containsKey(each))
+            IntStream.range(number - 10 - rttMillis / 10, number)
+                    .filter(each -> sendsNacks && dropped.containsKey(each))
                     .forEach(each -> MovingRoom.nack(client, each));
         }
 
