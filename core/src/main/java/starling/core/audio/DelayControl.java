@@ -11,8 +11,8 @@ public final class DelayControl {
     /** For the uplink and the wait together. Of 350 ms from mouth to ear, the rest is for the devices, the downlink and the jitter buffer. */
     private static final long BUDGET_NANOS = 220_000_000L;
     /** Shares of the packets that only a retransmission can bring. */
-    private static final double START = 0.016;
-    private static final double STOP = 0.008;
+    private static final double START = 0.008;
+    private static final double STOP = 0.006;
     /** Each second, so that about the last 15 count. */
     private static final double FADE = 0.93;
     private static final int MIN_PACKETS = 400;

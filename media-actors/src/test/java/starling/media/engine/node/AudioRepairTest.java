@@ -294,6 +294,8 @@ class AudioRepairTest extends MovingRoom {
         speaker.client.sendMedia(Tracks.packet(Codec.VP8, 1, true, Tracks.SSRC + 10, 100));
         speaker.loses = loss(10, 1, 1);
         run(9_000);
+        long delay = counted(speaker.client, ConnectionCounter.AUDIO_UPLINK_DELAY_MS);
+        assertTrue(delay >= speaker.rttMillis, delay + " ms");
 
         assertTrue(concealedPercent(listener, 6) < 1, "seed 1");
         assertEquals(List.of(), speaker.client.lossyUplink);
