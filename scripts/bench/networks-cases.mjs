@@ -16,7 +16,7 @@ export const EVENTS = {
 };
 
 const SMALL = { width: 320, height: 180, fps: 15, kbps: 500, changingCells: 192 }, LARGE = { ...SMALL, width: 640, height: 360, kbps: 700 };
-/** 400 kbit/s just carry three of its smallest encoding, with audio. */
+/** 550 kbit/s just carry three of its smallest encoding, with audio. */
 const CALM = { ...LARGE, changingCells: 16 };
 export const CALLS = {
   audio: { help: 'a sender and a viewer, audio only' },

@@ -13,7 +13,7 @@ import { plot } from './networks-plot.mjs';
 import { FIXED, PACKAGES, PAGES, ROAMING, Testbed, addressFrom } from './networks-testbed.mjs';
 import { SIGNALING } from './processes.mjs';
 
-const DEFAULT = ['dip:down:video,dip:down:simulcast,dip:down:encrypted', 'burst:up:audio,burst:down:audio,loss:up:audio,loss:down:audio', 'limit+loss=4:down:meeting',
+const DEFAULT = ['dip:down:video,dip:down:simulcast,dip:down:encrypted', 'burst:up:audio,burst:down:audio,loss:up:audio,loss:down:audio', 'limit=550+loss=4:down:meeting',
   ...['dip', 'bloat', 'outage', 'tcp'].map((event) => `${event}:up:video,${event === 'dip' ? 'dip+burst' : event}:down:video`),
   'flap:down:video,flap:down:audience', 'address:up:video,address:down:video,nat:up:video,nat:down:video'];
 const MAX_CASES = 30, SAMPLE_S = 0.5;
