@@ -172,6 +172,11 @@ public final class BandwidthEstimator {
         suspension.onAudioBytes(rtpBytes - sent.allBytes(), now);
     }
 
+    /** How long packets wait in the network; 0 if that is unknown. */
+    public long queueNanos(long nowNanos) {
+        return 1_000 * measured.queueMicros(micros(nowNanos));
+    }
+
     public VideoSuspension suspension() {
         return suspension;
     }

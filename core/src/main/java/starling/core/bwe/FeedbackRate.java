@@ -75,6 +75,10 @@ final class FeedbackRate {
         return queue.isLong() && loss.share() > LossLimit.HIGH;
     }
 
+    long queueMicros(long now) {
+        return queue.micros(now);
+    }
+
     boolean isAfterOutage(long now) {
         return now - outageEnded < OUTAGE || isUnreported(now); // a NACK may come before the first report
     }

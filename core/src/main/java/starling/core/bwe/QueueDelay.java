@@ -5,11 +5,14 @@ final class QueueDelay {
     private static final long EMPTY = 25_000;
     private static final long LONG = 200_000;
     private static final long SUDDEN = 400_000;
-    /** The minimum rises by one part in so many, to follow clock drift and a longer route. */
-    private static final int DRIFT = 2_000;
+    private static final long STALE = 3_000_000;
+    /** The minimum is that of the last one or two windows, so it follows a longer route and a jump of the receiver's clock. */
+    private static final long WINDOW = 30_000_000;
 
     /** Includes the offset between the two clocks. */
     private long minimum = Long.MAX_VALUE / 2;
+    private long windowMinimum = minimum;
+    private long windowBegan;
     private long latest;
     private long updated;
     private long longAt = Long.MIN_VALUE / 2;
@@ -17,9 +20,19 @@ final class QueueDelay {
     /** Takes the newest packet of a report. */
     void update(long sent, long arrival, long now) {
         latest = arrival - sent;
-        minimum = Math.min(latest, minimum + (now - updated) / DRIFT);
+        if (now - windowBegan >= WINDOW) {
+            minimum = windowMinimum;
+            windowMinimum = latest;
+            windowBegan = now;
+        }
+        windowMinimum = Math.min(windowMinimum, latest);
+        minimum = Math.min(minimum, latest);
         updated = now;
         longAt = isLong() ? now : longAt;
+    }
+
+    long micros(long now) {
+        return now - updated < STALE ? Math.max(0, latest - minimum) : 0;
     }
 
     boolean isEmpty() {

@@ -290,12 +290,17 @@ public final class SendStream {
      *         ago, or the receiver asked for more than it was sent at all
      */
     public long onNack(int outgoingSeq, long nowNanos) {
+        return onNack(outgoingSeq, 0, nowNanos);
+    }
+
+    /** Uses {@code leastRttNanos} if that is longer than the RTT from this stream's receiver reports. */
+    public long onNack(int outgoingSeq, long leastRttNanos, long nowNanos) {
         long seq = sequence.source(outgoingSeq & 0xFFFF);
         if (seq < 0) {
             return -1;
         }
         firstRequest = !limit.remembers(outgoingSeq & 0xFFFF);
-        return limit.admit(outgoingSeq & 0xFFFF, reports.roundTripNanos(), nowNanos) ? seq : -1;
+        return limit.admit(outgoingSeq & 0xFFFF, Math.max(leastRttNanos, reports.roundTripNanos()), nowNanos) ? seq : -1;
     }
 
     /**

@@ -35,8 +35,7 @@ final class AudioDownlink {
      * @param marked whether the client has declared encryption
      */
     void onSecond(OutgoingTrack[] tracks, @Nullable Downlink video, boolean marked, long nowNanos) {
-        measure(tracks,
-                video != null && (video.estimator().isQueueing(nowNanos) || video.estimator().suspension().isActive()));
+        measure(tracks, video != null && video.estimator().isQueueing(nowNanos));
         boolean lossy = loss.percent() >= RedundancyControl.MIN_LOSS_PERCENT;
         if (lossy && redundancy == null) {
             redundancy = new RedundancyControl();

@@ -64,6 +64,11 @@ final class OutgoingTracks {
         audio.onSecond(all, line, marked, nowNanos);
     }
 
+    /** The RTT including a queue that has just built up, which receiver reports show only many seconds later. */
+    long queuedRttNanos(long nowNanos) {
+        return session.session().roundTripNanos() + (line == null ? 0 : line.estimator().queueNanos(nowNanos));
+    }
+
     /** What redundant audio takes of the downlink. */
     int redundancyKbps() {
         return audio.redundancyKbps();

@@ -134,7 +134,7 @@ public final class SessionMedia implements IncomingTrack.Feedback {
     public void repeatLatest(long nowNanos) {
         for (OutgoingTrack out : outgoing.all()) {
             if (out.isVideo()) {
-                out.sender().onNack(out.stream().newestSequence(), nowNanos);
+                out.sender().onNack(out.stream().newestSequence(), 0, nowNanos);
             }
         }
     }

@@ -190,12 +190,13 @@ final class SessionRtcp {
         if (out == null) {
             return;
         }
+        long rttNanos = outgoing.queuedRttNanos(nowNanos);
         for (int i = 0; i < reader.nackCount() && takesEntry(nowNanos); i++) {
             int sequence = reader.nackSequence(i);
-            out.sender().onNack(sequence, nowNanos);
+            out.sender().onNack(sequence, rttNanos, nowNanos);
             for (int mask = reader.nackBitmask(i), next = 1; mask != 0; mask >>>= 1, next++) {
                 if ((mask & 1) != 0) {
-                    out.sender().onNack(sequence + next & 0xFFFF, nowNanos);
+                    out.sender().onNack(sequence + next & 0xFFFF, rttNanos, nowNanos);
                 }
             }
         }

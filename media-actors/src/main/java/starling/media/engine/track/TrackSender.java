@@ -349,15 +349,19 @@ final class TrackSender {
         }
     }
 
-    /** The receiver misses one of our packets. */
-    void onNack(int outgoingSequence, long nowNanos) {
+    /**
+     * The receiver misses one of our packets.
+     *
+     * @param leastRttNanos an earlier retransmission may be under way for this long
+     */
+    void onNack(int outgoingSequence, long leastRttNanos, long nowNanos) {
         boolean audio = stream.track().codec().kind() == MediaKind.AUDIO;
         Downlink paced = paced();
         if (audio && !stream.track().nack() || paced != null && !paced.repeats().admits(nowNanos)) {
             onUnrepairable(nowNanos);
             return;
         }
-        long sequence = source == null ? -1 : stream.onNack(outgoingSequence, nowNanos);
+        long sequence = source == null ? -1 : stream.onNack(outgoingSequence, leastRttNanos, nowNanos);
         PacketBuffer stored = source == null || sequence <= staleUpTo ? null : source.stored(sequence);
         if (stored == null && sequence > staleUpTo) {
             onUnrepairable(nowNanos);
