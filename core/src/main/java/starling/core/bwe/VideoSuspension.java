@@ -8,7 +8,7 @@ public final class VideoSuspension {
     /** Below this rate, a key frame is stale before it has arrived. */
     private static final double SUSPEND_KBPS = 100;
     /** What a probe must find beside the audio. */
-    private static final double RESUME_KBPS = 60;
+    private static final double RESUME_KBPS = DelayRate.MIN_KBPS;
     /** The estimate must reach this between two suspensions. */
     private static final double HEALTHY_KBPS = 300;
     /** A longer collapse is the normal state of the network, and a few frames are better than none. */
@@ -97,7 +97,7 @@ public final class VideoSuspension {
                 probe(Stage.LOOK, LOOK_PROBE, now);
             }
         } else if (probe.isReported(number)) {
-            double spare = probe.result() - audioKbps;
+            double spare = spareKbps();
             if (spare < RESUME_KBPS) {
                 misled |= stage == Stage.CONFIRM;
                 stage = Stage.WAITING;
@@ -109,6 +109,12 @@ public final class VideoSuspension {
             }
         }
         return 0;
+    }
+
+    /** A full queue slows the probe and the audio alike. What the probe has taken from the audio is not spare. */
+    private double spareKbps() {
+        double result = probe.result();
+        return result - audioKbps * Math.max(0, 1 - result / probe.kbps());
     }
 
     private void probe(Stage next, long duration, long now) {

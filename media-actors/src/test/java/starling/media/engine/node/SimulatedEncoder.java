@@ -11,7 +11,7 @@ import starling.core.rtp.RtpExtensionWriter;
 import starling.core.rtp.RtpHeader;
 
 /**
- * Sends audio and VP8 at a browser's bit rates, and obeys PLI and REMB. Simulcast has three encodings with three temporal layers each.
+ * Sends audio and VP8 at a browser's bit rates, and obeys PLI and REMB. It has up to three encodings, which may have three temporal layers.
  * Every video packet ends with a {@link Stamp}.
  */
 final class SimulatedEncoder {
@@ -48,18 +48,20 @@ final class SimulatedEncoder {
     private final int[] maxKbps;
     private final int[] sequences = new int[3];
     private final int audioKbps;
+    private final boolean layered;
     private long allowedKbps = Integer.MAX_VALUE;
     private boolean keyFrameDue;
     private int activeEncodings;
     private int frame;
     private int position;
 
-    SimulatedEncoder(SimulatedNode node, boolean simulcast, int audioKbps) {
+    SimulatedEncoder(SimulatedNode node, int audioKbps, boolean layered, int... maxKbps) {
         this.audioKbps = audioKbps;
-        maxKbps = simulcast ? new int[]{150, 500, 1_200} : new int[]{700};
+        this.layered = layered;
+        this.maxKbps = maxKbps;
         client = node.join(false);
         client.negotiate(List.of(Tracks.sent(Codec.OPUS),
-                simulcast ? Tracks.simulcast(Codec.VP8) : Tracks.limitable(Codec.VP8)), List.of());
+                maxKbps.length > 1 ? Tracks.simulcast(Codec.VP8) : Tracks.limitable(Codec.VP8)), List.of());
     }
 
     /** The bit rate of the best encoding without a limit. */
@@ -98,7 +100,6 @@ final class SimulatedEncoder {
             kbps[active] = (int) Math.min(left, maxKbps[active]);
         }
         boolean key = keyFrameDue || active > activeEncodings;
-        boolean layered = kbps.length > 1;
         keyFrameDue = false;
         activeEncodings = active;
         keyFrames += key ? 1 : 0;

@@ -1,47 +1,32 @@
 package starling.media.engine.node;
 
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import starling.core.media.Codec;
+import starling.core.media.SendTrack;
 import starling.core.media.WantedEncodings;
-import starling.core.rtcp.RtcpWriter;
 import starling.core.rtp.RtpHeader;
-import starling.media.engine.node.SimulatedEncoder.Stamp;
 
-/** Decodes the video of a {@link SimulatedEncoder}. Like libwebrtc, it repeats its NACKs, and sends a PLI after 3 s without a frame. */
+/** A client behind a downlink, with a {@link SimulatedDecoder} for each sender. */
 final class SimulatedViewer {
-    private static final long VIDEO_SSRC = SimulatedClient.FIRST_SSRC + 2;
-    private static final int NACK_MILLIS = 100;
-    private static final int PLI_MILLIS = 3_000;
+    private static final int SSRCS_PER_SENDER = 4;
 
-    private record Part(Stamp stamp, int bytes) {}
-
-    private record Decoded(int millis, int bytes) {}
-
-    final SimulatedClient client;
     final ThinLine downlink;
-    int audioPackets;
-    /** RTX that repaired nothing. */
-    int probeBytes;
-    /** The packets behind the last decoded frame, by sequence number. The tests end before that wraps. */
-    private final TreeMap<Long, Part> buffer = new TreeMap<>();
-    private final BitSet references = new BitSet();
-    private final List<Decoded> decoded = new ArrayList<>();
-    private long decodedSequence = -1;
-    private int encoding;
-    private int pliMillis = PLI_MILLIS;
+    final List<SimulatedDecoder> decoders = new ArrayList<>();
+    private final SimulatedClient client;
 
-    SimulatedViewer(SimulatedNode node, SimulatedEncoder sender, int kbps) {
+    SimulatedViewer(SimulatedNode node, List<SimulatedEncoder> senders, int kbps) {
         client = node.join(false);
-        client.negotiate(List.of(), List.of(Tracks.received(sender.client.id, Codec.OPUS, SimulatedClient.FIRST_SSRC),
-                Tracks.numbered(sender.client.id, Codec.VP8, VIDEO_SSRC)));
+        List<SendTrack> tracks = new ArrayList<>();
+        long ssrc = SimulatedClient.FIRST_SSRC;
+        for (SimulatedEncoder sender : senders) {
+            tracks.add(Tracks.received(sender.client.id, Codec.OPUS, ssrc));
+            tracks.add(Tracks.numbered(sender.client.id, Codec.VP8, ssrc + 2));
+            decoders.add(new SimulatedDecoder(client, ssrc, ssrc + 2));
+            ssrc += SSRCS_PER_SENDER;
+        }
+        client.negotiate(List.of(), tracks);
         client.session().orders().want(new WantedEncodings(2, Map.of()), node.nowNanos());
         downlink = new ThinLine(node, client, kbps, 400).delay(40);
     }
@@ -49,77 +34,11 @@ final class SimulatedViewer {
     void onTime(int millis) {
         for (byte[] packet = client.media.poll(); packet != null; packet = client.media.poll()) {
             int type = RtpHeader.payloadType(packet, 0);
-            audioPackets += type == Tracks.AUDIO_PT ? 1 : 0;
-            if ((type == Tracks.VIDEO_PT || type == Tracks.RTX_PT)
-                    && RtpHeader.payloadLength(packet, 0, packet.length) > 0) {
-                long sequence = type == Tracks.RTX_PT
-                        ? ByteBuffer.wrap(packet).getChar(RtpHeader.payloadOffset(packet, 0))
-                        : RtpHeader.sequenceNumber(packet, 0);
-                if (sequence > decodedSequence
-                        && buffer.put(sequence, new Part(Stamp.read(packet), packet.length)) == null) {
-                    decode(millis);
-                    continue;
-                }
+            if (type == Tracks.AUDIO_PT || type == Tracks.VIDEO_PT || type == Tracks.RTX_PT) {
+                int sender = (int) (RtpHeader.ssrc(packet, 0) - SimulatedClient.FIRST_SSRC) / SSRCS_PER_SENDER;
+                decoders.get(sender).onRtp(packet, millis);
             }
-            probeBytes += type == Tracks.RTX_PT ? packet.length : 0;
         }
-        if (millis % NACK_MILLIS == 0 && decodedSequence >= 0 && !buffer.isEmpty()) {
-            sendNack(LongStream.range(decodedSequence + 1, buffer.lastKey()).filter(s -> !buffer.containsKey(s))
-                    .toArray());
-        }
-        if (millis >= pliMillis) {
-            pliMillis = millis + PLI_MILLIS;
-            byte[] pli = new byte[RtcpWriter.PLI_SIZE];
-            RtcpWriter.pli(pli, 0, 1, VIDEO_SSRC);
-            client.sendMedia(pli);
-        }
-    }
-
-    private void sendNack(long[] missing) {
-        if (missing.length > 0) {
-            byte[] nack = new byte[1_000];
-            int length = RtcpWriter.nack(nack, 0, nack.length, 1, VIDEO_SSRC, missing, 0, missing.length);
-            client.sendMedia(Arrays.copyOf(nack, length));
-        }
-    }
-
-    private void decode(int millis) {
-        buffer.tailMap(decodedSequence, false).forEach((first, part) -> {
-            Stamp stamp = part.stamp();
-            boolean decodable = stamp.reference() < 0
-                    || (stamp.encoding() == encoding && references.get(stamp.reference()));
-            if (stamp.index() == 0 && decodable && buffer.subMap(first, first + stamp.count()).values().stream()
-                    .filter(other -> other.stamp().frame() == stamp.frame()).count() == stamp.count()) {
-                encoding = stamp.encoding();
-                references.set(stamp.frame());
-                decoded.add(new Decoded(millis, stamp.reference() < 0 ? 0 : stamp.count() * part.bytes()));
-                decodedSequence = first + stamp.count() - 1;
-                pliMillis = millis + PLI_MILLIS;
-            }
-        });
-        buffer.headMap(decodedSequence, true).clear();
-    }
-
-    private Stream<Decoded> between(int fromMillis, int toMillis) {
-        return decoded.stream().filter(frame -> frame.millis() >= fromMillis && frame.millis() < toMillis);
-    }
-
-    int frames(int fromMillis, int toMillis) {
-        return (int) between(fromMillis, toMillis).count();
-    }
-
-    /** The bit rate of the decoded delta frames. */
-    int kbps(int fromMillis, int toMillis) {
-        return 8 * between(fromMillis, toMillis).mapToInt(Decoded::bytes).sum() / (toMillis - fromMillis);
-    }
-
-    int longestFreezeMillis(int fromMillis, int toMillis) {
-        int longest = 0;
-        int last = fromMillis;
-        for (Decoded frame : between(fromMillis, toMillis).toList()) {
-            longest = Math.max(longest, frame.millis() - last);
-            last = frame.millis();
-        }
-        return Math.max(longest, toMillis - last);
+        decoders.forEach(decoder -> decoder.onTime(millis));
     }
 }

@@ -2,6 +2,7 @@ package starling.media.engine.node;
 
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Random;
 import starling.core.media.HeaderExtension;
 import starling.core.rtp.RtpExtensions;
 import starling.core.stream.TransportCcRecorder;
@@ -18,10 +19,12 @@ final class ThinLine {
     private final long queueNanos;
     private final ArrayDeque<Waiting> queue = new ArrayDeque<>();
     private final TransportCcRecorder recorder = new TransportCcRecorder();
+    private final Random random = new Random(1);
     private long bitsPerSecond;
     private long busyUntilNanos;
     private long delayNanos;
     private int bucketBytes;
+    private int lossPercent;
 
     /** @param queueMillis what would wait longer gets lost */
     ThinLine(SimulatedNode node, SimulatedClient client, int kbitsPerSecond, int queueMillis) {
@@ -42,13 +45,17 @@ final class ThinLine {
         bucketBytes = bytes;
     }
 
+    void lose(int percent) {
+        lossPercent = percent;
+    }
+
     /** @param kbitsPerSecond 0: an outage */
     void rate(int kbitsPerSecond) {
         bitsPerSecond = 1_000L * kbitsPerSecond;
     }
 
     void onDatagram(byte[] datagram) {
-        if (bitsPerSecond == 0) {
+        if (bitsPerSecond == 0 || random.nextInt(100) < lossPercent) {
             return;
         }
         busyUntilNanos = Math.max(busyUntilNanos, node.nowNanos() - bucketBytes * 8_000_000_000L / bitsPerSecond);

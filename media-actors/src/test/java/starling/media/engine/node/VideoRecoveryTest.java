@@ -18,8 +18,10 @@ class VideoRecoveryTest {
 
     private final SimulatedNode node = new SimulatedNode();
     private final List<SimulatedViewer> viewers = new ArrayList<>();
+    private final List<SimulatedEncoder> senders = new ArrayList<>();
     private SimulatedEncoder sender;
-    private SimulatedViewer viewer;
+    private ThinLine downlink;
+    private SimulatedDecoder viewer;
     private int now;
 
     VideoRecoveryTest() throws IOException {}
@@ -30,21 +32,29 @@ class VideoRecoveryTest {
     }
 
     private void start(boolean simulcast, int audioKbps, int viewerCount) {
-        sender = new SimulatedEncoder(node, simulcast, audioKbps);
-        for (int i = 0; i < viewerCount; i++) {
-            viewers.add(new SimulatedViewer(node, sender, HEALTHY_KBPS));
-        }
-        viewer = viewers.get(0);
+        int[] kbps = simulcast ? new int[]{150, 500, 1_200} : new int[]{700};
+        senders.add(new SimulatedEncoder(node, audioKbps, simulcast, kbps));
+        join(viewerCount);
         run(HEALTHY_KBPS, 4_000);
         sender.keyFrames = 0;
         viewer.probeBytes = 0;
     }
 
+    private void join(int viewerCount) {
+        for (int i = 0; i < viewerCount; i++) {
+            viewers.add(new SimulatedViewer(node, senders, HEALTHY_KBPS));
+        }
+        sender = senders.get(0);
+        downlink = viewers.get(0).downlink;
+        viewer = viewers.get(0).decoders.get(0);
+    }
+
     private void run(int kbps, int millis) {
-        viewer.downlink.rate(kbps);
+        downlink.rate(kbps);
         for (int i = 0; i < millis; i++) {
             node.run(1);
-            sender.onTime(++now);
+            now++;
+            senders.forEach(each -> each.onTime(now));
             viewers.forEach(each -> each.onTime(now));
         }
     }
@@ -53,7 +63,7 @@ class VideoRecoveryTest {
         assertTrue(actual >= least && actual <= most, what + ": " + actual + ", expected " + least + ".." + most);
     }
 
-    private void assertFullRate(SimulatedViewer at, int fromMillis) {
+    private void assertFullRate(SimulatedDecoder at, int fromMillis) {
         assertWithin(sender.fullKbps() * 9 / 10, HEALTHY_KBPS, at.kbps(fromMillis, now), "kbit/s");
     }
 
@@ -61,7 +71,7 @@ class VideoRecoveryTest {
     @CsvSource({"false, 64, 100, 0", "true, 64, 100, 0", "true, 32, 100, 4000", "true, 64, 200, 0"})
     void shouldResumeAtOnceAfterADip(boolean simulcast, int audioKbps, int dipKbps, int bucketBytes) {
         start(simulcast, audioKbps, 1);
-        viewer.downlink.bucket(bucketBytes);
+        downlink.bucket(bucketBytes);
         run(dipKbps, 10_000);
         int recovered = now;
 
@@ -72,28 +82,59 @@ class VideoRecoveryTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, 64", "true, 32"})
-    void shouldLeaveACollapsedDownlinkToTheAudio(boolean simulcast, int audioKbps) {
+    @CsvSource({"false, 64, 100", "true, 32, 70"})
+    void shouldLeaveACollapsedDownlinkToTheAudio(boolean simulcast, int audioKbps, int kbps) {
         start(simulcast, audioKbps, 1);
-        run(100, 4_000);
+        run(kbps, 4_000);
         sender.keyFrames = 0;
         viewer.audioPackets = 0;
 
-        run(100, 10_000);
+        run(kbps, 10_000);
 
         assertWithin(495, 520, viewer.audioPackets, "audio packets of 500");
         assertEquals(0, sender.keyFrames);
     }
 
-    /** At 150 kbit/s a probe finds room for video. At 100 kbit/s the suspension times out. */
+    /** At 100 kbit/s, 64 kbit/s of audio leave no room. The suspension then times out. */
     @ParameterizedTest
-    @CsvSource({"150, 10000", "100, 28000"})
-    void shouldShowVideoIfTheBandwidthStaysLow(int kbps, int millis) {
-        start(false, 32, 1);
+    @CsvSource({"32, 150, 10000, 40", "32, 100, 12000, 40", "64, 160, 10000, 40", "64, 100, 28000, 1"})
+    void shouldShowVideoIfTheBandwidthStaysLow(int audioKbps, int kbps, int millis, int leastFrames) {
+        start(false, audioKbps, 1);
 
         run(kbps, millis);
 
-        assertWithin(40, 125, viewer.frames(now - 4_000, now), "frames of 100");
+        assertWithin(leastFrames, 125, viewer.frames(now - 4_000, now), "frames of 100");
+    }
+
+    @Test
+    void shouldNotRetransmitAudioThatIsStillInTheQueue() {
+        start(false, 64, 1);
+
+        run(200, 6_000);
+
+        assertWithin(0, 5, viewer.audioDuplicates, "duplicates");
+    }
+
+    /** The audio takes 290 kbit/s, and the smallest encodings would need another 220. */
+    @Test
+    void shouldKeepAMeetingMovingOnLowBandwidthWithLoss() {
+        for (int i = 0; i < 3; i++) {
+            senders.add(new SimulatedEncoder(node, 64, false, 60, 180));
+        }
+        join(2);
+        run(HEALTHY_KBPS, 3_000);
+        run(400, 15_000);
+        int withoutLoss = framesOfAllSenders(now - 10_000);
+
+        downlink.lose(4);
+        run(400, 10_000);
+
+        assertWithin(200, 750, withoutLoss, "frames of 750");
+        assertWithin(withoutLoss * 8 / 10, 750, framesOfAllSenders(now - 10_000), "frames with loss");
+    }
+
+    private int framesOfAllSenders(int fromMillis) {
+        return viewers.get(0).decoders.stream().mapToInt(each -> each.frames(fromMillis, now)).sum();
     }
 
     @Test
@@ -120,7 +161,7 @@ class VideoRecoveryTest {
 
         assertWithin(0, 12, sender.keyFrames, "key frames in 24 s");
         assertWithin(0, sender.fullKbps() / 10, 8 * viewer.probeBytes / (now - from), "probes, kbit/s");
-        assertWithin(0, 100, viewers.get(1).longestFreezeMillis(from, now), "the other viewer's freeze, ms");
-        assertFullRate(viewers.get(1), from);
+        assertWithin(0, 100, viewers.get(1).decoders.get(0).longestFreezeMillis(from, now), "the other viewer's freeze, ms");
+        assertFullRate(viewers.get(1).decoders.get(0), from);
     }
 }
