@@ -159,14 +159,14 @@ public final class BandwidthEstimator {
     }
 
     /**
-     * Suspends the video if the estimate has collapsed, and the video either stalls or overflows the network's queue.
+     * Suspends the video if the estimate has collapsed, and the video stalls behind the network's queue or overflows it.
      *
      * @param stalled whether a track cannot keep up at the present estimate
      * @param rtpBytes all RTP so far, including the audio, which {@link #onSent} does not see
      */
     public void checkCollapse(boolean stalled, long rtpBytes, long nowNanos) {
         long now = micros(nowNanos);
-        if (measured.isUsable() && (stalled || measured.overflows()) && suspension.begin(measured.kbps(), now)) {
+        if (measured.isOverloaded(stalled, now) && suspension.begin(measured.kbps(), now)) {
             plan.suspend(now);
         }
         suspension.onAudioBytes(rtpBytes - sent.allBytes(), now);

@@ -70,9 +70,9 @@ final class FeedbackRate {
         return suspension.isActive() || now - overuseAt < QUEUEING;
     }
 
-    /** The delay of a full queue has no trend. */
-    boolean overflows() {
-        return queue.isLong() && loss.share() > LossLimit.HIGH;
+    /** Heavy random loss also stalls video, but builds no queue. A full queue shows by its loss, as its delay has no trend. */
+    boolean isOverloaded(boolean stalled, long now) {
+        return (stalled && queue.wasLong(now)) || (queue.isLong() && loss.share() > LossLimit.HIGH);
     }
 
     long queueMicros(long now) {

@@ -43,6 +43,10 @@ final class QueueDelay {
         return latest - minimum > LONG;
     }
 
+    boolean wasLong(long now) {
+        return now - longAt < STALE;
+    }
+
     /** Whether a long queue has emptied so fast that the bandwidth must have grown. */
     boolean hasDrainedSuddenly() {
         return isEmpty() && updated - longAt < SUDDEN;

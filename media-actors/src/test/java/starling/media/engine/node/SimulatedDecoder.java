@@ -28,6 +28,8 @@ final class SimulatedDecoder {
     int audioDuplicates;
     /** RTX that repaired nothing. */
     int probeBytes;
+    /** Packets with one byte of padding, which the node sends during a suspension. */
+    int keepAlives;
     private final SimulatedClient client;
     private final long audioSsrc;
     private final long videoSsrc;
@@ -60,6 +62,7 @@ final class SimulatedDecoder {
                 return;
             }
         }
+        keepAlives += rtx && RtpHeader.paddingLength(packet, 0, packet.length) == 1 ? 1 : 0;
         probeBytes += rtx ? packet.length : 0;
     }
 

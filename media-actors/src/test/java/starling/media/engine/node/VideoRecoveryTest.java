@@ -115,6 +115,18 @@ class VideoRecoveryTest {
         assertWithin(0, 5, viewer.audioDuplicates, "duplicates");
     }
 
+    @Test
+    void shouldNotSuspendVideoForRandomLoss() {
+        senders.add(new SimulatedEncoder(node, 64, false, 350));
+        join(1);
+        run(HEALTHY_KBPS, 3_000);
+        downlink.lose(30);
+
+        run(HEALTHY_KBPS, 22_000);
+
+        assertEquals(0, viewer.keepAlives);
+    }
+
     /** The audio takes 290 kbit/s, and the smallest encodings would need another 220. */
     @Test
     void shouldKeepAMeetingMovingOnLowBandwidthWithLoss() {
