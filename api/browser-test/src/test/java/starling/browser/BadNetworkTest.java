@@ -51,14 +51,10 @@ class BadNetworkTest {
                 .join(Participant.options("sendonly", channel, stage.spread().signalingUrl(2))
                         .codec("VP8").camera(160, 120, 10)
                         .authMetadata("{\"allowed\":true,\"rtp_packet_loss_simulator_incoming\":10}"));
-        // With a short RTT, only a sender without video is asked for RED.
-        Participant speaker = stage.participant()
-                .join(Participant.options("sendonly", channel, stage.spread().signalingUrl(2))
-                        .authMetadata("{\"allowed\":true,\"video\":false,\"rtp_packet_loss_simulator_incoming\":10}"));
         receiver.untilHears(sender, LIMIT);
 
         awaitRepair(stage.spread().node(2), channel, sender, "total_uplink_recovered_by_nack");
-        awaitRepair(stage.spread().node(2), channel, speaker, "total_uplink_recovered_by_red");
+        awaitRepair(stage.spread().node(2), channel, sender, "total_uplink_recovered_by_red");
         awaitRepair(stage.spread().node(1), channel, receiver, "total_downlink_retransmitted");
         awaitRepair(stage.spread().node(1), channel, receiver, "total_downlink_red_packets");
 
@@ -68,7 +64,7 @@ class BadNetworkTest {
         receiver.until(
                 "r.inbound.some((s) => s.kind === 'video' && s.jitterBufferDelay > 0.5 * s.jitterBufferEmittedCount)",
                 LIMIT);
-        receiver.until("r.captured.length === 3", LIMIT);
+        receiver.until("r.captured.length === 2", LIMIT);
     }
 
     private static void awaitRepair(NodeProcess node, String channel, Participant client, String counter)

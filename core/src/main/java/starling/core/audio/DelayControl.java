@@ -11,15 +11,13 @@ public final class DelayControl {
     /** For the uplink and the wait together. Of 350 ms from mouth to ear, the rest is for the devices, the downlink and the jitter buffer. */
     private static final long BUDGET_NANOS = 220_000_000L;
     /** Shares of the packets that only a retransmission can bring. */
-    private static final double START = 0.008;
-    private static final double STOP = 0.006;
+    private static final double START = 0.016;
+    private static final double STOP = 0.008;
     /** Each second, so that about the last 15 count. */
     private static final double FADE = 0.93;
     private static final int MIN_PACKETS = 400;
     /** Longer gaps are outages, which no delay bridges. */
     public static final int LONGEST_BURST = 10;
-    /** In-band FEC covers the last packet of a gap, but not all packets have it. */
-    private static final double FEC_SHARE = 0.8;
     /** The mean length of a gap from which on most loss is in bursts. */
     private static final double BURST_PACKETS = 1.6;
     /** Each second. Slow, because the delay can rise only slowly again. */
@@ -58,7 +56,7 @@ public final class DelayControl {
     /** Returns the delay to aim for, in nanoseconds. */
     public long onSecond(long rttNanos) {
         limitNanos = Math.max(0, BUDGET_NANOS - rttNanos / 2);
-        double uncovered = lost - FEC_SHARE * gaps;
+        double uncovered = lost - gaps; // in-band FEC covers the last packet of a gap
         helps = uncovered / Math.max(packets, MIN_PACKETS) >= (helps ? STOP : START) && inTime >= uncovered / 4;
         neededNanos = ++idleSeconds > IDLE_SECONDS ? 0 : Math.max(0, neededNanos - DECAY_NANOS);
         packets *= FADE;

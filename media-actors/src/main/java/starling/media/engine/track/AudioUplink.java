@@ -172,18 +172,10 @@ final class AudioUplink {
         return (int) Math.min(100, 100 * recentlyRecovered / Math.max(1, recentlyLost));
     }
 
-    /**
-     * Whether redundancy would help more than it harms. libwebrtc leaves RED out of its bandwidth allocation, so video and retransmissions queue in
-     * its pacer behind it, and lip sync then delays the audio too.
-     */
-    boolean needsRed(boolean sendsVideo) {
-        if (loss.percent() < LOSSY_PERCENT || loss.isCongested()) {
-            return false;
-        }
-        if (!stream.track().feedback().nack()) {
-            return true;
-        }
-        return loss.hasShortRtt() ? !sendsVideo && !delayControl.repairsBursts() : !sendsVideo || loss.isHeavy();
+    /** Whether redundancy would help now. In libwebrtc's pacer, it would hold up the retransmissions that repair bursts. */
+    boolean needsRed() {
+        boolean retransmits = stream.track().feedback().nack() && loss.hasShortRtt() && delayControl.repairsBursts();
+        return loss.percent() >= LOSSY_PERCENT && !loss.isCongested() && !retransmits;
     }
 
     boolean isCongested() {

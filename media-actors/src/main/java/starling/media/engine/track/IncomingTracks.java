@@ -94,22 +94,13 @@ final class IncomingTracks {
             if (audio != null) {
                 audio.onSecond();
                 in.stream().reportAtLeast(in.fecPercent());
-                red |= audio.needsRed(sendsVideo()) && (marked || in.source().isPlainOpus());
+                red |= audio.needsRed() && (marked || in.source().isPlainOpus());
                 congested |= audio.isCongested();
             }
         }
         if (redControl.onSecond(red, congested)) {
             session.events().lossyUplink(redControl.isOn());
         }
-    }
-
-    private boolean sendsVideo() {
-        for (IncomingEncoding in : encodings) {
-            if (in.track().isVideo() && in.stream() != null && !in.track().isPaused()) {
-                return true;
-            }
-        }
-        return false;
     }
 
     List<ReceiveTrack> paused() {

@@ -288,17 +288,16 @@ class AudioRepairTest extends MovingRoom {
     }
 
     @Test
-    void shouldRepairByRetransmissionAloneWhereRedWouldHoldUpTheSendersVideo() {
+    void shouldAskASenderOfVideoForRedAndAddNoDelayAtRandomLoss() {
         replaceSpeaker(a.node.join(false), Tracks.sent(Codec.VP8));
-        Listener listener = listener(a.node.join(false), false);
+        listener(a.node.join(false), false);
         speaker.client.sendMedia(Tracks.packet(Codec.VP8, 1, true, Tracks.SSRC + 10, 100));
-        speaker.loses = loss(10, 1, 1);
-        run(9_000);
-        long delay = counted(speaker.client, ConnectionCounter.AUDIO_UPLINK_DELAY_MS);
-        assertTrue(delay >= speaker.rttMillis, delay + " ms");
+        speaker.loses = loss(7, 1, 1);
 
-        assertTrue(concealedPercent(listener, 6) < 1, "seed 1");
-        assertEquals(List.of(), speaker.client.lossyUplink);
+        run(9_000);
+
+        assertEquals(0, counted(speaker.client, ConnectionCounter.AUDIO_UPLINK_DELAY_MS), "seed 1");
+        assertEquals(List.of(true), speaker.client.lossyUplink);
     }
 
     @Test
