@@ -300,7 +300,9 @@ public final class SendStream {
             return -1;
         }
         firstRequest = !limit.remembers(outgoingSeq & 0xFFFF);
-        return limit.admit(outgoingSeq & 0xFFFF, Math.max(leastRttNanos, reports.roundTripNanos()), nowNanos) ? seq : -1;
+        return limit.admit(outgoingSeq & 0xFFFF, Math.max(leastRttNanos, reports.roundTripNanos()), nowNanos)
+                ? seq
+                : -1;
     }
 
     /**

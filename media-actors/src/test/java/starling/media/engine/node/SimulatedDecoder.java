@@ -57,7 +57,8 @@ final class SimulatedDecoder {
         boolean rtx = RtpHeader.ssrc(packet, 0) != videoSsrc;
         if (RtpHeader.payloadLength(packet, 0, packet.length) > 0) {
             sequence = rtx ? ByteBuffer.wrap(packet).getChar(RtpHeader.payloadOffset(packet, 0)) : sequence;
-            if (sequence > decodedSequence && buffer.put(sequence, new Part(Stamp.read(packet), packet.length)) == null) {
+            if (sequence > decodedSequence
+                    && buffer.put(sequence, new Part(Stamp.read(packet), packet.length)) == null) {
                 decode(millis);
                 return;
             }
@@ -79,8 +80,9 @@ final class SimulatedDecoder {
 
     void onTime(int millis) {
         if (millis % NACK_MILLIS == 0 && decodedSequence >= 0 && !buffer.isEmpty()) {
-            sendNack(videoSsrc, LongStream.range(decodedSequence + 1, buffer.lastKey()).filter(s -> !buffer.containsKey(s))
-                    .toArray());
+            sendNack(videoSsrc,
+                    LongStream.range(decodedSequence + 1, buffer.lastKey()).filter(s -> !buffer.containsKey(s))
+                            .toArray());
         }
         if (millis >= pliMillis) {
             pliMillis = millis + PLI_MILLIS;

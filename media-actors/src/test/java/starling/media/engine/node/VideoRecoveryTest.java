@@ -173,7 +173,8 @@ class VideoRecoveryTest {
 
         assertWithin(0, 12, sender.keyFrames, "key frames in 24 s");
         assertWithin(0, sender.fullKbps() / 10, 8 * viewer.probeBytes / (now - from), "probes, kbit/s");
-        assertWithin(0, 100, viewers.get(1).decoders.get(0).longestFreezeMillis(from, now), "the other viewer's freeze, ms");
+        assertWithin(0, 100, viewers.get(1).decoders.get(0).longestFreezeMillis(from, now),
+                "the other viewer's freeze, ms");
         assertFullRate(viewers.get(1).decoders.get(0), from);
     }
 }
