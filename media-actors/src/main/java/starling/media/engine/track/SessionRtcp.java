@@ -190,7 +190,8 @@ final class SessionRtcp {
         if (out == null) {
             return;
         }
-        long rttNanos = outgoing.queuedRttNanos(nowNanos);
+        // On a congested downlink, video retransmissions are paced instead.
+        long rttNanos = out.isVideo() ? 0 : outgoing.queuedRttNanos(nowNanos);
         for (int i = 0; i < reader.nackCount() && takesEntry(nowNanos); i++) {
             int sequence = reader.nackSequence(i);
             out.sender().onNack(sequence, rttNanos, nowNanos);
