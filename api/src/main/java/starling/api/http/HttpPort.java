@@ -86,7 +86,8 @@ final class HttpPort {
             SocketPoller poller = new SocketPoller("sockets-" + address.getPort());
             system.getWhenTerminated().thenRun(poller::close);
             port.listen(system, address, settings.getBacklog(), turn,
-                    (socket, first, exchange) -> port.serve(socket, new SocketStage(socket, first, poller, limits.idle()), exchange));
+                    (socket, first, exchange) -> port.serve(socket,
+                            new SocketStage(socket, first, poller, limits.idle()), exchange));
         } catch (IOException e) {
             return CompletableFuture.failedStage(e);
         }
@@ -99,16 +100,16 @@ final class HttpPort {
     }
 
     /** Completes only when the stream runs: until then the socket must count as waiting, or a crowd would pass the acceptor's limits. */
-private CompletionStage<Void> serve(SocketChannel socket, SocketStage tcp, Exchange exchange) {
-return CompletableFuture.runAsync(() -> accept(socket, tcp, exchange), materializer.executionContext())
-.thenCompose(materialized -> tcp.started()).exceptionally(failure -> {
-SocketStage.reset(socket);
-materializer.executionContext().reportFailure(failure);
-return null;
-});
-}
+    private CompletionStage<Void> serve(SocketChannel socket, SocketStage tcp, Exchange exchange) {
+        return CompletableFuture.runAsync(() -> accept(socket, tcp, exchange), materializer.executionContext())
+                .thenCompose(materialized -> tcp.started()).exceptionally(failure -> {
+                    SocketStage.reset(socket);
+                    materializer.executionContext().reportFailure(failure);
+                    return null;
+                });
+    }
 
-private void accept(SocketChannel socket, SocketStage tcp, Exchange exchange) {
+    private void accept(SocketChannel socket, SocketStage tcp, Exchange exchange) {
         InetSocketAddress remote = (InetSocketAddress) socket.socket().getRemoteSocketAddress();
         ConnectionGuard guard = new ConnectionGuard(remote.getAddress(), exchange, limits,
                 entrance);

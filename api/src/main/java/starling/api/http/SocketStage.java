@@ -45,7 +45,7 @@ final class SocketStage extends GraphStage<FlowShape<ByteString, ByteString>> im
     private final SocketPoller poller;
     private final Duration closeTimeout;
     private final CompletableFuture<Void> started = new CompletableFuture<>();
-private @Nullable SelectionKey key;
+    private @Nullable SelectionKey key;
     private ByteString received;
     /** These two decide whether the poller may read. Guarded by this. */
     private boolean readWanted;
@@ -63,11 +63,11 @@ private @Nullable SelectionKey key;
     }
 
     CompletionStage<Void> started() {
-return started;
-}
+        return started;
+    }
 
-@Override
-public synchronized ByteChannel begin() {
+    @Override
+    public synchronized ByteChannel begin() {
         lent = true;
         return socket;
     }
@@ -139,7 +139,7 @@ public synchronized ByteChannel begin() {
         @Override
         public void preStart() {
             started.complete(null);
-setKeepGoing(true);
+            setKeepGoing(true);
             try {
                 socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
                 key = poller.register(socket, this);

@@ -19,11 +19,11 @@ final class HeapTarget {
     private final long maxBytes;
     private long headroomBytes = MIN_HEADROOM_BYTES;
     private long survivedBytes;
-private long minIntervalSeconds = MIN_INTERVAL_SECONDS;
-private long quietSeconds = MIN_INTERVAL_SECONDS;
+    private long minIntervalSeconds = MIN_INTERVAL_SECONDS;
+    private long quietSeconds = MIN_INTERVAL_SECONDS;
 
     HeapTarget(long minBytes, long maxBytes, long usedBytes) {
-this.survivedBytes = usedBytes;
+        this.survivedBytes = usedBytes;
         this.minBytes = minBytes;
         this.maxBytes = maxBytes;
     }

@@ -43,17 +43,17 @@ final class SoftHeapLimit {
     }
 
     /** After a failure, which ends the schedule, the collector has the whole heap again. */
-void onSecond() {
-try {
-update();
-} catch (RuntimeException e) {
-LoggerFactory.getLogger(SoftHeapLimit.class).warn("MEMORY | the heap no longer follows the load", e);
-jvm.setVMOption(FLAG, Long.toString(Runtime.getRuntime().maxMemory()));
-throw e;
-}
-}
+    void onSecond() {
+        try {
+            update();
+        } catch (RuntimeException e) {
+            LoggerFactory.getLogger(SoftHeapLimit.class).warn("MEMORY | the heap no longer follows the load", e);
+            jvm.setVMOption(FLAG, Long.toString(Runtime.getRuntime().maxMemory()));
+            throw e;
+        }
+    }
 
-private void update() {
+    private void update() {
         GcInfo last = cycles.getCollectionCount() == collections ? null : cycles.getLastGcInfo();
         if (last != null) {
             collections = last.getId();
@@ -62,8 +62,8 @@ private void update() {
             for (String name : cycles.getMemoryPoolNames()) {
                 MemoryUsage pool = pools.get(name);
                 survivedBytes += pool == null ? 0 : pool.getUsed();
-}
-target.onCollection(last.getDuration(), survivedBytes);
+            }
+            target.onCollection(last.getDuration(), survivedBytes);
         }
         jvm.setVMOption(FLAG, Long.toString(target.onSecond()));
     }

@@ -11,7 +11,8 @@ class PriorityExecutorTest {
     @ParameterizedTest
     @CsvSource({"1, 4", "8, 4", "12, 6", "64, 32"})
     void shouldAllowSignalingHalfOfManyCores(int cores, int threads) {
-        Config pool = ConfigFactory.parseResources("starling-node.conf").getConfig("akka.actor.default-dispatcher.fork-join-executor");
+        Config pool = ConfigFactory.parseResources("starling-node.conf")
+                .getConfig("akka.actor.default-dispatcher.fork-join-executor");
 
         assertEquals(threads, PriorityExecutor.scaled(pool, cores).getInt("parallelism-max"));
     }

@@ -15,8 +15,8 @@ public final class LoopMeter {
     /** A hundredth of what a core forwards. A loop that is slow with fewer is starved or still cold, and less media would not help it. */
     private static final long LEAST_DATAGRAMS_PER_SECOND = 2_000;
     /** The JVM is still loading and interpreting the packet path. The socket's buffer bridges that, while a cut would pause video for seconds. */
-private static final long COLD_DATAGRAMS = 15_000;
-private static final long NONE = Long.MAX_VALUE;
+    private static final long COLD_DATAGRAMS = 15_000;
+    private static final long NONE = Long.MAX_VALUE;
 
     /**
      * About one second of the loop.
@@ -62,7 +62,7 @@ private static final long NONE = Long.MAX_VALUE;
     /** Since when each turn has left packets unread. */
     private long behindNanos = NONE;
     private int overloadedWindows;
-private int warmOverloadedWindows;
+    private int warmOverloadedWindows;
     private Second latest = new Second(0, 0, false, 0);
 
     public LoopMeter(long nowNanos) {
@@ -100,7 +100,7 @@ private int warmOverloadedWindows;
         boolean overloaded = window.busyPercent() >= SATURATED_PERCENT && window.lateNanos >= OVERLOADED_LATE_NANOS
                 && window.isForwarding(datagrams);
         overloadedWindows = overloaded ? overloadedWindows + 1 : 0;
-warmOverloadedWindows = overloaded && datagrams >= COLD_DATAGRAMS ? warmOverloadedWindows + 1 : 0;
+        warmOverloadedWindows = overloaded && datagrams >= COLD_DATAGRAMS ? warmOverloadedWindows + 1 : 0;
         second.lateNanos = Math.max(second.lateNanos, window.lateNanos);
         window.restart(datagrams);
         if (second.nanos() >= SECOND_NANOS) {
@@ -115,11 +115,11 @@ warmOverloadedWindows = overloaded && datagrams >= COLD_DATAGRAMS ? warmOverload
     }
 
     /** The same without the loop's first packets. Video is reduced by this count. */
-public int warmOverloadedWindows() {
-return warmOverloadedWindows;
-}
+    public int warmOverloadedWindows() {
+        return warmOverloadedWindows;
+    }
 
-/** The latest whole second. */
+    /** The latest whole second. */
     public Second second() {
         return latest;
     }

@@ -61,7 +61,8 @@ class OverloadControlTest {
         }
         now += extraNanos;
         if (meter.onTurn(began, now, arrival > began, datagrams)) {
-            int percent = control.onWindow(meter.warmOverloadedWindows(), meter.second().busyPercent(), shed.any(), now);
+            int percent = control.onWindow(meter.warmOverloadedWindows(), meter.second().busyPercent(), shed.any(),
+                    now);
             if (percent != ShedControl.NO_CHANGE) {
                 shed(percent);
             }

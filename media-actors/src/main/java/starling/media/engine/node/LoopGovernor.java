@@ -44,7 +44,8 @@ final class LoopGovernor {
         if (sheds) { // otherwise only falling bandwidth estimates relieve the loop
             tools.load().onWindow(nowNanos);
         }
-        int percent = control.onWindow(meter.warmOverloadedWindows(), meter.second().busyPercent(), shed.any(), nowNanos);
+        int percent = control.onWindow(meter.warmOverloadedWindows(), meter.second().busyPercent(), shed.any(),
+                nowNanos);
         if (sheds && percent != ShedControl.NO_CHANGE) {
             shed(percent);
         }
