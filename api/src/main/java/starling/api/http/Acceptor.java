@@ -58,6 +58,11 @@ final class Acceptor {
         /** Serves a socket from which {@code first} was read. Completes when the signaling threads have reached it. */
         CompletionStage<Void> serve(SocketChannel socket, ByteString first, Exchange exchange);
 
+        /** Sockets that wait for the signaling threads a second time, after a TLS handshake. */
+        default int starting() {
+            return 0;
+        }
+
         /** The port has closed, or could not be opened. */
         default void close() {}
     }
@@ -149,7 +154,7 @@ final class Acceptor {
     }
 
     private void accept() throws IOException {
-        if (pending.get() >= MAX_PENDING) {
+        if (pending.get() + http.starting() >= MAX_PENDING) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS));
             return;
         }

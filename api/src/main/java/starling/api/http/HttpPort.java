@@ -85,9 +85,12 @@ final class HttpPort {
         try {
             SocketPoller poller = new SocketPoller("sockets-" + address.getPort());
             system.getWhenTerminated().thenRun(poller::close);
-            port.listen(system, address, settings.getBacklog(), turn,
-                    (socket, first, exchange) -> port.serve(socket,
-                            new SocketStage(socket, first, poller, limits.idle()), exchange));
+            Acceptor.Http server = (socket, first, exchange) -> port.serve(socket,
+                    new SocketStage(socket, first, poller, limits.idle()), exchange);
+            port.binding = Acceptor.bind(address, settings.getBacklog(), entrance,
+                    tls == null || turn == null
+                            ? server
+                            : new TlsDemultiplexer(system, entrance, limits.headTimeout(), tls, server, turn));
         } catch (IOException e) {
             return CompletableFuture.failedStage(e);
         }
@@ -143,13 +146,6 @@ final class HttpPort {
             exchange.responded(response.status().equals(StatusCodes.SWITCHING_PROTOCOLS));
             return gracePeriod != null ? response.addHeader(Connection.create("close")) : response;
         });
-    }
-
-    private void listen(ActorSystem<?> system, InetSocketAddress address, int backlog,
-            @Nullable BiConsumer<SocketChannel, TlsBytes> turn, Acceptor.Http server) throws IOException {
-        binding = Acceptor.bind(address, backlog, entrance, tls == null || turn == null
-                ? server
-                : new TlsDemultiplexer(system, entrance, limits.headTimeout(), tls, server, turn));
     }
 
     /** Takes no more connections; those there are stay. */

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
@@ -42,9 +43,11 @@ final class TlsDemultiplexer implements Acceptor.Http {
     private final Supplier<SSLContext> certificates;
     private final Acceptor.Http http;
     private final BiConsumer<SocketChannel, TlsBytes> turn;
+    /** Not that of HTTP: a selector refuses a socket again until it has dropped the cancelled key. */
     private final SocketPoller poller = new SocketPoller("tls-demultiplexer");
     /** The budget of {@link #entrance} limits these. */
     private final Set<Handshake> handshakes = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger starting = new AtomicInteger();
 
     TlsDemultiplexer(ActorSystem<?> system, Entrance entrance, Duration timeout, Supplier<SSLContext> certificates,
             Acceptor.Http http, BiConsumer<SocketChannel, TlsBytes> turn) throws IOException {
@@ -62,6 +65,11 @@ final class TlsDemultiplexer implements Acceptor.Http {
         handshakes.add(handshake);
         handshake.share.hold(Entrance.SOCKET_BYTES);
         return CompletableFuture.runAsync(() -> handshake.advance(first), system.executionContext());
+    }
+
+    @Override
+    public int starting() {
+        return starting.get();
     }
 
     @Override
@@ -143,7 +151,8 @@ final class TlsDemultiplexer implements Acceptor.Http {
                 turn.accept(socket, established.plain());
             } else {
                 exchange.established(established, Duration.ofNanos(System.nanoTime() - startNanos));
-                http.serve(socket, ByteString.emptyByteString(), exchange);
+                starting.incrementAndGet();
+                http.serve(socket, ByteString.emptyByteString(), exchange).thenRun(starting::decrementAndGet);
             }
         }
 
