@@ -19,6 +19,9 @@ function fakeConnection(world) {
     { id: 'second', type: 'candidate-pair', remoteCandidateId: 'standby', responsesReceived: world.standbyBlocked ? 0 : world.nowMs },
     { id: 'standby', type: 'remote-candidate', priority: 2130708479 },
     { id: 'in', type: 'inbound-rtp', packetsReceived: packets },
+    { id: 'transport', type: 'transport', selectedCandidatePairId: 'selected' },
+    { id: 'selected', localCandidateId: 'local' },
+    { id: 'local', address: 'wifi' },
   ];
   return {
     callbacks,
@@ -158,6 +161,7 @@ for (const [name, settings, disturbance, durationMs] of [
   ['while ICE switches to its second network', { addresses: ['wifi', 'mobile'] }, { ...DEAD, nodeLives: true, addresses: ['mobile'] }, 8000],
   ['through an outage after gaining an address', { addresses: ['wifi'] }, { ...DEAD, online: false, addresses: ['wifi', 'vpn'] }, 8000],
   ['through an outage with random mDNS names', { addresses: ['a.local'] }, { ...DEAD, online: false, addresses: ['b.local'] }, 8000],
+  ['through an outage after an unused address has changed', { addresses: ['wifi', 'old'] }, { ...DEAD, online: false, addresses: ['wifi', 'new'] }, 8000],
   ['when an unused address changes', { addresses: ['wifi', 'vpn'] }, { receives: false, addresses: ['wifi', 'mobile'] }, 8000],
   ['until the standby takes over', { standby: true }, { ...DEAD, ice: 'disconnected' }, 8500],
 ]) {

@@ -267,6 +267,8 @@ class Watchdog {
   #ufrag;
   /** A promise of the device's addresses when the connection began. */
   #addresses;
+  /** The local candidate in use, as far as the browser reveals it. */
+  #local;
   #counters = new Map();
   /** Advances only while the page runs. All times below are on this clock. */
   #nowMs = 0;
@@ -336,6 +338,7 @@ class Watchdog {
     }
     this.#reachesStandby = reports.some((pair) => pair.responsesReceived > 0 && this.#standbyPriorities.includes(stats.get(pair.remoteCandidateId)?.priority));
     if (received) {
+      this.#local = stats.get(stats.get(reports.find(({ type }) => type === 'transport')?.selectedCandidatePairId)?.localCandidateId);
       this.#heard();
     }
   }
@@ -348,7 +351,8 @@ class Watchdog {
   async #checkAddresses(silence) {
     const [before, now] = await Promise.all([this.#addresses, localAddresses()]);
     silence.addressCheck = undefined;
-    if (silence === this.#silence && before.some((address) => !now.includes(address)) && now.some((address) => !before.includes(address))) {
+    const keepsOwn = now.includes(this.#local?.relatedAddress || this.#local?.address);
+    if (silence === this.#silence && !keepsOwn && before.some((address) => !now.includes(address)) && now.some((address) => !before.includes(address))) {
       this.#onSilence({ addressChanged: true });
     }
   }
@@ -379,7 +383,7 @@ class Watchdog {
       silence.lastPingMs = nowMs;
       // The node answers "no such method", which needs no permission and does not count against the rate limit.
       this.#connection.rpc('ping').catch(() => {}).then(() => this.#heard());
-      if (unansweredMs > 0) {
+      if (unansweredMs > 0 && nowMs >= this.#migratesUntilMs) {
         silence.addressCheck ??= this.#checkAddresses(silence);
       }
       if (unansweredMs > 0 && !this.#reachesStandby) {
