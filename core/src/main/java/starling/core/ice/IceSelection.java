@@ -12,6 +12,8 @@ final class IceSelection {
     private static final long STALE_NANOS = 2_500_000_000L;
     /** A receiver of video sends RTCP at least this often. */
     private static final long RECEIVING_NANOS = 1_500_000_000L;
+    /** UDP may work in one direction only, and a client gives up after 9 s of silence. */
+    private static final long ONE_WAY_NANOS = 8_000_000_000L;
 
     private final IceRole role;
     private final IcePairs pairs;
@@ -165,7 +167,7 @@ final class IceSelection {
     /** Congestion drops checks over UDP, while TCP retransmits them. Media over TCP would be seconds late on such a network. */
     private boolean isUdpStillInUse(long nowNanos) {
         return role.isControlling() && selected != null && !selected.path.isStream()
-                && monitor.state() != IceState.DISCONNECTED
+                && monitor.state() != IceState.DISCONNECTED && nowNanos - monitor.lastSuccessNanos() < ONE_WAY_NANOS
                 && selected.path.hasReceivedSince(nowNanos - RECEIVING_NANOS);
     }
 
