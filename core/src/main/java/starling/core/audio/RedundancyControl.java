@@ -41,10 +41,11 @@ public final class RedundancyControl {
      * @param audioKbps without redundancy
      * @param estimateKbps of the bandwidth
      * @param spareKbps what neither video nor plain audio needs
+     * @param retransmits whether the audio has NACK
      */
-    public record Link(long audioKbps, long estimateKbps, long spareKbps) {
+    public record Link(long audioKbps, long estimateKbps, long spareKbps, boolean retransmits) {
         public static Link withoutVideo(long audioKbps) {
-            return new Link(audioKbps, MAX_KBPS, MAX_KBPS);
+            return new Link(audioKbps, MAX_KBPS, MAX_KBPS, true);
         }
     }
 
@@ -74,7 +75,7 @@ public final class RedundancyControl {
     /** Redundancy takes bandwidth from the video only where retransmission is not enough. */
     private long budgetKbps(LossMeter loss, Link link) {
         long kbps = link.spareKbps() >= SPEAKER_KBPS ? link.spareKbps() : 0;
-        if (loss.isHeavy() || !loss.hasShortRtt()) {
+        if (loss.isHeavy() || !loss.hasShortRtt() || !link.retransmits()) {
             kbps = Math.max(kbps, link.estimateKbps() * ESTIMATE_PERCENT / 100);
         }
         return Math.min(MAX_KBPS, loss.isHeavy() ? Math.max(kbps, SPEAKER_KBPS) : kbps);

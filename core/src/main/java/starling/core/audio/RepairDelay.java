@@ -31,6 +31,9 @@ public final class RepairDelay {
     /** The delay approaches this value gradually. */
     public void setTarget(long nanos) {
         targetNanos = nanos;
+        if (count == 0 && nanos == 0) { // no packet may come to lower it
+            delayNanos = 0;
+        }
     }
 
     public long nanos() {

@@ -45,6 +45,13 @@ class RedundancyControlTest {
     }
 
     @Test
+    void shouldNotLeaveLossToRetransmissionThatIsOff() {
+        link = new RedundancyControl.Link(64, 400, 0, false);
+
+        assertEquals(1, distanceAfter(10, 5, 50, false));
+    }
+
+    @Test
     void shouldTryEverMoreRarelyWhereRedundancyCausesCongestion() {
         int congestedSeconds = 0;
         for (int second = 0; second < 120; second++) {
@@ -58,7 +65,7 @@ class RedundancyControlTest {
             "10, 50, 400, 0, 100, true", "10, 50, 100, 0, 70, true"})
     void shouldTakeFromVideoOnlyWhereRetransmissionIsNotEnough(int percent, int rttMillis, int estimateKbps,
             int spareKbps, int redKbps, boolean fec) {
-        link = new RedundancyControl.Link(3 * 64, estimateKbps, spareKbps);
+        link = new RedundancyControl.Link(3 * 64, estimateKbps, spareKbps, true);
         distanceAfter(10, percent, rttMillis, false);
         PacketBuffer speech = withLevel(20);
 

@@ -22,6 +22,7 @@ final class AudioDownlink {
     /** Null until the first loss. */
     private @Nullable RedundancyControl redundancy;
     private long audioKbps;
+    private boolean retransmits;
     private int redundancyKbps;
     private long countedPackets;
     private long countedBytes;
@@ -66,7 +67,7 @@ final class AudioDownlink {
         }
         long estimateKbps = video.estimator().targetBps() / 1_000;
         long spareKbps = video.isThin() ? 0 : estimateKbps - video.allocation().wantedVideoKbps() - audioKbps;
-        return new RedundancyControl.Link(audioKbps, estimateKbps, spareKbps);
+        return new RedundancyControl.Link(audioKbps, estimateKbps, spareKbps, retransmits);
     }
 
     private void measure(OutgoingTrack[] tracks, boolean queueing) {
@@ -79,6 +80,7 @@ final class AudioDownlink {
                 sent += counters.takeNewPackets();
                 lost += counters.takeNewLosses();
                 octets += counters.takeNewOctets();
+                retransmits |= track.track().nack();
             }
         }
         audioKbps = Byte.SIZE * octets / 1_000;

@@ -271,7 +271,9 @@ final class OutgoingTrack implements TrackSubscription.Owner, VideoShedding.Trac
         } else if (isSubscribed()) {
             subscription.stop();
         }
-        subscription.setSuspended(line != null && line.estimator().suspension().blocksKeyFrames());
+        // A still picture that the receiver has costs nothing, while resuming would send it again.
+        boolean idle = isSilent() && sender.isUpToDate() && !sender.isStalled(nowNanos);
+        subscription.setSuspended(!idle && line != null && line.estimator().suspension().blocksKeyFrames());
     }
 
     /** The largest size that the receiver wants and has bandwidth for. */

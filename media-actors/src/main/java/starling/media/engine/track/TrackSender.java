@@ -342,10 +342,10 @@ final class TrackSender {
     /** After an outage, a key frame replaces all pending repairs. A browser would wait up to 3 s before its PLI. */
     private void onUnrepairable(long nowNanos) {
         if (line != null && source != null && nowNanos >= nextOutageKeyFrameNanos
-                && !source.keepsPictures() && line.estimator().isAfterOutage(nowNanos)) {
+                && !source.keepsPictures() && line.estimator().isAfterOutage(nowNanos)
+                && !source.isStill() && source.requestKeyFrame(nowNanos)) {
             staleUpTo = source.highestSequence();
             nextOutageKeyFrameNanos = nowNanos + OUTAGE_KEY_FRAME_NANOS;
-            source.requestKeyFrame(nowNanos);
         }
     }
 

@@ -30,6 +30,7 @@ final class SimulatedDecoder {
     int probeBytes;
     /** Packets with one byte of padding, which the node sends during a suspension. */
     int keepAlives;
+    boolean sendsPli = true;
     private final SimulatedClient client;
     private final long audioSsrc;
     private final long videoSsrc;
@@ -84,7 +85,7 @@ final class SimulatedDecoder {
                     LongStream.range(decodedSequence + 1, buffer.lastKey()).filter(s -> !buffer.containsKey(s))
                             .toArray());
         }
-        if (millis >= pliMillis) {
+        if (sendsPli && millis >= pliMillis) {
             pliMillis = millis + PLI_MILLIS;
             byte[] pli = new byte[RtcpWriter.PLI_SIZE];
             RtcpWriter.pli(pli, 0, 1, videoSsrc);

@@ -44,6 +44,8 @@ final class SimulatedEncoder {
 
     final SimulatedClient client;
     int keyFrames;
+    /** Like a screen that does not change, it then sends only requested key frames. */
+    boolean still;
     private final RtcpReader reader = new RtcpReader();
     private final int[] maxKbps;
     private final int[] sequences = new int[3];
@@ -75,7 +77,9 @@ final class SimulatedEncoder {
                     RtpHeader.FIXED_SIZE + audioKbps * AUDIO_MILLIS / 8));
         }
         if (millis % FRAME_MILLIS == 0) {
-            encode();
+            if (!still || keyFrameDue) {
+                encode();
+            }
             readFeedback(); // takes effect a frame later, as if it had crossed a network
         }
     }

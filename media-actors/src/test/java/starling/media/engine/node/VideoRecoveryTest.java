@@ -116,6 +116,23 @@ class VideoRecoveryTest {
     }
 
     @Test
+    void shouldNotSendAStillScreenAgainAfterASuspension() {
+        senders.add(new SimulatedEncoder(node, 64, false, 700));
+        senders.add(new SimulatedEncoder(node, 8, false, 300));
+        join(1);
+        run(HEALTHY_KBPS, 2_000);
+        senders.get(1).still = true;
+        viewers.get(0).decoders.get(1).sendsPli = false; // libwebrtc sends none for an inactive stream
+        run(HEALTHY_KBPS, 4_000);
+
+        run(120, 6_000);
+        run(HEALTHY_KBPS, 2_000);
+
+        assertTrue(viewer.keepAlives > 0, "the camera was suspended");
+        assertEquals(0, viewers.get(0).decoders.get(1).frames(now - 2_000, now));
+    }
+
+    @Test
     void shouldNotSuspendVideoForRandomLoss() {
         senders.add(new SimulatedEncoder(node, 64, false, 350));
         join(1);
