@@ -31,14 +31,15 @@ final class SoftHeapLimit {
         this.target = new HeapTarget(heap.getInit(), heap.getMax(), heap.getUsed());
     }
 
-    /** Empty with another collector, or if the operator has set the flag. */
+    /** Empty if the operator has set the flag, and unless Shenandoah is generational: otherwise each collection marks the whole heap. */
     static Optional<SoftHeapLimit> ofThisJvm() {
         HotSpotDiagnosticMXBean jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
         if (!List.of(VMOption.Origin.DEFAULT, VMOption.Origin.ERGONOMIC).contains(jvm.getVMOption(FLAG).getOrigin())) {
             return Optional.empty();
         }
         return ManagementFactory.getPlatformMXBeans(GarbageCollectorMXBean.class).stream()
-                .filter(collector -> collector.getName().equals("Shenandoah Cycles")).findFirst()
+                .filter(collector -> collector.getName().equals("Shenandoah Cycles"))
+                .filter(cycles -> jvm.getVMOption("ShenandoahGCMode").getValue().equals("generational")).findFirst()
                 .map(cycles -> new SoftHeapLimit(jvm, cycles));
     }
 
