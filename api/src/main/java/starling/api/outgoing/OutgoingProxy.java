@@ -2,6 +2,7 @@ package starling.api.outgoing;
 
 import java.io.IOException;
 import java.net.Authenticator;
+import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.PasswordAuthentication;
 import java.net.Proxy;
@@ -11,8 +12,10 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import starling.core.settings.ProxySettings;
@@ -21,6 +24,8 @@ import starling.media.port.Threads;
 /** Sends requests through {@code outgoing_proxy_url}. Thread safe. */
 @NullMarked
 public final class OutgoingProxy extends ProxySelector {
+    private static final int MAX_ATTEMPTS = 5;
+
     private final ProxySettings settings;
     /** The JDK caches credentials for each instance, so there is only one. */
     private final Authenticator authenticator = new Authenticator() {
@@ -67,10 +72,23 @@ public final class OutgoingProxy extends ProxySelector {
         settings.credentials().ifPresent(own -> request.header("proxy-authorization",
                 HttpClients.basicAuthorization(own.user(), own.password())));
         CompletableFuture<HttpResponse<T>> result = new CompletableFuture<>();
-        CompletableFuture<HttpResponse<T>> exchange = client.sendAsync(request.build(), body);
+        send(client, request.build(), body, result, 1);
+        return result;
+    }
+
+    private <T> void send(HttpClient client, HttpRequest request, HttpResponse.BodyHandler<T> body,
+            CompletableFuture<HttpResponse<T>> result, int attempt) {
+        AtomicBoolean answered = new AtomicBoolean();
+        CompletableFuture<HttpResponse<T>> exchange = client.sendAsync(request, head -> {
+            answered.set(true);
+            return body.apply(head);
+        });
         var unusedCancel = result.whenComplete((response, failure) -> exchange.cancel(true));
         var unused = exchange.whenComplete((response, failure) -> {
-            if (failure != null) {
+            if (failure != null && !answered.get() && !result.isDone() && attempt < MAX_ATTEMPTS
+                    && wasStale(request, Threads.unwrap(failure))) {
+                send(client, request, body, result, attempt + 1);
+            } else if (failure != null) {
                 result.completeExceptionally(explain(Threads.unwrap(failure)));
             } else if (response.statusCode() == HttpURLConnection.HTTP_PROXY_AUTH) {
                 result.completeExceptionally(explain(new IOException("HTTP 407")));
@@ -78,7 +96,16 @@ public final class OutgoingProxy extends ProxySelector {
                 result.complete(response);
             }
         });
-        return result;
+    }
+
+    /**
+     * Tinyproxy closes a connection after each response without saying so, and the JDK may reuse it. Outside a tunnel, a proxy reports a
+     * failed target with a status, so a request without any response was not forwarded. Uploads have their own retries.
+     */
+    private static boolean wasStale(HttpRequest request, Throwable failure) {
+        return request.method().equals("POST") && "http".equalsIgnoreCase(request.uri().getScheme())
+                && failure instanceof IOException
+                && !(failure instanceof ConnectException || failure instanceof HttpTimeoutException);
     }
 
     /** Adds the proxy and the remedy to the failure of a request that used it. */

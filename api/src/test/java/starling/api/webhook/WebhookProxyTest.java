@@ -1,5 +1,6 @@
 package starling.api.webhook;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
@@ -21,12 +22,20 @@ import starling.core.settings.WebhookTlsSettings;
 class WebhookProxyTest extends ProxyCase {
     @Override
     protected void call(Optional<ProxySettings> proxy) throws Exception {
-        post(target.url(), caFile(), proxy);
+        post(target.url(), caFile(), proxy, 1);
     }
 
     @Override
     protected String authorization() {
         return "Basic";
+    }
+
+    /** Tinyproxy closes the connection after each response, without saying so. */
+    @Test
+    void shouldPostManyInARow() throws Exception {
+        listen(false);
+
+        assertDoesNotThrow(() -> post(target.url(), caFile(), proxy(port, "secret", List.of()), 300));
     }
 
     /** Maven allows basic authentication for tunnels in the JVM of the tests. */
@@ -45,17 +54,20 @@ class WebhookProxyTest extends ProxyCase {
     }
 
     public static void main(String[] args) throws Exception {
-        post(URI.create(args[0]), Optional.of(args[1]), proxy(Integer.parseInt(args[2]), "secret", List.of()));
+        post(URI.create(args[0]), Optional.of(args[1]), proxy(Integer.parseInt(args[2]), "secret", List.of()), 1);
     }
 
-    private static void post(URI url, Optional<String> caFile, Optional<ProxySettings> proxy) throws Exception {
+    private static void post(URI url, Optional<String> caFile, Optional<ProxySettings> proxy, int requests)
+            throws Exception {
         try (WebhookClient client = new WebhookClient(new WebhookSettings("label", Optional.empty(), false,
                 Optional.empty(), Optional.empty(), Optional.empty(), false, Duration.ofMinutes(1),
                 Optional.of(new WebhookSettings.BasicAuthentication("sora", "own")),
                 new WebhookTlsSettings(caFile, Optional.empty(), Optional.empty()), List.of(), proxy))) {
-            int status = client.post(url, Map.of(), Json.object()).get().status();
-            if (status != 200) {
-                throw new IOException("HTTP " + status);
+            for (int i = 0; i < requests; i++) {
+                int status = client.post(url, Map.of(), Json.object()).get().status();
+                if (status != 200) {
+                    throw new IOException("HTTP " + status);
+                }
             }
         }
     }

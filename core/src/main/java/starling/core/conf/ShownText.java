@@ -18,6 +18,9 @@ final class ShownText {
 
     /** A value: nothing of a secret, and of a URL neither user nor password. */
     static String value(String key, String value) {
+        if (key.equals(SettingKeys.OUTGOING_PROXY_URL.name())) { // often copied from https_proxy, which needs no scheme
+            return of(value.replaceFirst("^(\\w+://)?.*@", "$1" + MASK + "@"));
+        }
         return !value.isEmpty() && SettingKeys.isSecret(key) ? MASK : of(value);
     }
 

@@ -48,7 +48,8 @@ class ProxyReaderTest {
     @ParameterizedTest
     @ValueSource(strings = {"outgoing_proxy_url = https://proxy:3128", "outgoing_proxy_url = proxy:3128",
             "outgoing_proxy_url = http://proxy", "outgoing_proxy_url = http://proxy:80/proxy.pac",
-            "outgoing_proxy_url = http://node:hunter2@proxy:3128", PROXY + "outgoing_proxy_user = node",
+            "outgoing_proxy_url = node:hunter2@proxy:3128", "outgoing_proxy_url = http://node:hunter2@proxy:3128",
+            PROXY + "outgoing_proxy_user = node",
             PROXY + "outgoing_proxy_password = hunter2", "outgoing_proxy_user = a\noutgoing_proxy_password = hunter2",
             PROXY + "outgoing_proxy_exceptions = *.example.com", PROXY + "outgoing_proxy_exceptions = 10.0.0.0/33"})
     void shouldReportAMistakeOnceAndWithoutThePassword(String text) {
