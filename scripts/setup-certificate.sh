@@ -30,8 +30,8 @@ plan_certificate() {
     else
         check_program certbot certbot
         check_port 80 'certbot needs it now and for renewals: stop that program, or use --certificate'
-        # A lost copy is no reason to stop, because this run restores it.
-        if [ -z "$configured" ] || [ -e "$pem" ]; then check_settings; fi
+        # Settings that need the certificate can be checked only once it is there.
+        if [ -z "$configured$(setting signaling_tls_port '')" ] || { [ -n "$configured" ] && [ -e "$pem" ]; }; then check_settings; fi
         previous_ca=$(sed -n 's/^server = //p' "$renewal" 2>/dev/null || true)
         ca=${ca:-$previous_ca}
         ca_name=${ca:-"certbot's default CA"}
@@ -68,7 +68,7 @@ provide_certificate() {
 
 run_certbot() {
     set -- certonly --non-interactive --agree-tos --standalone --cert-name "$lineage" --domain "$host" \
-        --deploy-hook "$scripts/starling setup $host --deploy-hook"
+        --deploy-hook "$(systemctl show -p WorkingDirectory --value starling)/bin/starling setup $host --deploy-hook"
     [ -z "$ca" ] || set -- "$@" --server "$ca"
     if [ -n "$email" ]; then set -- "$@" --email "$email" --no-eff-email; else set -- "$@" --register-unsafely-without-email; fi
     if [ "$ca" = "$previous_ca" ]; then set -- "$@" --keep-until-expiring; else set -- "$@" --force-renewal; fi

@@ -9,6 +9,9 @@ check_installation() {
     [ "$config" = "$SERVICE_CONF" ] || fail "STARLING_CONF=$config: not the service's configuration (expected: $SERVICE_CONF)"
     [ "$(systemctl show -p LoadState --value starling 2>/dev/null)" = loaded ] ||
         fail 'systemd has no service starling (expected: the Debian package, or the archive as a service; see docs/installation.md)'
+    variable=$(systemctl show -p Environment -p EnvironmentFiles starling | grep -Eo 'STARLING_[A-Z0-9_]+=|^EnvironmentFiles=/[^ ]*' |
+        grep -Ev -m 1 '^STARLING_(PID_FILE|COMMAND|JAVA_OPTS|CONF)=') &&
+        fail "the service has ${variable%=}, which setup does not read (expected: all settings in $SERVICE_CONF)"
     expect_config
     check_program ss iproute2
     check_program openssl openssl
@@ -24,7 +27,7 @@ check_installation() {
 # The arguments are variables that override settings.
 # shellcheck disable=SC2120 # setup-certificate.sh passes them
 check_settings() {
-    output=$(env "$@" "$scripts/starling" check-config 2>&1) && return
+    output=$(env "STARLING_TURN_TLS_FQDN=$host" "$@" "$scripts/starling" check-config 2>&1) && return
     say "$output" | grep -v '^  ' >&2
     fail 'the node would not start (correct the problems above, and run setup again)'
 }

@@ -95,6 +95,9 @@ plan_settings() {
     port=$(setting signaling_tls_port 443)
     authority=$host:$port
     authority=${authority%:443}
+    case $(setting listen_address '') in
+        127.* | ::1) expect_setting listen_address 0.0.0.0 ;;
+    esac
     expect_setting turn_tcp true
     expect_setting turn_tcp_proxy_protocol false
     expect_setting turn_tls_port "$port"
@@ -154,7 +157,7 @@ undo_setup() {
     [ -z "$config_bytes" ] || truncate -s "$config_bytes" "$config"
     [ -z "$new_keys" ] || rm -f "$new_keys"
     if [ -e "$work/previous.pem" ]; then
-        cmp -s "$work/previous.pem" "$pem" || mv "$work/previous.pem" "$pem"
+        cmp -s "$work/previous.pem" "$pem" || { cp -p "$work/previous.pem" "$pem.new" && mv "$pem.new" "$pem"; }
     else
         rm -f "$pem"
     fi

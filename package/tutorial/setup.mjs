@@ -89,6 +89,7 @@ const steps = {
     await withLine('/etc/hosts', `2001:db8::9 ${NAME}`, () => refused('a wrong AAAA record', SETUP, /2001:db8::9.*AAAA/));
     await withLine('/etc/hosts', '127.0.1.1 own.example.com', () => refused('a loopback name', named('own.example.com'), /127.0.1.1.*--address/));
     await withLine(CONF, 'turn_tls = false', () => refused('a conflicting setting', SETUP, /turn_tls = false: setup does not overwrite/));
+    await withLine(CONF, 'listen_address = 127.0.0.1', () => refused('a loopback listener', SETUP, /listen_address = 127.0.0.1/));
     await withLine(CONF, 'cluster = true', () => refused('a cluster', SETUP, /expected: a single node/));
     await withLine(CONF, 'api_port = x', () => refused('an invalid setting', SETUP, /api_port = x/));
     for (const port of [443, 80]) await withListener(port, () => refused(`port ${port} is taken`, SETUP, RegExp(`port ${port} is in use by python3.*stop`)));
@@ -108,6 +109,8 @@ const steps = {
     await refused('the service may not bind port 443', `starling setup ${NAME} --certificate fullchain.pem --key privkey.pem`,
       /443: cannot listen.*did not become ready/s, files);
     await listening('sfu1', 5000);
+    await server(`echo Environment=STARLING_LABEL=a >>${dropIn}/test.conf; systemctl daemon-reload`);
+    await refused('a setting in the unit', SETUP, /STARLING_LABEL, which setup does not read/);
     await server(`rm -r ${dropIn}; systemctl daemon-reload`);
   },
 
@@ -115,6 +118,7 @@ const steps = {
     const before = await state();
     assert.match(await server(`${SETUP} --dry-run`), /turn_tls_listen_port = 443.*api_token = \*\*\*/s);
     assert.match(await server(`${SETUP.replace('sfu1', 'sfu3')} --dry-run --address=203.0.113.3`), /ipv4_address = 203.0.113.3/);
+    await withLine(CONF, 'signaling_tls_port = 8443', async () => assert.match(await server(`${SETUP} --dry-run`), /turn_tls_listen_port = 8443/));
     await withLine(CONF, 'auth_webhook_url = http://127.0.0.1:8080/', async () => assert.doesNotMatch(await server(`${SETUP} --dry-run`), /invitation/i));
     assert.equal(await state(), before);
     await server('test ! -e /etc/letsencrypt/live');
@@ -169,6 +173,14 @@ const steps = {
     await server(`starling setup ${NAME}`);
     assert.equal(await state(), before);
     passed('a given certificate is served without a restart, and a later run keeps it');
+  },
+
+  async changeName() {
+    const output = await server(`sed -i '/${NAME}/d' ${CONF}
+      echo '203.0.113.1 new.example.com' >>/etc/hosts
+      starling setup new.example.com --certificate fullchain.pem --key privkey.pem`);
+    assert.match(output, /https:\/\/new.example.com is ready/);
+    passed('the name can be changed');
   },
 
   async purge() {
