@@ -11,6 +11,8 @@ public final class VideoSuspension {
     private static final double RESUME_KBPS = DelayRate.MIN_KBPS;
     /** The estimate must reach this between two suspensions. */
     private static final double HEALTHY_KBPS = 300;
+    /** So long without overload between two suspensions. On a flapping link, each return to the full rate would overflow the queue. */
+    private static final long STABLE = 20_000_000;
     /** A longer collapse is the normal state of the network, and a few frames are better than none. */
     private static final long MAX_DURATION = 20_000_000;
     private static final long MIN_INTERVAL = 200_000;
@@ -33,6 +35,7 @@ public final class VideoSuspension {
     private double audioKbps;
     private long audioBytesBefore;
     private long audioMeasured;
+    private long overloadedAt;
     private long began;
     private long probed;
 
@@ -63,8 +66,9 @@ public final class VideoSuspension {
         stage = Stage.OFF;
     }
 
-    /** Returns whether stalled video is suspended at this estimate. */
+    /** The downlink is overloaded. Returns whether video is suspended at this estimate. */
     boolean begin(double kbps, long now) {
+        overloadedAt = now;
         if (!allowed || kbps >= SUSPEND_KBPS) {
             return false;
         }
@@ -77,7 +81,7 @@ public final class VideoSuspension {
     }
 
     void onEstimate(double kbps, long now) {
-        allowed |= kbps >= HEALTHY_KBPS;
+        allowed |= kbps >= HEALTHY_KBPS && now - overloadedAt >= STABLE;
         if (now - began >= MAX_DURATION) {
             end();
         }

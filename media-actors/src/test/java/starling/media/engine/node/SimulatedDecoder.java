@@ -25,7 +25,7 @@ final class SimulatedDecoder {
     private record Decoded(int millis, int bytes) {}
 
     int audioPackets;
-    int audioDuplicates;
+    int repairedAudioPackets;
     /** RTX that repaired nothing. */
     int probeBytes;
     /** Packets with one byte of padding, which the node sends during a suspension. */
@@ -69,10 +69,7 @@ final class SimulatedDecoder {
     }
 
     private void onAudio(int sequence) {
-        if (audio.get(sequence)) {
-            audioDuplicates++;
-            return;
-        }
+        repairedAudioPackets += sequence < audio.length() ? 1 : 0;
         audioPackets++;
         audio.set(sequence);
         int oldest = Math.max(audio.nextSetBit(0), audio.length() - AUDIO_NACK_PACKETS);

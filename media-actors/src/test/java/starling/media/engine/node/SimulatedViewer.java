@@ -14,7 +14,7 @@ final class SimulatedViewer {
 
     final ThinLine downlink;
     final List<SimulatedDecoder> decoders = new ArrayList<>();
-    private final SimulatedClient client;
+    final SimulatedClient client;
 
     SimulatedViewer(SimulatedNode node, List<SimulatedEncoder> senders, int kbps) {
         client = node.join(false);

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import starling.media.engine.ConnectionCounter;
 
 /** A viewer's downlink collapses and recovers. It has an RTT of 40 ms and a queue of 400 ms. */
 class VideoRecoveryTest {
@@ -112,7 +113,21 @@ class VideoRecoveryTest {
 
         run(200, 6_000);
 
-        assertWithin(0, 5, viewer.audioDuplicates, "duplicates");
+        long sent = viewers.get(0).client.session().stats().value(ConnectionCounter.AUDIO_DOWNLINK_RETRANSMITTED);
+        assertWithin(1, 2 * viewer.repairedAudioPackets, (int) sent, "retransmissions");
+    }
+
+    @Test
+    void shouldSuspendOnlyOnceWhileADownlinkFlaps() {
+        start(false, 64, 1);
+        run(100, 4_000);
+        run(HEALTHY_KBPS, 3_000);
+        int first = viewer.keepAlives;
+
+        run(100, 4_000);
+
+        assertTrue(first > 0);
+        assertEquals(first, viewer.keepAlives);
     }
 
     @Test
