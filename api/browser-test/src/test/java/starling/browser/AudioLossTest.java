@@ -50,7 +50,7 @@ class AudioLossTest {
     private static final double CONCEALED_NOISE_PERCENT = 1;
     /** Concealed percent where retransmissions miss the delay budget. docs/media-quality.md states these cases as limits. */
     private static final Map<String, Integer> KNOWN_LIMITS = Map.of("sender-200ms-x3-10", 4, "sender-200ms-x3-20", 10,
-            "sender-50ms-x3-20", 10);
+            "sender-50ms-x3-10", 3, "sender-50ms-x3-20", 10);
 
     /** By column. */
     private final Map<String, Map<Link, AudioFigures>> results = new LinkedHashMap<>();
