@@ -146,6 +146,8 @@ final class LoopMoves implements MediaMoves {
     @Override
     public void leave(ConnectionId connection, int nodeKey) {
         insist(connection, (loop, session) -> {
+            // A session that a standby has taken over was never frozen. Its channel may have told the new node too early to fetch from it.
+            whereabouts.hold(connection);
             whereabouts.goes(connection, nodeKey);
             loop.tools().timers().schedule(
                     new TimerWheel.Timer(now -> review(connection, whereabouts.stale(connection))),

@@ -140,6 +140,25 @@ class StandbySessionTest extends MovingRoom {
         assertDoesNotThrow(() -> simulate(seed), "seed " + seed);
     }
 
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldServeTheFormerOwnersViewersIfTheChannelOvertakesTheSessionsEnd(int seed) throws IOException {
+        call(seed);
+        SimulatedClient stayed = a.node.join(false).receives(client, codec);
+        takeOver(b, Fate.KEEPS_RUNNING);
+        owners.clear();
+        negotiate();
+        run(500);
+
+        a.moves.leave(client.id, b.key);
+        a.locate(client, b);
+        run(500);
+        stayed.media.clear();
+        run(1_000);
+
+        assertTrue(stayed.media.size() >= 45, "packets of 50: " + stayed.media.size());
+    }
+
     private void simulate(int seed) throws IOException {
         call(seed);
         List<MovingNode> standbys = List.of(b, new MovingNode(network, 400, false), new MovingNode(network, 500, true));
