@@ -50,7 +50,8 @@ async function replacesCertificate(command) {
 let link;
 
 async function call(proxy) {
-  link ??= linkIn(await server('starling invite lobby'));
+  // Another channel for the second call: a participant of the first would time out, and its frames would leave the statistics.
+  if (proxy || !link) link = linkIn(await server(`starling invite ${proxy ? 'proxied' : 'lobby'}`));
   const root = await on('admin', 'curl -fsS https://ca.example.com:15000/roots/0');
   // What certbot's timer runs, without waiting for the expiry.
   await restrictedCall(link, root, proxy, () => replacesCertificate('certbot renew --force-renewal --no-random-sleep-on-renew'));
