@@ -112,7 +112,7 @@ class LayersTrialTest {
                 atWeak.growth(weakReport, "totalFreezesDuration"), keyFrames) + " longest pause of each second: "
                 + pauses;
         if (!video.endsWith("L1T1")) {
-            // docs/layers.md states this limit: the base layer alone fills the downlink, and has a quarter of the frames.
+            // docs/choice.md states this limit: the base layer alone fills the downlink, and has a quarter of the frames.
             boolean knownLimit = video.equals("VP9 L1T3") || video.equals("AV1 L1T3");
             double leastRate = knownLimit ? Math.min(7, atGood.framesPerSecond(goodReport) / 4.2) : 7;
             assertAll(() -> assertTrue(longest <= (knownLimit ? 900 : 500), row),

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import starling.partition.FreePorts;
 import starling.testing.Timing;
 
-/** What a browser sends becomes a file, by the commands in {@code docs/forwarding.md}. */
+/** What a browser sends becomes a file, by the commands in {@code docs/streams.md}. */
 @Tag("slow")
 @Tag("recording")
 @ExtendWith(Stage.Extension.class)

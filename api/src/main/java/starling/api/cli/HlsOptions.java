@@ -39,7 +39,7 @@ record HlsOptions(String channel, Optional<String> connection, Optional<Path> ou
               --size WIDTHxHEIGHT    resolution of re-encoded video; H.264 is not re-encoded (default: 1280x720)
               --address ADDRESS      this machine's address for RTP (default: the one on the route to the node)
 
-            Exit codes: 0 done, 1 refused or failed, 2 wrong arguments, 130 after Ctrl-C. See docs/forwarding.md.
+            Exit codes: 0 done, 1 refused or failed, 2 wrong arguments, 130 after Ctrl-C. See docs/streams.md.
             """;
 
     static HlsOptions parse(List<String> arguments) throws CommandException {

@@ -16,7 +16,7 @@ import starling.media.port.RtpForwardingPort.Refused;
 
 /**
  * Sends what a connection sends to another program, or no longer; answers with the SDP for that program, or with the ids
- * ({@code docs/forwarding.md}).
+ * ({@code docs/streams.md}).
  */
 record ForwardingCalls(Owner owner, RtpForwardingPort forwarding) {
     private static final String ADDRESS = "ip_address";
