@@ -13,8 +13,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * As many real clustered halves as fit into one JVM, which takes minutes: {@code -Dcluster.scale=12}. Prints what
- * docs/cluster.md tells.
+ * As many real clustered halves as fit into one JVM, which takes minutes: {@code -Dcluster.scale=12}.
  */
 @Tag("slow")
 @EnabledIfSystemProperty(named = "cluster.scale", matches = "\\d+")

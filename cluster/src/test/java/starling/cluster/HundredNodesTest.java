@@ -15,7 +15,7 @@ import starling.testing.VirtualTime;
 
 /**
  * A broadcast with a million viewers on a hundred nodes, some of which fail: how soon everybody knows of a change, and what the busiest
- * node has to say and hear for that. Prints what docs/cluster.md tells.
+ * node has to say and hear for that.
  */
 @Tag("slow")
 class HundredNodesTest {

@@ -25,8 +25,7 @@ import starling.cluster.trust.ClusterTrust;
 import starling.partition.FreePorts;
 
 /**
- * What the links cost the leader of so many others, {@code -Dlink.nodes=99}: twice a second each pings it, and it tells each that it leads. Prints what
- * docs/cluster.md tells.
+ * What the links cost the leader of so many others, {@code -Dlink.nodes=99}: twice a second each pings it, and it tells each that it leads.
  */
 @Tag("slow")
 @EnabledIfSystemProperty(named = "link.nodes", matches = "\\d+")

@@ -32,7 +32,7 @@ import starling.media.engine.RelayPeerStats;
 import starling.media.engine.RelaySettings;
 
 /**
- * One sender whose node sends to 99 others, over the machine's own network: {@code -Drelay.seconds=10}. Prints what docs/cluster.md tells of the
+ * One sender whose node sends to 99 others, over the machine's own network: {@code -Drelay.seconds=10}. Prints the cost of the
  * loop that does it.
  */
 @Tag("slow")
