@@ -315,6 +315,10 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
         boolean kept = false;
         if (media != null && protocol == Protocol.RTP) {
             kept = (loss == null || !loss.drops()) && media.onRtp(packet, nowNanos);
+            // Reading all other deadlines would cost a cache miss each.
+            if (media.nextUplinkDeadlineNanos() >= timer.deadlineNanos()) {
+                return kept;
+            }
         } else if (media != null && protocol == Protocol.RTCP) {
             media.onRtcp(packet.bytes, packet.offset, packet.length, nowNanos);
         } else {

@@ -346,6 +346,11 @@ public final class SessionMedia implements IncomingTrack.Feedback {
         }
     }
 
+    /** The only deadline that {@link #onRtp} can bring forward: feedback to the sender, and the release of delayed audio. */
+    public long nextUplinkDeadlineNanos() {
+        return rtcp.nextDeadlineNanos();
+    }
+
     public long nextDeadlineNanos() {
         long deadline = Math.min(capNanos, Math.min(rtcp.nextDeadlineNanos(), keyFrameRequest.nextDeadlineNanos()));
         return outgoing.line() == null ? deadline : Math.min(deadline, outgoing.line().nextDeadlineNanos());
