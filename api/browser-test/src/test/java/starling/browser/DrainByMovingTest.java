@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -21,6 +22,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 class DrainByMovingTest {
     private static final String NAME = "drain-by-moving";
     private static final int CALLS = Integer.getInteger("drain.calls", 20);
+    /** Options of the load tool, separated by commas. Many calls need a low packet rate, or they saturate a small machine. */
+    private static final String MEDIA = System.getProperty("drain.media", "--video-kbps=100");
     private static final int PEOPLE = 2 * CALLS;
     private static final int DRAIN_SECONDS = 30;
     /** Far more than a move takes: nodes and clients share a machine. */
@@ -32,8 +35,10 @@ class DrainByMovingTest {
     void shouldEmptyANodeAndLoseNoCall() throws Exception {
         try (Cluster cluster = Cluster.start(NAME, "127.0.47.", "cluster_affinity = false\n")) {
             NodeProcess node = cluster.node(1);
-            Process people = LoadProcess.start(NAME, List.of("stay", "--movable", "--url=" + cluster.signalingUrl(1),
+            List<String> arguments = new ArrayList<>(List.of("stay", "--movable", "--url=" + cluster.signalingUrl(1),
                     "--channels=" + CALLS, "--people=2", "--max-away=" + LONGEST_PAUSE_SECONDS, "--json"));
+            arguments.addAll(List.of(MEDIA.split(",")));
+            Process people = LoadProcess.start(NAME, arguments);
             try {
                 node.await("have everybody",
                         () -> Files.readAllLines(LoadProcess.progress(NAME)).contains("measuring"));
