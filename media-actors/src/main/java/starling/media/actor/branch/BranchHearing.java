@@ -218,7 +218,7 @@ final class BranchHearing {
         } else if (news instanceof HubNews.Metadata metadata) {
             apply(metadata.node(), remote.metadata(metadata));
         } else if (news instanceof HubNews.Checked checked) {
-            if (remote.hasBegun(checked.stream()) && remote.checked(checked)) {
+            if (remote.checked(checked)) {
                 told(new RemoteArrivals.Change(false, false), arrivals.count(remote.audience()));
                 checked.takeovers().filter(any -> remote.knowsAll()).ifPresent(this::keepOrphans);
             } else {

@@ -173,10 +173,10 @@ public final class RemoteMembers {
         return Optional.of(new Difference(List.of(), left));
     }
 
-    /** Empty: something was lost, the branch must attach again. Of another stream: nothing. */
+    /** Empty: something was lost, the branch must attach again. */
     public Optional<Difference> listing(HubNews.Listing news) {
         if (isForeign(news.stream())) {
-            return Optional.of(Difference.NONE);
+            return skip(news.stream());
         }
         if (!inOrder(news.number())) {
             return Optional.empty();
@@ -219,7 +219,7 @@ public final class RemoteMembers {
     /** As {@link #listing}. */
     public Optional<Difference> changed(HubNews.Change news) {
         if (isForeign(news.stream())) {
-            return Optional.of(Difference.NONE);
+            return skip(news.stream());
         }
         if (!inOrder(news.number())) {
             return Optional.empty();
@@ -239,7 +239,7 @@ public final class RemoteMembers {
     /** As {@link #listing}. */
     public Optional<Difference> metadata(HubNews.Metadata news) {
         if (isForeign(news.stream())) {
-            return Optional.of(Difference.NONE);
+            return skip(news.stream());
         }
         if (!inOrder(news.number())) {
             return Optional.empty();
@@ -254,18 +254,13 @@ public final class RemoteMembers {
     /** Whether all has arrived and agrees; false: the branch must attach again. */
     public boolean checked(HubNews.Checked news) {
         if (isForeign(news.stream())) {
-            return true;
+            return skip(news.stream()).isPresent();
         }
         boolean agrees = inOrder(news.number()) && news.hash() == hash;
         if (agrees) {
             news.audience().ifPresent(this::count);
         }
         return agrees;
-    }
-
-    /** Whether the beginning of this stream has arrived, and that of no other since. */
-    public boolean hasBegun(long ofStream) {
-        return ofStream == stream;
     }
 
     /** A node's life is over: whatever is still said of it is old. */
@@ -286,6 +281,14 @@ public final class RemoteMembers {
 
     private boolean isForeign(long ofStream) {
         return !attached || ofStream != stream;
+    }
+
+    /**
+     * After a gap, the local channel is already attaching again. A different stream requires that too: its start was lost, or a removed
+     * node's coordinator has answered after its successor.
+     */
+    private Optional<Difference> skip(long ofStream) {
+        return ofStream == stream ? Optional.of(Difference.NONE) : Optional.empty();
     }
 
     private boolean inOrder(long number) {

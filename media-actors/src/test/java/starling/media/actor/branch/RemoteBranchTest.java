@@ -311,6 +311,24 @@ class RemoteBranchTest {
         assertEquals(branch.life, heard(BranchNews.Summary.class).life());
     }
 
+    /** A hung node wakes after its removal, and its coordinator answers a summary that has waited in the socket. */
+    @ParameterizedTest
+    @ValueSource(strings = {"listing", "change", "metadata"})
+    void shouldAttachAgainAfterALateAnswerOfAReplacedCoordinator(String next) throws Exception {
+        MemberFacts sender = facts(Role.SENDONLY);
+        attached();
+        fixture.pass(BranchContext.ATTACH_DISTANCE);
+        branch.hears(new HubNews.Attached(STREAM - 1, branch.life, session, List.of(), Set.of(), true));
+
+        branch.hears(switch (next) {
+            case "listing" -> new HubNews.Listing(STREAM, 1, OTHER, NewsPage.ONLY, List.of(sender));
+            case "change" -> new HubNews.Change(STREAM, 1, OTHER, List.of(sender), List.of());
+            default -> new HubNews.Metadata(STREAM, 1, OTHER, sender.connectionId(), "{}");
+        });
+
+        assertEquals(branch.life, heard(BranchNews.Summary.class).life());
+    }
+
     @Test
     void shouldAttachAgainWhenACheckDoesNotAgree() throws Exception {
         attached();

@@ -139,12 +139,12 @@ class RemoteMembersTest {
     }
 
     @Test
-    void shouldIgnoreWhatIsNotForThisBranch() {
+    void shouldRejectAnotherLifeOrStream() {
         assertEquals(Optional.empty(),
                 remote.attached(
                         new HubNews.Attached(2, LIFE + 1, SessionId.random(RANDOM), List.of(), Set.of(), true)));
-        assertEquals(difference(List.of()), remote.changed(change(9, 1, List.of(CAROL))));
-        assertTrue(remote.checked(new HubNews.Checked(9, 1, 0)));
+        assertEquals(Optional.empty(), remote.changed(change(9, 1, List.of(CAROL))));
+        assertFalse(remote.checked(new HubNews.Checked(9, 1, 0)));
     }
 
     @Test
