@@ -136,7 +136,7 @@ public final class BandwidthEstimator {
         return micros == Long.MAX_VALUE ? Long.MAX_VALUE : startNanos + 1_000 * micros;
     }
 
-    /** What may be sent, audio included, in bits per second. */
+    /** What may be sent beside the audio, which {@link #onSent} does not see, in bits per second. */
     public long targetBps() {
         return (long) (1e3 * target);
     }

@@ -66,7 +66,7 @@ final class AudioDownlink {
             return RedundancyControl.Link.withoutVideo(audioKbps);
         }
         long estimateKbps = video.estimator().targetBps() / 1_000;
-        long spareKbps = video.isThin() ? 0 : estimateKbps - video.allocation().wantedVideoKbps() - audioKbps;
+        long spareKbps = video.isThin() ? 0 : estimateKbps - video.allocation().wantedVideoKbps();
         return new RedundancyControl.Link(audioKbps, estimateKbps, spareKbps, retransmits);
     }
 

@@ -90,8 +90,9 @@ class AudioRepairTest extends MovingRoom {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 30, true, false", "2, 30, false, true", "2, 8, true, true"})
-    void shouldTakeBandwidthFromVideoOnlyAtHeavyLoss(int videos, int losesOneIn, boolean red, boolean fec) {
+    @CsvSource({"1, 1, 30, true, false", "2, 1, 30, false, true", "2, 1, 8, true, true", "1, 4, 8, true, true"})
+    void shouldTakeBandwidthFromVideoOnlyAtHeavyLoss(int videos, int speakers, int losesOneIn, boolean red,
+            boolean fec) {
         Listener listener = listener(a.node.join(false), true);
         List<SendTrack> tracks = new ArrayList<>();
         tracks.add(Tracks.received(speaker.client.id, Codec.OPUS, SimulatedClient.FIRST_SSRC)
@@ -100,12 +101,18 @@ class AudioRepairTest extends MovingRoom {
             tracks.add(Tracks.received(camera(a.node.join(false)).client.id, Codec.VP8,
                     SimulatedClient.FIRST_SSRC + 2L * i));
         }
+        for (int i = 1; i < speakers; i++) { // these lose nothing, and the estimate does not include their audio
+            Speaker other = new Speaker(a.node.join(false));
+            habits.add(other::onMillisecond);
+            tracks.add(Tracks.received(other.client.id, Codec.OPUS, SimulatedClient.FIRST_SSRC + 2L * (videos + i)));
+        }
         listener.client.negotiate(List.of(), tracks);
         int[] packets = {0};
         listener.loses = () -> ++packets[0] % losesOneIn == 0;
 
         assertEquals(0, concealedPercent(listener, 6));
         assertEquals(red, listener.redPackets > 0);
+        assertEquals(red ? 1 : 0, counted(listener.client, ConnectionCounter.AUDIO_DOWNLINK_RED_DEPTH));
         assertEquals(fec, speaker.reportedLossPercent > 0);
     }
 
