@@ -286,14 +286,10 @@ public final class SendStream {
     /**
      * One sequence number of a NACK.
      *
+     * @param leastRttNanos used if it is longer than the RTT from this stream's receiver reports
      * @return the source's number of the packet to send again; -1 if it is unknown, was sent again less than a round trip
      *         ago, or the receiver asked for more than it was sent at all
      */
-    public long onNack(int outgoingSeq, long nowNanos) {
-        return onNack(outgoingSeq, 0, nowNanos);
-    }
-
-    /** Uses {@code leastRttNanos} if that is longer than the RTT from this stream's receiver reports. */
     public long onNack(int outgoingSeq, long leastRttNanos, long nowNanos) {
         long seq = sequence.source(outgoingSeq & 0xFFFF);
         if (seq < 0) {

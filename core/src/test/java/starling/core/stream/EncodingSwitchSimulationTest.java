@@ -183,7 +183,7 @@ class EncodingSwitchSimulationTest {
     }
 
     private void repeat(int number, double loss) {
-        long seq = stream.onNack(number, now);
+        long seq = stream.onNack(number, 0, now);
         PacketBuffer p = seq < 0 ? null : present.kept(seq);
         if (p == null) {
             return;

@@ -118,8 +118,8 @@ class EncodingSwitchTest {
         assertEquals("90f0" + "8000" + "00" + "20", hex(6));
         assertEquals("1 96000 1", send(payload(5_001, 96_000, "90f0" + "9235" + "13" + "e5")));
         assertEquals("90f0" + "8001" + "01" + "e0", hex(6));
-        assertEquals(5_000, stream.onNack(0, 0));
-        assertEquals(-1, stream.onNack(65_535, 0));
+        assertEquals(5_000, stream.onNack(0, 0, 0));
+        assertEquals(-1, stream.onNack(65_535, 0, 0));
     }
 
     @Test
@@ -140,9 +140,9 @@ class EncodingSwitchTest {
                     Arrays.copyOfRange(out, OFF + 14, OFF + 2 + length));
         }
 
-        assertEquals(5_001, stream.onNack(102, 9_000 * MILLIS));
-        assertEquals(-1, stream.onNack(100, 0));
-        assertEquals(-1, stream.onNack(99, 0));
+        assertEquals(5_001, stream.onNack(102, 0, 9_000 * MILLIS));
+        assertEquals(-1, stream.onNack(100, 0, 0));
+        assertEquals(-1, stream.onNack(99, 0, 0));
     }
 
     @Test

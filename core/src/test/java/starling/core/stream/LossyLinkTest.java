@@ -158,7 +158,7 @@ class LossyLinkTest {
     }
 
     private void repeat(int number, double loss, long now, SendStream to, PacketStore packets, Arrival arrival) {
-        long seq = to.onNack(number, now);
+        long seq = to.onNack(number, 0, now);
         PacketBuffer stored = seq < 0 ? null : packets.get(seq);
         if (stored != null) {
             PacketBuffer out = new PacketBuffer();

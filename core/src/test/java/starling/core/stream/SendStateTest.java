@@ -71,7 +71,7 @@ class SendStateTest {
         assertEquals(-1, send(next, packet(1_002, 0, THERE)));
         assertEquals(0, next.fill(1_001, out, 0));
         assertEquals(0, next.rewriteAgain(packet(1_002, 0, THERE), PacketEdits.NONE, out, 0));
-        assertEquals(1_002, next.onNack(102, THERE));
+        assertEquals(1_002, next.onNack(102, 0, THERE));
         assertTrue(next.rewriteRtx(packet(1_002, 0, THERE), PacketEdits.NONE, out, 0) > 0);
         assertEquals(202, RtpHeader.sequenceNumber(out, 0));
         assertEquals(103, send(next, packet(1_003, 0, THERE)));

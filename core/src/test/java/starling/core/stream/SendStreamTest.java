@@ -211,11 +211,11 @@ class SendStreamTest {
         send(1_000, 0, 0);
         send(1_001, 0, 0);
 
-        assertEquals(1_000, stream.onNack(100, SECOND));
-        assertEquals(1_001, stream.onNack(101, SECOND));
-        assertEquals(-1, stream.onNack(100, SECOND + 49 * MILLIS));
-        assertEquals(1_000, stream.onNack(100, SECOND + 50 * MILLIS));
-        assertEquals(-1, stream.onNack(102, SECOND));
+        assertEquals(1_000, stream.onNack(100, 0, SECOND));
+        assertEquals(1_001, stream.onNack(101, 0, SECOND));
+        assertEquals(-1, stream.onNack(100, 0, SECOND + 49 * MILLIS));
+        assertEquals(1_000, stream.onNack(100, 0, SECOND + 50 * MILLIS));
+        assertEquals(-1, stream.onNack(102, 0, SECOND));
     }
 
     @Test
@@ -224,9 +224,9 @@ class SendStreamTest {
         send(1_002, 0, 0);
         send(1_001, 0, SECOND);
 
-        assertEquals(-1, stream.onNack(101, SECOND + 49 * MILLIS));
-        assertEquals(1_001, stream.onNack(101, SECOND + 50 * MILLIS));
-        assertEquals(1_002, stream.onNack(102, SECOND));
+        assertEquals(-1, stream.onNack(101, 0, SECOND + 49 * MILLIS));
+        assertEquals(1_001, stream.onNack(101, 0, SECOND + 50 * MILLIS));
+        assertEquals(1_002, stream.onNack(102, 0, SECOND));
     }
 
     @Test
@@ -237,7 +237,7 @@ class SendStreamTest {
         int answered = 0;
         for (int round = 0; round < 10; round++) {
             for (int i = 0; i < 2_000; i++) {
-                answered += stream.onNack(100 + i, round * SECOND) >= 0 ? 1 : 0;
+                answered += stream.onNack(100 + i, 0, round * SECOND) >= 0 ? 1 : 0;
             }
         }
 

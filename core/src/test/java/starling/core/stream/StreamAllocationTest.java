@@ -188,7 +188,7 @@ class StreamAllocationTest {
     }
 
     private void repeat(SendStream sink, int number, long now) {
-        long seq = sink.onNack(number, now);
+        long seq = sink.onNack(number, 0, now);
         PacketBuffer stored = seq < 0 ? null : store.get(seq);
         if (stored != null) {
             retransmitted += sink.rewriteRtx(stored, PacketEdits.NONE, again, PacketBuffer.HEADROOM) > 0 ? 1 : 0;
