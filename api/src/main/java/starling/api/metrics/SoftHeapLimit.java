@@ -23,8 +23,9 @@ final class SoftHeapLimit {
     private final GarbageCollectorMXBean cycles;
     private final HeapTarget target;
     private long collections;
+    private long limitBytes;
 
-    private SoftHeapLimit(HotSpotDiagnosticMXBean jvm, GarbageCollectorMXBean cycles) {
+    SoftHeapLimit(HotSpotDiagnosticMXBean jvm, GarbageCollectorMXBean cycles) {
         this.jvm = jvm;
         this.cycles = cycles;
         MemoryUsage heap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage();
@@ -66,6 +67,10 @@ final class SoftHeapLimit {
             }
             target.onCollection(last.getDuration(), survivedBytes);
         }
-        jvm.setVMOption(FLAG, Long.toString(target.onSecond()));
+        long bytes = target.onSecond();
+        if (bytes != limitBytes) {
+            jvm.setVMOption(FLAG, Long.toString(bytes));
+            limitBytes = bytes;
+        }
     }
 }
