@@ -61,12 +61,15 @@ public final class OutgoingProxy extends ProxySelector {
         return connection;
     }
 
-    /**
-     * Like {@link HttpClient#sendAsync}, for a URL to which the proxy applies. Cancelling the result ends the exchange.
-     *
-     * @param client has this object as its proxy selector
-     */
-    public <T> CompletableFuture<HttpResponse<T>> sendAsync(HttpClient client, HttpRequest.Builder request,
+    /** Like {@link HttpClients#sendAsync}, but through the client's proxy if that is an {@code OutgoingProxy} and applies to the URL. */
+    public static <T> CompletableFuture<HttpResponse<T>> sendAsync(HttpClient client, HttpRequest.Builder request,
+            URI url, HttpResponse.BodyHandler<T> body) {
+        return client.proxy().orElse(null) instanceof OutgoingProxy proxy && proxy.appliesTo(url)
+                ? proxy.sendProxied(client, request.uri(url), body)
+                : HttpClients.sendAsync(client, request, url, body);
+    }
+
+    private <T> CompletableFuture<HttpResponse<T>> sendProxied(HttpClient client, HttpRequest.Builder request,
             HttpResponse.BodyHandler<T> body) {
         // With an Authenticator, older JDKs would remove the request's own Authorization header.
         settings.credentials().ifPresent(own -> request.header("proxy-authorization",

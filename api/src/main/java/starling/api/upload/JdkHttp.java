@@ -40,7 +40,6 @@ final class JdkHttp implements SdkHttpClient {
     private static final Set<String> SET_BY_THE_CLIENT = Set.of("connection", "content-length", "expect", "host");
 
     private final HttpClient client;
-    private final Optional<OutgoingProxy> proxy;
     private final int maxMbps;
     private final Duration patience;
 
@@ -48,8 +47,7 @@ final class JdkHttp implements SdkHttpClient {
     JdkHttp(Optional<SSLContext> tls, Optional<ProxySettings> proxy, int maxMbps, Duration patience) {
         HttpClient.Builder builder = HttpClients.builder().version(HttpClient.Version.HTTP_1_1)
                 .connectTimeout(patience);
-        this.proxy = proxy.map(OutgoingProxy::new);
-        this.proxy.ifPresent(builder::proxy);
+        proxy.map(OutgoingProxy::new).ifPresent(builder::proxy);
         this.client = tls.map(builder::sslContext).orElse(builder).build();
         this.maxMbps = maxMbps;
         this.patience = patience;
@@ -84,10 +82,8 @@ final class JdkHttp implements SdkHttpClient {
                 values.forEach(value -> request.header(name, value));
             }
         });
-        HttpResponse.BodyHandler<byte[]> limited = any -> new LimitedBody(MAX_ANSWER_BYTES);
         HttpResponse<byte[]> answer = await(
-                proxy.filter(via -> via.appliesTo(head.getUri())).map(via -> via.sendAsync(client, request, limited))
-                        .orElseGet(() -> client.sendAsync(request.build(), limited)),
+                OutgoingProxy.sendAsync(client, request, head.getUri(), any -> new LimitedBody(MAX_ANSWER_BYTES)),
                 patience.plusMillis(length / SLOWEST_BYTES_PER_MILLI));
         return HttpExecuteResponse.builder()
                 .response(SdkHttpResponse.builder().statusCode(answer.statusCode()).headers(answer.headers().map())

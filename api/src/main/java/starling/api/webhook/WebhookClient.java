@@ -31,8 +31,8 @@ import starling.core.settings.WebhookTlsSettings;
 import starling.media.port.Threads;
 
 /**
- * Posts JSON to URLs of the configuration, HTTP/1.1, one attempt each, no redirects. Any thread may call; nothing
- * blocks. Never more than a fixed number of requests wait for their answers.
+ * Posts JSON to URLs of the configuration, HTTP/1.1, no redirects. Only {@link OutgoingProxy} repeats a request, after a stale
+ * connection. Any thread may call; nothing blocks. Never more than a fixed number of requests wait for their answers.
  */
 public final class WebhookClient implements AutoCloseable {
     /** No answer of an application comes near. */
@@ -75,7 +75,11 @@ public final class WebhookClient implements AutoCloseable {
         new ClientTls(ClientTls.WEBHOOKS, settings.tls()).context().ifPresent(builder::sslContext);
     }
 
-    private synchronized HttpClient client(ProxySelector route) {
+    /** A single client would select the proxy by the resolved address of a name such as {@code shop_backend}. */
+    private synchronized HttpClient client(URI url) {
+        ProxySelector route = proxy.isPresent() && proxy.get().appliesTo(url)
+                ? proxy.get()
+                : HttpClient.Builder.NO_PROXY;
         return clients.computeIfAbsent(route, selector -> builder.proxy(selector).build());
     }
 
@@ -101,10 +105,9 @@ public final class WebhookClient implements AutoCloseable {
         headers.forEach(request::header);
         signer.headers(body, bytes).forEach(request::header);
         authorization.ifPresent(value -> request.header("authorization", value));
-        Optional<OutgoingProxy> via = proxy.filter(given -> given.appliesTo(url));
         HttpClient sender;
         try {
-            sender = client(via.isPresent() ? via.get() : HttpClient.Builder.NO_PROXY);
+            sender = client(url);
         } catch (UncheckedIOException e) { // no file descriptor is left, for example; the next request tries again
             return CompletableFuture.failedFuture(exception(e));
         }
@@ -112,10 +115,8 @@ public final class WebhookClient implements AutoCloseable {
             return CompletableFuture.failedFuture(new WebhookException(WebhookException.Kind.OVERLOADED,
                     "too many requests wait for their answers"));
         }
-        HttpResponse.BodyHandler<byte[]> limited = response -> new LimitedBody(MAX_ANSWER_BYTES);
-        CompletableFuture<HttpResponse<byte[]>> exchange = via.isPresent()
-                ? via.get().sendAsync(sender, request.uri(url), limited)
-                : HttpClients.sendAsync(sender, request, url, limited);
+        CompletableFuture<HttpResponse<byte[]>> exchange = OutgoingProxy.sendAsync(sender, request, url,
+                response -> new LimitedBody(MAX_ANSWER_BYTES));
         CompletableFuture<WebhookAnswer> timed = exchange
                 .thenApply(response -> new WebhookAnswer(response.statusCode(), response.body()))
                 .orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS);
