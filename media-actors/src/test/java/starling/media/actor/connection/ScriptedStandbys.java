@@ -58,6 +58,12 @@ final class ScriptedStandbys {
         members.values().forEach(other -> other.registry.nodeGone(life));
     }
 
+    /** The others have removed a hung node. It has no lease, but still has its old membership and gets answers. */
+    void removeUnnoticed(MovingNode node) {
+        node.fixture.cluster.serves = false;
+        members.values().stream().filter(other -> other != node).forEach(other -> other.registry.nodeGone(life(node)));
+    }
+
     void kill(MovingNode node) {
         silent.add(node);
         node.fixture.kit.stop(node.actor);

@@ -372,6 +372,43 @@ class StandbyConnectionTest extends TwoNodesAndACall {
         assertCallOn(b);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldFindTheSuccessorAfterAnUnnoticedRemoval(boolean duringTakeover) throws InterruptedException {
+        callWithStandby();
+        cluster.removeUnnoticed(a);
+        run(1_000);
+        if (duringTakeover) {
+            b.whileBusy(() -> {
+                b.media.events(id).clientTurned();
+                failIce();
+            });
+        } else {
+            b.media.events(id).clientTurned();
+            run(5_000);
+            a.media.events(id).checkpointDue();
+        }
+        run(3_000);
+        cluster.remove(a);
+        a.fixture.cluster.serves = true;
+        cluster.join(a);
+        run(2_000);
+
+        assertEquals(List.of("created", "away"), a.events);
+        assertEquals(0, reports(a, ChannelReport.ConnectionDestroyed.class));
+        assertCallOn(b);
+    }
+
+    @Test
+    void shouldReportAnEndWithoutALeaseIfTheStandbyConfirmsItsRelease() throws InterruptedException {
+        callWithStandby();
+        a.fixture.cluster.serves = false;
+
+        failIce();
+
+        assertEquals(1, reports(a, ChannelReport.ConnectionDestroyed.class));
+    }
+
     @Test
     void shouldReportTheEndOfACallThatNoStandbyHasContinued() throws InterruptedException {
         callWithStandby();

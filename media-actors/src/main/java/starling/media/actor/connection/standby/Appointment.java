@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 import starling.core.id.ConnectionId;
 import starling.media.channel.NodeLife;
@@ -48,12 +49,12 @@ record Appointment(StandbyNodes nodes, NodeLife standby, ConnectionId connection
      * @param epoch that a takeover gives the connection
      * @return where the connection has continued; empty if it is still the owner's
      */
-    CompletionStage<Optional<StandbyNodes.Successor>> release(StandbyNodes now, int epoch, boolean hasLease) {
+    CompletionStage<Optional<StandbyNodes.Successor>> release(StandbyNodes now, int epoch, BooleanSupplier hasLease) {
         boolean wasRemoved = !now.self().equals(nodes.self());
         // After a site cut, the standby has rejoined as a new member, too.
         Optional<NodeLife> there = now.memberNamed(standby.node()).filter(life -> wasRemoved || life.equals(standby));
         boolean present = there.isPresent();
-        if (!present && !(hasLease && now.isMember(now.self()))) {
+        if (!present && !(hasLease.getAsBoolean() && now.isMember(now.self()))) {
             return CompletableFuture
                     .failedStage(new IllegalStateException("a node that is being removed sees all others leave"));
         }
@@ -61,7 +62,13 @@ record Appointment(StandbyNodes nodes, NodeLife standby, ConnectionId connection
                 ? now.ask(there.get(), new StandbyRequest(connection, number, StandbyRequest.Step.RELEASE, new byte[0]))
                 : CompletableFuture.completedStage(MoveAnswer.DONE);
         if (!wasRemoved) { // which a takeover needs
-            return released.thenApply(any -> Optional.empty());
+            return released.thenApply(answer -> {
+                // A node that has hung learns of its removal seconds after it wakes, but its lease has already expired.
+                if (answer.refuses() && !hasLease.getAsBoolean()) {
+                    throw new IllegalStateException(standby.node() + " may have taken over");
+                }
+                return Optional.empty();
+            });
         }
         return released.thenCompose(any -> now.successors(List.of(connection))).thenApply(found -> {
             Optional<StandbyNodes.Successor> successor = Optional.ofNullable(found.get(connection))

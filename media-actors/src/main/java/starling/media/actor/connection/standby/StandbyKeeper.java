@@ -272,7 +272,7 @@ public final class StandbyKeeper implements ConnectionPart {
         steps.await(
                 connection.node().cluster().standbys()
                         .map(nodes -> over.release(nodes, copied.belonging().moves(),
-                                connection.node().cluster().serves()))
+                                connection.node().cluster()::serves))
                         .orElseGet(() -> CompletableFuture
                                 .failedStage(new IllegalStateException("this node is no member"))),
                 successor -> {

@@ -223,7 +223,7 @@ public final class Standbys implements StandbyPort {
         channels.computeIfPresent(entry.channel(),
                 (any, channel) -> channel.entries.remove(entry) && channel.entries.isEmpty() ? null : channel);
         takeovers.remove(entry.actor);
-        entry.released.complete(MoveAnswer.DONE);
+        entry.released.complete(arrivals.containsKey(id) ? MoveAnswer.refused("it has taken over") : MoveAnswer.DONE);
         return true;
     }
 
