@@ -87,8 +87,10 @@ public record WebhookJudge(History history) {
     private boolean isRepeatedByCrash(String id, List<Webhook> ends) {
         Predicate<Webhook> nodeDown = end -> end.text("reason").equals("NODE-DOWN");
         Webhook first = ends.get(0);
-        boolean unstored = history.clients.stream()
-                .anyMatch(client -> client.connectionId.equals(id) && crashedAfter(client, first.at()));
+        // A webhook that was in flight arrives after the crash, so the client's own end counts, too.
+        boolean unstored = history.clients.stream().filter(client -> client.connectionId.equals(id))
+                .anyMatch(client -> crashedAfter(client, first.at())
+                        || (!nodeDown.test(first) && crashedAfter(client, Math.min(client.left, client.ended))));
         return ends.stream().skip(1).allMatch(nodeDown) && (unstored || (crashes() > 1 && nodeDown.test(first)));
     }
 

@@ -123,6 +123,17 @@ class JudgesTest {
     }
 
     @Test
+    void shouldExcuseNodeDownAfterAnEndWhoseWebhookArrivesAfterTheCrash() {
+        fault(Fault.KILL, 1);
+        webhook("connection.destroyed", FAULT + 10);
+        webhook("connection.destroyed", 20_000).put("reason", "NODE-DOWN");
+        subject.ended = FAULT - 1_000;
+        assertFinds(webhooks.judge(), Invariant.WEBHOOK_LEDGER);
+        subject.ended = FAULT - 200;
+        assertFinds(webhooks.judge());
+    }
+
+    @Test
     void shouldDemandOneReportWithAllFiles() {
         history.clients.clear();
         webhook("recording.started", 0);
