@@ -139,7 +139,6 @@ final class OutgoingTrack implements TrackSubscription.Owner, VideoShedding.Trac
             }
             onAsked(session.loop().nowNanos());
             onLineChanged(session.loop().nowNanos());
-            session.reschedule();
         }
     }
 
@@ -302,6 +301,7 @@ final class OutgoingTrack implements TrackSubscription.Owner, VideoShedding.Trac
     private void onLineChanged(long nowNanos) {
         if (line != null) {
             line.onChanged(nowNanos);
+            session.reschedule();
         }
     }
 
