@@ -33,7 +33,8 @@ class DrainByMovingTest {
 
     @Test
     void shouldEmptyANodeAndLoseNoCall() throws Exception {
-        try (Cluster cluster = Cluster.start(NAME, "127.0.47.", "cluster_affinity = false\n")) {
+        try (Cluster cluster = Cluster.start(Directories.module().resolve("target").resolve(NAME), "127.0.47.",
+                "cluster_affinity = false\n", Directories.root(), NodeProcess.SHIPPED_JVM_OPTIONS, 3)) {
             NodeProcess node = cluster.node(1);
             List<String> arguments = new ArrayList<>(List.of("stay", "--movable", "--url=" + cluster.signalingUrl(1),
                     "--channels=" + CALLS, "--people=2", "--max-away=" + LONGEST_PAUSE_SECONDS, "--json"));
