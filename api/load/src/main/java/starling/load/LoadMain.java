@@ -6,7 +6,7 @@ import picocli.CommandLine;
 public final class LoadMain {
     private LoadMain() {}
 
-    /** Runs the tool; see {@code docs/load.md}. */
+    /** Runs the tool; see {@code docs/performance.md}. */
     public static void main(String[] args) {
         System.exit(commandLine().execute(args));
     }
