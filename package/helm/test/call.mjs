@@ -15,6 +15,7 @@ const starling = (...words) => pods[0].node.exec('starling', ...words);
 await starling('check-config', '--strict');
 await assert.rejects(pods[0].node.exec('touch', '/file'), /Read-only/);
 assert.match(readFileSync('starling-0.logs.log', 'utf8'), /MAJORITY-GAINED/);
+assert.match(readFileSync('starling-0.logs.log', 'utf8').match(/START-CACHE[^"]*/)[0], /in use/);
 passed(`${release}: ${pods.length} pods with a read-only root form a cluster`);
 
 assert.equal((await fetch(`http://${pods[0].address}:3000/metrics`)).status, 401);
