@@ -44,7 +44,9 @@ pack_libraries() {
         scripts/npm-ci "$root/$package" "$root/$package"
         (cd "$package" && rm -rf dist && npm pack --loglevel=error --pack-destination "$1")
     done
-    "$python" -m flit_core.wheel --outdir "$1" api/agents/python
+    # flit packs a licence only from the project's own directory.
+    install -D -m 644 -t "$built/wheel" LICENSE api/agents/python/pyproject.toml api/agents/python/starling_agent.py
+    "$python" -m flit_core.wheel --outdir "$1" "$built/wheel"
     chmod 644 "$1"/*.whl
 }
 
