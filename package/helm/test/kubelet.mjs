@@ -31,8 +31,9 @@ class Pod {
     // The init container has run while the API server was up.
     this.addressVolume = spec.volumes.some(({ name }) => name === 'address') && `../api/${spec.nodeName}`;
     this.publicAddress = this.addressVolume ? readFileSync(`${this.addressVolume}/address`, 'utf8').trim() : status.hostIP;
-    // Several nodes and a browser share this machine, which leaves no CPU for the optimizing compiler or a concurrent collector.
-    this.container.env.find(({ name }) => name === 'STARLING_JAVA_OPTS').value = '-XX:TieredStopAtLevel=1 -XX:+UseParallelGC';
+    // Several nodes and a browser share this machine, which leaves no CPU for the optimizing compiler. Without that compiler the JVM would
+    // shrink the code cache, and collect the whole heap as it fills.
+    this.container.env.find(({ name }) => name === 'STARLING_JAVA_OPTS').value = '-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m';
   }
 
   isEndpointOf({ spec }) {
