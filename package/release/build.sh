@@ -37,6 +37,8 @@ pack_libraries() {
     install -D -m 644 pom.xml "$maven/starling/$version/starling-$version.pom"
     install -D -m 644 api/server/pom.xml "$maven/starling-server/$version/starling-server-$version.pom"
     cp "api/server/target/starling-server-$version.jar" "$maven/starling-server/$version/"
+    "$JAVA_HOME/bin/jar" --update --file "$maven/starling-server/$version/starling-server-$version.jar" \
+        --date "$(date -u -Iseconds -d "@$SOURCE_DATE_EPOCH")" LICENSE
     for file in "$maven"/*/*/*; do
         sha1sum "$file" | cut -d ' ' -f 1 >"$file.sha1"
     done
