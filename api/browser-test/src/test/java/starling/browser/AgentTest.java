@@ -20,8 +20,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.parallel.ResourceLock;
-import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -77,7 +75,6 @@ class AgentTest {
     @CsvSource({"50, 1", "200, 3"})
     @Tag("trial")
     @Tag("signaling")
-    @ResourceLock(Resources.GLOBAL)
     void shouldHearWhatFirefoxRetransmits(int rttMillis, int maxPercent, Stage stage) throws Exception {
         NodeAddress node = stage.spread().node(1).address();
         String channel = stage.channel();
@@ -144,7 +141,6 @@ class AgentTest {
     @ValueSource(strings = {"probe.js", "probe.py", "echo.js", "echo.py"})
     @Tag("trial")
     @Tag("signaling")
-    @ResourceLock(Resources.GLOBAL)
     void shouldEchoAndClearInTime(String program, Stage stage) throws Exception {
         Call call = new Call(stage, program);
         List<Integer> echoes = Stream.generate(() -> call.page("click()").asInt()).limit(21).sorted().toList();
