@@ -61,7 +61,8 @@ public abstract class StarlingProcess {
 
     /** Nodes of a test live for too short a time to get back what the better compiler costs. */
     public static ProcessBuilder shortLived(ProcessBuilder starter) {
-        starter.environment().merge("STARLING_JAVA_OPTS", "-XX:TieredStopAtLevel=1",
+        // With C1 alone the code cache shrinks to 48 MB, and its growth then causes full collections.
+        starter.environment().merge("STARLING_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m",
                 (given, ours) -> ours + " " + given);
         return starter;
     }
