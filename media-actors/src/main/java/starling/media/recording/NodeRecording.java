@@ -254,6 +254,11 @@ final class NodeRecording {
         note(line.put("other_nodes", shared).put("shared", shared || !continuable.isEmpty()));
     }
 
+    /** Any thread. Only writes the claim to disk: {@link #claimReport} must follow, since queued changes may override it. */
+    void noteClaim() {
+        note(JsonNodeFactory.instance.objectNode().put("shared", false));
+    }
+
     /** Whatever happens now, no other node writes the report. */
     void claimReport() {
         if (shared || !continuable.isEmpty()) {

@@ -373,6 +373,11 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
             return;
         }
         Here part = known == null ? open(recording) : known;
+        if (reports) {
+            // Finishing files can take long, and after a crash meanwhile no other node would write the report.
+            part.files().noteClaim();
+            finishing.execute(part.files()::claimReport);
+        }
         List.copyOf(byTap.entrySet()).stream().filter(each -> each.getValue().part() == part)
                 .forEach(each -> endHere(each.getKey()));
         Instant end = part.clock().instant(clocks.nanos());
@@ -388,7 +393,6 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
             });
             return;
         }
-        finishing.execute(part.files()::claimReport);
         others.apply(recording.order().id()).whenComplete((parts, failure) -> {
             finishing.execute(() -> {
                 closed.resume(part.files());

@@ -227,6 +227,18 @@ class LeftRecordingsTest {
         assertEquals(List.of("recording.report"), startAgain(killed.directory).types());
     }
 
+    @Test
+    void shouldWriteTheReportAfterACrashBetweenTheStopAndTheLastFile() throws IOException {
+        killed.recorder.shared(recording, true);
+        killed.recorder.mayContinue(recording, sender.member.connectionId(), 0);
+        killed.turn();
+        killed.finishes = false;
+        killed.recorder.close(recording, true);
+        killed.turn();
+
+        assertEquals(List.of("archive.available", "recording.report"), startAgain(copy("stopped")).types());
+    }
+
     /** Whoever uploads recordings takes them away at once. */
     @Test
     void shouldReportWhatWasWholeAndIsGoneMeanwhile() throws IOException {
