@@ -232,7 +232,9 @@ final class ReleasedPrograms implements AutoCloseable {
             forms.add("message " + json.path("type").asText() + " " + json.path("event_type").asText(), json);
         }
         try (Stream<Path> logs = Files.list(node().directory().resolve("log"))) {
-            for (Path log : logs.filter(file -> file.toString().endsWith(".jsonl")).toList()) {
+            // Whether a call has quality problems depends on the machine's load. That log's fields are compared in the docs.
+            for (Path log : logs.filter(file -> file.toString().endsWith(".jsonl") && !file.endsWith("quality.jsonl"))
+                    .toList()) {
                 for (String written : Files.readAllLines(log)) {
                     JsonNode json = JSON.readTree(written);
                     forms.add(String.join(" ", log.getFileName().toString(), json.path("type").asText(),
