@@ -55,6 +55,7 @@ final class NodeRecording {
     /** Whether connections have left a node during this recording, as far as is known here. */
     private boolean moved;
     private boolean shared;
+    private boolean claimed;
     private boolean reported;
     /** Whether this process has written the report. */
     private boolean reportedHere;
@@ -124,7 +125,7 @@ final class NodeRecording {
         note(line);
     }
 
-    private void note(ObjectNode line) {
+    private synchronized void note(ObjectNode line) {
         try {
             Files.createDirectories(place.work());
             Files.writeString(place.work().resolve(NOTES), JsonText.of(line) + "\n", StandardOpenOption.CREATE,
@@ -250,20 +251,16 @@ final class NodeRecording {
     }
 
     /** Older versions read only {@code shared}, which includes standbys. */
-    private void noteSharing(ObjectNode line) {
-        note(line.put("other_nodes", shared).put("shared", shared || !continuable.isEmpty()));
-    }
-
-    /** Any thread. Only writes the claim to disk: {@link #claimReport} must follow, since queued changes may override it. */
-    void noteClaim() {
-        note(JsonNodeFactory.instance.objectNode().put("shared", false));
-    }
-
-    /** Whatever happens now, no other node writes the report. */
-    void claimReport() {
-        if (shared || !continuable.isEmpty()) {
-            change(JsonNodeFactory.instance.objectNode().put("shared", false));
+    private synchronized void noteSharing(ObjectNode line) {
+        if (!claimed) {
+            note(line.put("other_nodes", shared).put("shared", shared || !continuable.isEmpty()));
         }
+    }
+
+    /** Any thread. Notes for a later process that no other node writes the report, whatever changes are still queued. */
+    synchronized void claimReport() {
+        claimed = true;
+        note(JsonNodeFactory.instance.objectNode().put("shared", false));
     }
 
     Map<ConnectionId, Integer> continuable() {

@@ -375,8 +375,7 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
         Here part = known == null ? open(recording) : known;
         if (reports) {
             // Finishing files can take long, and after a crash meanwhile no other node would write the report.
-            part.files().noteClaim();
-            finishing.execute(part.files()::claimReport);
+            part.files().claimReport();
         }
         List.copyOf(byTap.entrySet()).stream().filter(each -> each.getValue().part() == part)
                 .forEach(each -> endHere(each.getKey()));

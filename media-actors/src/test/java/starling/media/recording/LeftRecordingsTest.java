@@ -233,8 +233,10 @@ class LeftRecordingsTest {
         killed.recorder.mayContinue(recording, sender.member.connectionId(), 0);
         killed.turn();
         killed.finishes = false;
+        killed.recorder.left(recording, sender.member.connectionId());
         killed.recorder.close(recording, true);
         killed.turn();
+        killed.finishNext(); // the leave, which was queued before the stop
 
         assertEquals(List.of("archive.available", "recording.report"), startAgain(copy("stopped")).types());
     }
