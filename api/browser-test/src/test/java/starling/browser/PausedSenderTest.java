@@ -90,7 +90,7 @@ class PausedSenderTest {
         anna.until("r.sending.length === 0", LIMIT);
         NodeProcess next = stage.spread().node(3);
 
-        next.takeOver(Driver.parameters().put("channel_id", channel));
+        next.takeOver(Driver.parameters().put("channel_id", channel).put("connection_id", anna.connectionId()));
         long sent = sent(anna
                 .until("r.transport?.address === '" + next.address().host() + "' && r.sending.length === 0", LIMIT));
         next.operation("Sora_20231220.StartRecording", Driver.parameters().put("channel_id", channel).toString());
