@@ -40,10 +40,12 @@ final class AudioCalls implements AutoCloseable {
     }
 
     private final Map<Link, LossyRelay> relays = new LinkedHashMap<>();
+    private final Browser.Kind kind;
     private final Browser browser;
     private final Page page;
 
     AudioCalls(Driver driver, PageServer pages, Browser.Kind kind) {
+        this.kind = kind;
         browser = Browser.launch(driver, kind, "audio", "--allow-loopback-in-peer-connection");
         page = browser.open(pages.url() + "audio.html");
     }
@@ -94,6 +96,10 @@ final class AudioCalls implements AutoCloseable {
         LossyRelay relay = new LossyRelay(to, LossyRelay.Impairment.bothWays(link.lossPercent() / 100.0, link.burst(),
                 Duration.ofMillis(link.rttMillis()).toNanos() / 2), SEED + link.name().hashCode());
         relay.loseNoMore();
+        if (kind == Browser.Kind.FIREFOX) {
+            // A few lost ICE checks in a row end a call in Firefox (docs/media-quality.md), which leaves no audio to compare.
+            relay.loseNoStun();
+        }
         relays.put(link, relay);
         return relay;
     }

@@ -101,6 +101,7 @@ final class LossyRelay implements AutoCloseable {
     private final Thread thread = new Thread(this::run, "lossy-relay");
     private long order;
     private volatile boolean lossless;
+    private volatile boolean losesStun = true;
     private volatile boolean closing;
 
     LossyRelay(List<InetSocketAddress> nodes, Impairment impairment, long seed) throws IOException {
@@ -145,6 +146,10 @@ final class LossyRelay implements AutoCloseable {
     /** Ends {@link #loseNoMore}. */
     void loseAgain() {
         lossless = false;
+    }
+
+    void loseNoStun() {
+        losesStun = false;
     }
 
     /** How many RTP packets of a stream were lost here. */
@@ -228,7 +233,7 @@ final class LossyRelay implements AutoCloseable {
     private boolean loses(Arrived one) {
         double loss = impairment.loss();
         if (!RtpInDatagram.isMedia(one.packet())) {
-            return random.nextDouble() < loss;
+            return random.nextDouble() < loss && (losesStun || !RtpInDatagram.isStun(one.packet()));
         }
         int burst = impairment.burst();
         int rest = restOfBurst.getOrDefault(one.direction(), 0);

@@ -32,6 +32,12 @@ final class RtpInDatagram {
         return ssrc(datagram).isPresent() && (datagram[payload(ByteBuffer.wrap(datagram))] & 0x20) == 0;
     }
 
+    /** RFC 7983 7: STUN begins with a byte from 0 to 3. */
+    static boolean isStun(byte[] datagram) {
+        int start = payload(ByteBuffer.wrap(datagram));
+        return start < datagram.length && (datagram[start] & 0xFC) == 0;
+    }
+
     private static int payload(ByteBuffer datagram) {
         int type = datagram.limit() < 2 ? 0 : datagram.getChar(0);
         if (type == SEND_INDICATION || type == DATA_INDICATION) {
