@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Prints the tables of {@code docs/media-quality.md} about layers. {@code -Dlayers.only=REGEX} picks senders. */
+/** Checks what {@code docs/choice.md} says about layers. {@code -Dlayers.only=REGEX} picks senders. */
 @Tag("trial")
 @Tag("media")
 @Isolated("judges how well pictures move")
