@@ -15,6 +15,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import starling.core.buffer.BigEndian;
 
@@ -61,14 +62,18 @@ final class TestAgent implements WebSocket.Listener {
 
     /** Takes the oldest event that contains all of these. */
     String next(String... parts) throws InterruptedException {
+        return next(List.of(parts).toString(), event -> Stream.of(parts).allMatch(event::contains));
+    }
+
+    String next(String what, Predicate<String> wanted) throws InterruptedException {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
         for (int i = 0;; i++) {
             if (i == skipped.size()) {
                 String event = events.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
-                assertNotNull(event, () -> "no " + List.of(parts) + " in " + skipped);
+                assertNotNull(event, () -> "no " + what + " in " + skipped);
                 skipped.add(event);
             }
-            if (Stream.of(parts).allMatch(skipped.get(i)::contains)) {
+            if (wanted.test(skipped.get(i))) {
                 return skipped.remove(i);
             }
         }

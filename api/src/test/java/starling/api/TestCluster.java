@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import starling.api.start.NodeStart;
 import starling.api.start.RunningProcess;
 import starling.partition.FreePorts;
 
@@ -33,6 +34,10 @@ public final class TestCluster implements AutoCloseable {
 
     /** @param more lines of the configuration of each */
     public TestCluster(Path dir, int size, String more) throws Exception {
+        this(dir, size, more, new EventLoopNodeStart());
+    }
+
+    TestCluster(Path dir, int size, String more, NodeStart start) throws Exception {
         signalingPort = FreePorts.freePorts(14, size);
         apiPort = signalingPort + 1;
         for (int number = 1; number <= size; number++) {
@@ -52,7 +57,7 @@ public final class TestCluster implements AutoCloseable {
                     data_dir = %6$s
                     """.formatted(number, signalingPort, apiPort, apiPort + 1, dir.resolve("log-" + number),
                     dir.resolve("data-" + number)) + more);
-            nodes.add(new Main(new PrintStream(OutputStream.nullOutputStream()), new EventLoopNodeStart())
+            nodes.add(new Main(new PrintStream(OutputStream.nullOutputStream()), start)
                     .start("--config", conf.toString()).orElseThrow());
         }
         String names = IntStream.rangeClosed(1, size).mapToObj("\"node-0%1$d@127.0.0.%1$d\""::formatted)

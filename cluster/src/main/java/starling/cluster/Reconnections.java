@@ -16,13 +16,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import starling.cluster.members.Dismissals;
 import starling.core.id.ChannelId;
-import starling.core.id.ClientId;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
 import starling.core.json.Json;
 import starling.core.media.TransportKind;
 import starling.core.member.CloseReason;
 import starling.core.member.Member;
+import starling.core.member.Role;
+import starling.core.rights.Identity;
 import starling.core.terms.AuthQuestion;
 import starling.core.terms.AuthVerdict;
 import starling.core.terms.Resume;
@@ -74,17 +75,24 @@ final class Reconnections implements AuthPort, NodeEvents {
         return next.authorizeWithTicket(question, client, invitation -> {
             String digest = SessionTicket.digest(invitation);
             invitations.replace(question.connectionId(), digest); // not put: the client may have left
-            return verify(question.channelId(), resume.ticket().orElse(""), digest);
+            return verify(question, resume.ticket().orElse(""), digest);
         });
     }
 
-    private CompletionStage<Optional<ClientId>> verify(ChannelId channel, String text, String digest) {
+    private CompletionStage<Optional<Identity.Ticket>> verify(AuthQuestion question, String text, String digest) {
+        ChannelId channel = question.channelId();
+        Role role = Role.of(question.fields().path("role").asText()).orElseThrow();
         return SessionTicket.parse(text)
-                .filter(ticket -> ticket.issuedMillis() > clock.millis() - VALIDITY.toMillis())
-                .filter(ticket -> !dismissals.hasSince(channel, ticket.client(), ticket.issuedMillis()))
-                .map(ticket -> secrets.apply(channel).thenApply(
-                        secret -> secret.filter(key -> ticket.matches(text, key, digest)).map(key -> ticket.client())))
+                .map(ticket -> secrets.apply(channel)
+                        .thenApply(secret -> secret.filter(key -> ticket.matches(text, key, digest))
+                                .map(key -> new Identity.Ticket(ticket.client(),
+                                        () -> isValid(ticket, channel, role)))))
                 .orElseGet(() -> CompletableFuture.completedStage(Optional.empty()));
+    }
+
+    private boolean isValid(SessionTicket ticket, ChannelId channel, Role role) {
+        return ticket.issuedMillis() > clock.millis() - VALIDITY.toMillis()
+                && !dismissals.isRevoked(channel, ticket.client(), role, ticket.issuedMillis());
     }
 
     /** Sends each holder a new ticket. A channel that does not answer is skipped until the next call. */

@@ -237,7 +237,7 @@ final class RunningNode implements StarlingNode {
         Dismissals dismissals = new Dismissals(
                 batch -> supervisor.current()
                         .ifPresent(life -> life.memberCalls().sendToAll(new MembersActor.Dismissed(batch))),
-                CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS));
+                CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS), InstantSource.system());
         registry.provide(Dismissals.class, dismissals);
         return new Reconnections(listeners.auth(), dismissals, channel -> ticketSecret(supervisor, channel),
                 registry::pushTo, InstantSource.system());

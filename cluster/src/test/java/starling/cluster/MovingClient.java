@@ -31,6 +31,7 @@ import starling.core.member.RemoteTrack;
 import starling.core.member.Role;
 import starling.core.member.SimulcastTerms;
 import starling.core.member.VideoParameters;
+import starling.core.rights.Identity;
 import starling.core.rights.Sending;
 import starling.core.sdp.CodecFormat;
 import starling.core.sdp.OpusParameters;
@@ -101,7 +102,7 @@ final class MovingClient {
                 joined.channel().tell(new BranchCommand.Connected(id, TransportKind.TURN_UDP));
             }
             hear(command);
-        }), MediaMeter.NONE));
+        }), MediaMeter.NONE, Identity.UNINVITED));
         nodes.pass(Duration.ofMillis(100));
     }
 

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import starling.cluster.members.Dismissals;
-import starling.core.id.ClientId;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
 import starling.core.json.Fields;
@@ -46,7 +45,7 @@ class ReconnectionsTest {
     private String secret = "of this session";
     private String invitation = "guest";
 
-    /** Reports the holder of the ticket as the reason of a refusal. */
+    /** Reports the holder of the ticket, and whether it is invalid, as the reason of a refusal. */
     private final class Invited implements AuthPort {
         @Override
         public CompletionStage<AuthVerdict> authorize(AuthQuestion question, InetAddress client) {
@@ -57,7 +56,9 @@ class ReconnectionsTest {
         public CompletionStage<AuthVerdict> authorizeWithTicket(AuthQuestion question, InetAddress client,
                 Ticket ticket) {
             return ticket.redeem(invitation)
-                    .thenApply(holder -> new AuthVerdict.Refused(holder.map(ClientId::value).orElse("nobody")));
+                    .thenApply(holder -> new AuthVerdict.Refused(
+                            holder.map(held -> held.client().value() + (held.valid().getAsBoolean() ? "" : " invalid"))
+                                    .orElse("nobody")));
         }
     }
 
@@ -68,7 +69,8 @@ class ReconnectionsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"DISCONNECTED_API, why, nobody", "LIFETIME_EXPIRED, why, nobody", "SERVER_SHUTDOWN, nobody, ada",
+    @CsvSource({"DISCONNECTED_API, why, ada invalid", "LIFETIME_EXPIRED, why, ada invalid",
+            "SERVER_SHUTDOWN, nobody, ada",
             "ICE_CONNECTION_STATE_FAILED, nobody, ada"})
     void shouldRefuseAndRevokeOnlyAfterADeliberateEnd(CloseReason cause, String resumed, String holder) {
         Member screen = member();
@@ -107,7 +109,7 @@ class ReconnectionsTest {
         other.connectionClosed(ada.connectionId(), Optional.of(ada), CloseReason.TYPE_DISCONNECT, "");
         other.renew();
 
-        assertEquals(List.of("nobody", "ada"), tickets.stream().map(this::holder).toList());
+        assertEquals(List.of("ada invalid", "ada"), tickets.stream().map(this::holder).toList());
     }
 
     @Test
@@ -120,7 +122,7 @@ class ReconnectionsTest {
     }
 
     private Reconnections node() {
-        return new Reconnections(new Invited(), new Dismissals(batch -> {}, Runnable::run),
+        return new Reconnections(new Invited(), new Dismissals(batch -> {}, Runnable::run, () -> now),
                 channel -> CompletableFuture.completedStage(Optional.of(secret)),
                 (id, json) -> tickets
                         .add(JsonText.parse(json).orElseThrow().tree().path("starling_session_token").asText()),
@@ -140,7 +142,8 @@ class ReconnectionsTest {
     }
 
     private String authorize(Member member, Optional<Resume> resume) {
-        AuthQuestion question = new AuthQuestion(member.connectionId(), member.channelId(), Json.object(),
+        AuthQuestion question = new AuthQuestion(member.connectionId(), member.channelId(),
+                Json.object().put("role", "recvonly"),
                 ChannelCounts.NONE, resume);
         return ((AuthVerdict.Refused) node.authorize(question, InetAddress.getLoopbackAddress()).toCompletableFuture()
                 .join()).reason();

@@ -71,6 +71,8 @@ class InvitationTest {
         node.operation("Starling_20261226.RemoveClient", "{\"channel_id\": \"other\", \"client_id\": \"eve\"}");
         viewer.reader().reads("#notice", "You were removed from the call");
 
+        assertGuestKeepsItsIdentity(stage, node);
+
         Path logs = node.directory().resolve("log");
         node.await("write the refusal",
                 () -> Files.readString(logs.resolve("auth_webhook_error.jsonl")).contains("INVITATION-EXPIRED"));
@@ -80,6 +82,31 @@ class InvitationTest {
                 assertFalse(secrets.stream().anyMatch(Files.readString(log)::contains), log::toString);
             }
         }
+    }
+
+    /** With a link that has no {@code sub}, as {@code starling setup} prints it. */
+    private static void assertGuestKeepsItsIdentity(Stage stage, NodeProcess node) throws Exception {
+        List<String> invitation = invite(node, "hall");
+        String hall = "{\"channel_id\": \"hall\"";
+        // Keeps the session, and with it the ban.
+        stage.participant().join(Participant.options("recvonly", "hall", node.address().signalingUrl())
+                .authMetadata("{\"access_token\": \"" + invitation.get(0) + "\"}"));
+        Guest guest = new Guest(new Reader(stage.page(invitation.get(2)))).join("Guest");
+        guest.reader().until("sessionStorage['starling_ticket hall']");
+        String id = guest.withConnection("connection.clientId");
+
+        node.operation("Starling_20261226.LockChannel", hall + "}");
+        guest.reader().use("#screen");
+        node.await("admit the screen share", () -> node.operation("Sora_20201013.ListChannelConnections", hall + "}")
+                .findValuesAsText("client_id").stream().filter(id::equals).count() == 2);
+
+        node.operation("Starling_20261226.LockChannel", hall + ", \"locked\": false}");
+        node.operation("Starling_20261226.RemoveClient",
+                hall + ", \"client_id\": \"" + id + "\", \"may_return\": false}");
+        Reader banned = guest.reader().reads("#notice", "You were removed from the call").use("#again")
+                .until("document.body.dataset.state !== 'connecting'");
+        assertTrue(banned.is("document.body.dataset.view === 'over'"), "the banned guest is back");
+        banned.reads("#notice", "You were removed from the call");
     }
 
     /** The token; then a line for people and a link, for the call page and for the devtools. */

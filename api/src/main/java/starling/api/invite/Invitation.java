@@ -7,12 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import starling.core.id.BundleId;
 import starling.core.id.ChannelId;
 import starling.core.id.ClientId;
 import starling.core.json.Fields;
 import starling.core.json.Json;
 import starling.core.json.JsonText;
 import starling.core.member.Role;
+import starling.core.rights.Identity;
 import starling.core.rights.Rights;
 import starling.core.settings.InvitationSettings.ClaimRules;
 import starling.core.terms.AuthAnswer;
@@ -25,7 +27,8 @@ import starling.core.terms.PlayoutDelayReader;
  * @param items the same as items of an auth webhook's answer
  * @param roles in which one may come; empty: any
  */
-record Invitation(ObjectNode claims, ObjectNode items, List<String> roles, ClaimRules rules) {
+record Invitation(ObjectNode claims, ObjectNode items, Optional<ClientId> sub, List<String> roles, ClaimRules rules) {
+    static final String BUNDLE = "bundle_id";
     /** The clock of who signs may be ahead, and libraries put the present into {@code nbf}. */
     private static final int EARLY_SECONDS = 60;
     /** The year 5138. More are milliseconds, and the token would never be old. */
@@ -35,7 +38,7 @@ record Invitation(ObjectNode claims, ObjectNode items, List<String> roles, Claim
     private static final String MODE = "scalability_mode";
 
     /** @param signed claims that one of our keys has signed */
-    static Invitation read(ObjectNode signed, ClaimRules rules) throws Refusal {
+    static Invitation read(ObjectNode signed, ClaimRules rules, boolean fixesBundle) throws Refusal {
         ObjectNode claims = TokenClaims.withoutPrefix(signed, rules.prefix());
         Fields said = new Fields(claims);
         expect(claims.has("channel_id") || !rules.channels().isEmpty(),
@@ -64,11 +67,16 @@ record Invitation(ObjectNode claims, ObjectNode items, List<String> roles, Claim
             expect(isAnswer(items), AuthAnswer.REGIONS + ": " + AuthAnswer.REGIONS_EXPECTED);
         }
         PlayoutDelayReader.KEYS.stream().filter(said::has).forEach(name -> items.set(name, claims.get(name)));
-        said.text("sub", ClientId::isValid).ifPresent(sub -> items.put("client_id", sub));
+        // Where clients cannot choose a bundle, a claim of this name may mean something else, such as an iOS application.
+        if (fixesBundle) {
+            said.text(BUNDLE, BundleId::isValid).ifPresent(bundle -> items.put(BUNDLE, bundle));
+            expect(said.blamed().isEmpty(), BUNDLE + ": expected a text of 1 to 255 bytes");
+        }
+        Optional<ClientId> sub = said.text("sub", ClientId::isValid).map(ClientId::new);
         expect(said.blamed().isEmpty(), "sub: expected a text of 1 to 255 bytes");
         said.text("name").ifPresent(name -> items.putObject(NOTIFIED).put("name", name));
         expect(said.blamed().isEmpty(), "name: expected a text");
-        return new Invitation(claims, items, said.has("role") ? roles(claims.path("role")) : List.of(), rules);
+        return new Invitation(claims, items, sub, said.has("role") ? roles(claims.path("role")) : List.of(), rules);
     }
 
     boolean isExpired(Instant now) {
@@ -76,10 +84,10 @@ record Invitation(ObjectNode claims, ObjectNode items, List<String> roles, Claim
     }
 
     /** Returns if it lets somebody in who comes like this. A ticket lifts the expiry, but no call outlasts {@code exp} plus its lifetime. */
-    void admit(ChannelId channel, String role, Instant now, boolean hasTicket) throws Refusal {
-        if (isExpired(now)) {
+    void admit(ChannelId channel, String role, Instant now, Identity identity) throws Refusal {
+        if (identity.expired()) {
             long leftSeconds = claims.path("exp").longValue() + items.path(LIFETIME).longValue() - now.getEpochSecond();
-            if (!hasTicket || (items.has(LIFETIME) && leftSeconds <= 0)) {
+            if (identity.hasLapsed() || (items.has(LIFETIME) && leftSeconds <= 0)) {
                 throw Refusal.of("EXPIRED ask for a new invitation");
             }
             if (items.has(LIFETIME)) {

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -16,11 +17,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import starling.core.id.ClientId;
 import starling.core.json.Json;
 import starling.core.json.JsonText;
+import starling.core.rights.Identity;
 import starling.core.settings.InvitationSettings;
-import starling.core.settings.InvitationSettings.ClaimRules;
 import starling.core.terms.AuthQuestion;
 import starling.core.terms.AuthVerdict;
 import starling.media.port.AuthPort;
@@ -31,8 +31,7 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 public final class Invitations implements AuthPort {
     private final Supplier<InvitationKeys> fileKeys;
     private final @Nullable JwksCache jwks;
-    private final ClaimRules rules;
-    private final boolean required;
+    private final InvitationSettings settings;
     private final AfterInvitation next;
     private final CheckQueue queue;
     private final InstantSource clock;
@@ -43,8 +42,7 @@ public final class Invitations implements AuthPort {
             AfterInvitation next, CheckQueue queue, InstantSource clock) {
         this.fileKeys = fileKeys;
         this.jwks = jwks;
-        this.rules = settings.claims();
-        this.required = settings.required();
+        this.settings = settings;
         this.next = next;
         this.queue = queue;
         this.clock = clock;
@@ -80,7 +78,7 @@ public final class Invitations implements AuthPort {
 
     @Override
     public CompletionStage<AuthVerdict> authorizeWithTicket(AuthQuestion question, InetAddress client, Ticket ticket) {
-        if (!required && token(question.fields()).isEmpty()) {
+        if (!settings.required() && token(question.fields()).isEmpty()) {
             return next.authorize(question, client);
         }
         return enqueue(question, client, ticket, true);
@@ -119,7 +117,7 @@ public final class Invitations implements AuthPort {
             }
             return checkClaims(question, client, ticket, token, signer.orElseThrow(() -> keys.refusal(header)));
         } catch (Refusal refusal) {
-            if (refusal.isForeign() && !required) {
+            if (refusal.isForeign() && !settings.required()) {
                 question.fields().remove("invitation"); // the webhook takes it as proof of a valid token
                 return next.authorize(question, client);
             }
@@ -134,32 +132,37 @@ public final class Invitations implements AuthPort {
         ObjectNode claims = Json.readObject(token.getPayload().toString())
                 .orElseThrow(() -> Refusal.of("INVALID claims: expected a JSON object with each name once"));
         fields.set("invitation", claims); // before the checks, so that the log of a refusal shows them
-        TokenClaims.checkScope(claims, rules, signer.strict());
-        Invitation invitation = Invitation.read(claims, rules);
-        return ticket.redeem(token(fields)).handle((holder, failure) -> {
-            if (failure != null && invitation.isExpired(clock.instant())) {
+        TokenClaims.checkScope(claims, settings.claims(), signer.strict());
+        Invitation invitation = Invitation.read(claims, settings.claims(), settings.fixesBundle());
+        return ticket.redeem(token(fields)).handle((redeemed, failure) -> {
+            // A guest that joined without its ticket would lose its mute or ban.
+            if (failure != null && (invitation.sub().isEmpty() || invitation.isExpired(clock.instant()))) {
                 return refuse(question, client,
                         Refusal.of("BUSY the session ticket cannot be checked: try again in a moment"));
             }
-            return admit(question, client, invitation, failure == null ? holder : Optional.empty());
+            return admit(question, client, invitation, failure == null ? redeemed : Optional.empty());
         }).thenCompose(verdict -> verdict);
     }
 
-    /** @param holder the client that a valid session ticket names */
     private CompletionStage<AuthVerdict> admit(AuthQuestion question, InetAddress client, Invitation invitation,
-            Optional<ClientId> holder) {
+            Optional<Identity.Ticket> ticket) {
         ObjectNode fields = question.fields();
+        Instant now = clock.instant();
+        Identity identity = new Identity(true, invitation.sub(), ticket, invitation.isExpired(now),
+                settings.ticketConnections());
         try {
-            invitation.admit(question.channelId(), fields.path("role").asText(), clock.instant(), holder.isPresent());
+            invitation.admit(question.channelId(), fields.path("role").asText(), now, identity);
         } catch (Refusal refusal) {
             return refuse(question, client, refusal);
         }
         accepted.increment();
         // Rights and mutes go by client_id: who could choose his would get those of somebody else.
-        invitation.items().putIfAbsent("client_id",
-                fields.textNode(holder.map(ClientId::value).orElse(question.connectionId().value())));
-        fields.set("client_id", invitation.items().get("client_id"));
-        return next.authorize(question, client, invitation::complete);
+        invitation.items().put("client_id", identity.client(question.connectionId()).value());
+        fields.setAll(invitation.items().deepCopy().retain("client_id", Invitation.BUNDLE));
+        return next.authorize(question, client, invitation::complete)
+                .thenApply(verdict -> verdict instanceof AuthVerdict.Allowed allowed
+                        ? new AuthVerdict.Allowed(allowed.overrides(), identity)
+                        : verdict);
     }
 
     private CompletionStage<AuthVerdict> refuse(AuthQuestion question, InetAddress client, Refusal refusal) {

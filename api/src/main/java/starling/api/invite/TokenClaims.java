@@ -14,7 +14,7 @@ import starling.core.terms.PlayoutDelayReader;
 final class TokenClaims {
     private static final List<String> OWN = Stream
             .concat(Stream.of("channel_id", "role", "rights", "connection_lifetime", "scalability_mode",
-                    Rights.KEY,
+                    Invitation.BUNDLE, Rights.KEY,
                     AuthAnswer.REGIONS), PlayoutDelayReader.KEYS.stream())
             .toList();
 

@@ -36,9 +36,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import starling.core.conf.SettingsReader;
 import starling.core.id.ClientId;
 import starling.core.json.JsonText;
 import starling.core.media.PlayoutDelay;
+import starling.core.rights.Identity;
 import starling.core.rights.Rights;
 import starling.core.settings.InvitationSettings;
 import starling.core.terms.AuthAnswer;
@@ -55,6 +57,7 @@ class InvitationsTest {
 
     private final List<String> logged = new ArrayList<>();
     private int asked;
+    private Path file;
     private Invitations invitations;
 
     private final class Nobody implements AfterInvitation {
@@ -78,7 +81,7 @@ class InvitationsTest {
 
     @BeforeEach
     void start(@TempDir Path dir) throws Exception {
-        Path file = Files.writeString(dir.resolve("keys"),
+        file = Files.writeString(dir.resolve("keys"),
                 "# ours\nold HS256 " + SECRET + "\nbackend ES256 " + Tokens.pem(PAIR) + "new hs256 " + OTHER_SECRET);
         invitations = new Invitations(new KeysFile(file, () -> 0)::keys, null, InvitationSettings.NONE, new Nobody(),
                 new CheckQueue(1), InstantSource.fixed(Instant.ofEpochSecond(1000)));
@@ -119,19 +122,52 @@ class InvitationsTest {
 
     @Test
     void shouldLiftOnlyTheExpiryForATicket() {
-        AuthPort.Ticket valid = token -> CompletableFuture.completedStage(Optional.of(new ClientId("first")));
+        AuthPort.Ticket valid = token -> CompletableFuture
+                .completedStage(Optional.of(new Identity.Ticket(new ClientId("first"), () -> true)));
         Overrides terms = ((AuthVerdict.Allowed) redeem(valid, "'exp':900,'connection_lifetime':160")).overrides();
         assertEquals(Optional.of(new ClientId("first")), terms.clientId());
         assertEquals(Optional.of(60), terms.service().lifetimeSeconds());
 
         AuthPort.Ticket unchecked = token -> CompletableFuture.failedStage(new IllegalStateException());
-        assertTrue(redeem(unchecked, "'exp':1001") instanceof AuthVerdict.Allowed);
-        redeem(unchecked, "'exp':900");
+        assertTrue(redeem(unchecked, "'exp':1001,'sub':'ada'") instanceof AuthVerdict.Allowed);
+        redeem(unchecked, "'exp':1001");
+        redeem(unchecked, "'exp':900,'sub':'ada'");
         redeem(AuthPort.Ticket.NONE, "'exp':900");
         redeem(valid, "'exp':900,'connection_lifetime':100");
         redeem(valid, "'exp':900,'role':'recvonly'");
-        assertEquals(List.of("INVITATION-BUSY", "INVITATION-EXPIRED", "INVITATION-EXPIRED", "INVITATION-OTHER-ROLE"),
+        assertEquals(
+                List.of("INVITATION-BUSY", "INVITATION-BUSY", "INVITATION-EXPIRED", "INVITATION-EXPIRED",
+                        "INVITATION-OTHER-ROLE"),
                 logged.stream().map(reason -> reason.substring(0, reason.indexOf(' '))).toList());
+    }
+
+    @Test
+    void shouldKeepOnlyTheIdentityIfTicketsMayNotLiftTheExpiry() throws Exception {
+        configure("invitation_ticket_connections = 0");
+        ClientId first = new ClientId("first");
+        AuthPort.Ticket valid = token -> CompletableFuture
+                .completedStage(Optional.of(new Identity.Ticket(first, () -> true)));
+
+        assertEquals(Optional.of(first), ((AuthVerdict.Allowed) redeem(valid, "'exp':1001")).overrides().clientId());
+        assertEquals(new AuthVerdict.Refused("INVITATION-EXPIRED ask for a new invitation"),
+                redeem(valid, "'exp':1000"));
+    }
+
+    @Test
+    void shouldFixTheBundleWhereClientsMayChooseOne() throws Exception {
+        configure("signaling_bundle_id = true");
+        AuthQuestion question = Tokens.question(with("'bundle_id':'eve'"));
+        question.fields().put("bundle_id", "moderator");
+
+        assertEquals("eve", ((AuthVerdict.Allowed) verdict(question)).overrides().bundleId().orElseThrow().value());
+        assertEquals("eve", question.fields().path("bundle_id").textValue());
+        assertEquals(Optional.empty(), allowed(signed(GOOD)).bundleId());
+        assertTrue(verdict(Tokens.question(with("'bundle_id':''"))).toString().contains("INVALID bundle_id"));
+    }
+
+    private void configure(String line) throws Exception {
+        invitations = Tokens.invitations(SettingsReader.read("invitation_keys_file = " + file + "\n" + line, "2026.1.0")
+                .settings().invitations(), new Nobody(), InstantSource.fixed(Instant.ofEpochSecond(1000)));
     }
 
     private AuthVerdict redeem(AuthPort.Ticket ticket, String claims) {

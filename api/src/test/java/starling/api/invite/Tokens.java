@@ -3,7 +3,9 @@ package starling.api.invite;
 import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.jwk.RSAKey;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -11,6 +13,7 @@ import java.security.Signature;
 import java.security.interfaces.ECPublicKey;
 import java.security.interfaces.RSAPublicKey;
 import java.security.spec.ECGenParameterSpec;
+import java.time.InstantSource;
 import java.util.Base64;
 import java.util.SplittableRandom;
 import javax.crypto.Mac;
@@ -20,6 +23,7 @@ import starling.core.id.ConnectionId;
 import starling.core.json.Json;
 import starling.core.json.JsonText;
 import starling.core.member.ChannelCounts;
+import starling.core.settings.InvitationSettings;
 import starling.core.terms.AuthQuestion;
 
 /** Tokens made without the library that checks them. In their JSON, single quotes stand for double ones. */
@@ -102,6 +106,13 @@ public final class Tokens {
     static String pem(KeyPair pair) {
         return "-----BEGIN PUBLIC KEY-----\n" + Base64.getMimeEncoder().encodeToString(pair.getPublic().getEncoded())
                 + "\n-----END PUBLIC KEY-----\n";
+    }
+
+    /** Accepts the tokens of {@link #signed(String)}. */
+    public static Invitations invitations(InvitationSettings settings, AfterInvitation next, InstantSource clock)
+            throws IOException {
+        return new Invitations(new KeysFile(Path.of(settings.keysFile().orElseThrow()), () -> 0)::keys, null, settings,
+                next, new CheckQueue(CheckQueue.PLACES), clock);
     }
 
     /** Of somebody who calls himself mallory, and wants to send and receive in {@code room}. */

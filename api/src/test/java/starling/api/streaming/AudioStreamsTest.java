@@ -197,7 +197,7 @@ class AudioStreamsTest {
         Member plain = speaker.member;
 
         streams.begin(new Member(plain.ids(), plain.role(), true, true, plain.formats(), plain.metadata(), "",
-                plain.details(), plain.names(), plain.given(), true), SESSION, speaker);
+                plain.details(), plain.names(), plain.given(), true, false), SESSION, speaker);
 
         assertEquals(List.of("given up: the audio is end-to-end encrypted"), speaker.failures);
         assertFalse(speaker.isTapped());

@@ -1,5 +1,6 @@
 package starling.cluster.members;
 
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -7,14 +8,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import starling.core.id.ChannelId;
 import starling.core.id.ClientId;
 import starling.core.id.ConnectionId;
+import starling.core.member.Role;
+import starling.media.members.MemberSelection;
 
 /**
- * The latest connections that were ended on purpose, on any node. Every node has a copy, so a reconnecting client never waits for a node that has failed.
- * Thread safe.
+ * The latest connections that were ended on purpose, on any node, and the session tickets that this has revoked. Every node has a copy, so a reconnecting
+ * client never waits for a node that has failed. Thread safe.
  */
 @NullMarked
 public final class Dismissals {
@@ -27,18 +31,18 @@ public final class Dismissals {
     public record Dismissal(ChannelId channel, ClientId client, ConnectionId connection, String reason,
             long atMillis) {}
 
-    private record Client(ChannelId channel, ClientId id) {}
-
     private final Map<ConnectionId, Dismissal> byConnection = new LinkedHashMap<>();
-    private final Map<Client, Long> latestMillis = new LinkedHashMap<>();
+    private final Map<MemberSelection, Long> revokedMillis = new LinkedHashMap<>();
     private final List<Dismissal> unsent = new ArrayList<>();
     private final Consumer<List<Dismissal>> broadcast;
     private final Executor soon;
+    private final InstantSource clock;
 
     /** @param soon delays a broadcast, so that the end of a large channel takes few messages */
-    public Dismissals(Consumer<List<Dismissal>> broadcast, Executor soon) {
+    public Dismissals(Consumer<List<Dismissal>> broadcast, Executor soon, InstantSource clock) {
         this.broadcast = broadcast;
         this.soon = soon;
+        this.clock = clock;
     }
 
     /** Records a dismissal of this node, and sends it to the others. */
@@ -62,11 +66,21 @@ public final class Dismissals {
 
     synchronized void add(Dismissal dismissal) {
         byConnection.put(dismissal.connection(), dismissal);
-        Client client = new Client(dismissal.channel(), dismissal.client());
-        Long before = latestMillis.remove(client);
-        latestMillis.put(client, before == null ? dismissal.atMillis() : Math.max(before, dismissal.atMillis()));
         trim(byConnection);
-        trim(latestMillis);
+        revoke(MemberSelection.of(dismissal.channel(), dismissal.client()), dismissal.atMillis());
+    }
+
+    /** Revokes the tickets of the clients that an order selects, which may have no connection at this moment. Every node gets the order itself. */
+    synchronized void revoke(MemberSelection selection) {
+        if (selection.connection().isEmpty()) {
+            revoke(selection, clock.millis());
+        }
+    }
+
+    private void revoke(MemberSelection selection, long atMillis) {
+        Long before = revokedMillis.remove(selection);
+        revokedMillis.put(selection, before == null ? atMillis : Math.max(before, atMillis));
+        trim(revokedMillis);
     }
 
     private static <K> void trim(Map<K, ?> map) {
@@ -81,7 +95,10 @@ public final class Dismissals {
                 .map(Dismissal::reason);
     }
 
-    public synchronized boolean hasSince(ChannelId channel, ClientId client, long millis) {
-        return latestMillis.getOrDefault(new Client(channel, client), Long.MIN_VALUE) >= millis;
+    public synchronized boolean isRevoked(ChannelId channel, ClientId client, Role role, long issuedMillis) {
+        return Stream
+                .of(MemberSelection.of(channel, client), MemberSelection.of(channel, role),
+                        MemberSelection.all(channel))
+                .anyMatch(selection -> revokedMillis.getOrDefault(selection, Long.MIN_VALUE) >= issuedMillis);
     }
 }

@@ -158,6 +158,7 @@ public final class MembersActor {
             ActorRef<Reached> replyTo) implements ToSelected {
         @Override
         public CompletionStage<Reached> answer(MemberPort here) {
+            revokeTickets(here, selection);
             Reached pending = recorded(here, new EndOrder(selection, Optional.empty(), reason, false));
             return done(
                     pending.plus(new Reached(here.hasBranch(selection.channel()), here.disconnect(selection, reason))));
@@ -183,7 +184,11 @@ public final class MembersActor {
         public CompletionStage<Reached> answer(MemberPort here) {
             Reached pending = recorded(here, new EndOrder(selection(), Optional.of(session), "", false));
             int count = here.count(selection());
-            return done(pending.plus(new Reached(here.endSession(channel, session), count)));
+            boolean found = here.endSession(channel, session);
+            if (found) { // for clients whose ticket was checked before the session ended
+                revokeTickets(here, selection());
+            }
+            return done(pending.plus(new Reached(found, count)));
         }
     }
 
@@ -191,6 +196,8 @@ public final class MembersActor {
     public record Moderate(ModerationOrder order, ActorRef<Reached> replyTo) implements Question<Reached> {
         @Override
         public CompletionStage<Reached> answer(MemberPort here) {
+            order.removal()
+                    .ifPresent(removal -> revokeTickets(here, MemberSelection.of(order.channel(), removal.client())));
             Optional<OrderPort> orders = here.service(OrderPort.class);
             OrderPort.Recorded kept = orders.map(port -> port.record(order)).orElse(OrderPort.Recorded.NOBODY);
             return here.ask(order.channel(), new LocalModeration.Enforce(order))
@@ -542,6 +549,11 @@ public final class MembersActor {
             question.answerBy(members);
             return Behaviors.same();
         })).onFailure(SupervisorStrategy.resume());
+    }
+
+    /** A connection that joins during the order is then either found by it, or refused for its ticket. */
+    private static void revokeTickets(MemberPort here, MemberSelection selection) {
+        here.service(Dismissals.class).ifPresent(dismissals -> dismissals.revoke(selection));
     }
 
     /** Call it before ending the members, so that a connection that is taken over meanwhile is not missed. */

@@ -1,7 +1,11 @@
 package starling.cluster.members;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -10,13 +14,15 @@ import org.junit.jupiter.api.Test;
 import starling.core.id.ChannelId;
 import starling.core.id.ClientId;
 import starling.core.id.ConnectionId;
+import starling.core.member.Role;
+import starling.media.members.MemberSelection;
 
 class DismissalsTest {
     @Test
     void shouldSendAllInBatchesAndForgetTheOldest() {
         List<Dismissals.Dismissal> sent = new ArrayList<>();
         List<Runnable> delayed = new ArrayList<>();
-        Dismissals dismissals = new Dismissals(sent::addAll, delayed::add);
+        Dismissals dismissals = new Dismissals(sent::addAll, delayed::add, InstantSource.system());
         ChannelId channel = new ChannelId("room");
         SplittableRandom random = new SplittableRandom(1);
         for (int i = 0; i <= Dismissals.CAPACITY; i++) {
@@ -29,6 +35,24 @@ class DismissalsTest {
         assertEquals(Optional.empty(), dismissals.reason(channel, sent.get(0).connection()));
         assertEquals(Optional.of("REMOVED"), dismissals.reason(channel, sent.get(1).connection()));
         assertEquals(Dismissals.CAPACITY,
-                sent.stream().filter(each -> dismissals.hasSince(channel, each.client(), 0)).count());
+                sent.stream().filter(each -> dismissals.isRevoked(channel, each.client(), Role.SENDRECV, 0)).count());
+    }
+
+    @Test
+    void shouldRevokeOnlyTheEarlierTicketsThatAnOrderSelects() {
+        Dismissals dismissals = new Dismissals(batch -> {}, Runnable::run, () -> Instant.ofEpochMilli(100));
+        ChannelId room = new ChannelId("room");
+        ChannelId hall = new ChannelId("hall");
+        ClientId ada = new ClientId("ada");
+        ClientId bob = new ClientId("bob");
+        dismissals.revoke(MemberSelection.of(room, ada));
+        dismissals.revoke(MemberSelection.of(room, Role.RECVONLY));
+        dismissals.revoke(MemberSelection.all(hall));
+
+        assertTrue(dismissals.isRevoked(room, ada, Role.SENDRECV, 100));
+        assertFalse(dismissals.isRevoked(room, ada, Role.SENDRECV, 101));
+        assertTrue(dismissals.isRevoked(room, bob, Role.RECVONLY, 100));
+        assertFalse(dismissals.isRevoked(room, bob, Role.SENDRECV, 100));
+        assertTrue(dismissals.isRevoked(hall, bob, Role.SENDRECV, 100));
     }
 }

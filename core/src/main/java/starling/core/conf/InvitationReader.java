@@ -3,6 +3,7 @@ package starling.core.conf;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import starling.core.rights.Identity;
 import starling.core.settings.InvitationSettings;
 import starling.core.settings.InvitationSettings.ClaimRules;
 
@@ -38,6 +39,8 @@ final class InvitationReader {
                         conf.find(SettingKeys.INVITATION_AUDIENCE).orElse(List.of()),
                         conf.find(SettingKeys.INVITATION_CLAIM_PREFIX).orElse(""),
                         conf.find(SettingKeys.INVITATION_CHANNELS).orElse(List.of())),
-                required, ProxyReader.read(conf));
+                required, ProxyReader.read(conf),
+                conf.find(SettingKeys.INVITATION_TICKET_CONNECTIONS).orElse(Identity.UNLIMITED),
+                conf.get(SettingKeys.SIGNALING_BUNDLE_ID));
     }
 }

@@ -31,11 +31,13 @@ import starling.core.sdp.CodecFormat;
  * @param names how operators are told its name
  * @param given the rights that it has entered with; empty: its application knows of none
  * @param encrypted whether it uses end-to-end encryption; unlike {@code details}, all nodes know this
+ * @param ticketed whether it gets session tickets
  */
 public record Member(Ids ids, Role role, boolean audio, boolean video, List<CodecFormat> formats, Metadata metadata,
         String soraClient, Optional<Details> details, MemberNames names,
         @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Rights> given,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean encrypted) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean encrypted,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean ticketed) {
     /** Who it is, and where. */
     public record Ids(ConnectionId connection, ClientId client, BundleId bundle, ChannelId channel) {
         public Ids {
@@ -118,7 +120,7 @@ public record Member(Ids ids, Role role, boolean audio, boolean video, List<Code
     /** Encrypted if its details say so. */
     public Member(Ids ids, Role role, boolean audio, boolean video, List<CodecFormat> formats, Metadata metadata,
             String soraClient, Optional<Details> details, MemberNames names, Optional<Rights> given) {
-        this(ids, role, audio, video, formats, metadata, soraClient, details, names, given, false);
+        this(ids, role, audio, video, formats, metadata, soraClient, details, names, given, false, false);
     }
 
     /** With the usual names and rights. */
@@ -201,16 +203,23 @@ public record Member(Ids ids, Role role, boolean audio, boolean video, List<Code
         return new Member(ids, role, audio, video, formats, metadata, soraClient,
                 details.map(now -> new Details(now.media(), now.capabilities(), now.simulcast(), now.spotlight(),
                         now.eventMetadata(), now.notified(), filters)),
-                names, given, encrypted);
+                names, given, encrypted, ticketed);
     }
 
     /** The same member on a node whose operators are told names like this. */
     public Member named(MemberNames how) {
-        return new Member(ids, role, audio, video, formats, metadata, soraClient, details, how, given, encrypted);
+        return new Member(ids, role, audio, video, formats, metadata, soraClient, details, how, given, encrypted,
+                ticketed);
+    }
+
+    public Member withTickets() {
+        return new Member(ids, role, audio, video, formats, metadata, soraClient, details, names, given, encrypted,
+                true);
     }
 
     private Member with(Metadata other) {
-        return new Member(ids, role, audio, video, formats, other, soraClient, details, names, given, encrypted);
+        return new Member(ids, role, audio, video, formats, other, soraClient, details, names, given, encrypted,
+                ticketed);
     }
 
     /** What the connection has; of one on another node nothing is known. */

@@ -26,12 +26,14 @@ import starling.core.sdp.CodecFormat;
  * @param moves how often it had gone on to another node when it came to this one: of two nodes that list it, that with the higher number has it
  * @param rights {@link Member#given()}
  * @param encrypted {@link Member#encrypted()}
+ * @param ticketed {@link Member#ticketed()}
  */
 public record MemberFacts(ConnectionId connectionId, ClientId clientId, BundleId bundleId, Role role, boolean audio,
         boolean video, List<CodecFormat> formats, String metadata, String authzMetadata, String metadataExt,
         TransportKind transport, long ageMillis, @JsonInclude(JsonInclude.Include.NON_DEFAULT) int moves,
         @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Rights> rights,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean encrypted) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean encrypted,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean ticketed) {
     /** Roughly what a member takes between nodes, in bytes, without its metadata. */
     private static final int BASE_WEIGHT = 1_000;
     /** Of metadata that is told again and again. */
@@ -55,7 +57,7 @@ public record MemberFacts(ConnectionId connectionId, ClientId clientId, BundleId
             boolean video, List<CodecFormat> formats, String metadata, String authzMetadata, String metadataExt,
             TransportKind transport, long ageMillis) {
         this(connectionId, clientId, bundleId, role, audio, video, formats, metadata, authzMetadata, metadataExt,
-                transport, ageMillis, 0, Optional.empty(), false);
+                transport, ageMillis, 0, Optional.empty(), false, false);
     }
 
     /** @param ageNanos since its announcement */
@@ -63,7 +65,7 @@ public record MemberFacts(ConnectionId connectionId, ClientId clientId, BundleId
         return new MemberFacts(member.connectionId(), member.clientId(), member.bundleId(), member.role(),
                 member.audio(), member.video(), member.formats(), text(member.metadata().signalingNotify()),
                 text(member.metadata().authz()), text(member.metadata().ext()), transport,
-                TimeUnit.NANOSECONDS.toMillis(ageNanos), 0, member.given(), member.encrypted());
+                TimeUnit.NANOSECONDS.toMillis(ageNanos), 0, member.given(), member.encrypted(), member.ticketed());
     }
 
     /**
@@ -74,25 +76,25 @@ public record MemberFacts(ConnectionId connectionId, ClientId clientId, BundleId
     public Member member(ChannelId channel, MemberNames names) {
         return new Member(new Member.Ids(connectionId, clientId, bundleId, channel), role, audio, video, formats,
                 new Member.Metadata(json(metadata), json(authzMetadata), json(metadataExt)), "", Optional.empty(),
-                names, rights, encrypted);
+                names, rights, encrypted, ticketed);
     }
 
     /** The same member at another time. */
     public MemberFacts aged(long newAgeMillis) {
         return new MemberFacts(connectionId, clientId, bundleId, role, audio, video, formats, metadata, authzMetadata,
-                metadataExt, transport, newAgeMillis, moves, rights, encrypted);
+                metadataExt, transport, newAgeMillis, moves, rights, encrypted, ticketed);
     }
 
     /** The same member after the application has put this, JSON text. */
     public MemberFacts withMetadataExt(String newMetadata) {
         return new MemberFacts(connectionId, clientId, bundleId, role, audio, video, formats, metadata, authzMetadata,
-                newMetadata, transport, ageMillis, moves, rights, encrypted);
+                newMetadata, transport, ageMillis, moves, rights, encrypted, ticketed);
     }
 
     /** The same member after so many moves. */
     public MemberFacts moved(int newMoves) {
         return new MemberFacts(connectionId, clientId, bundleId, role, audio, video, formats, metadata, authzMetadata,
-                metadataExt, transport, ageMillis, newMoves, rights, encrypted);
+                metadataExt, transport, ageMillis, newMoves, rights, encrypted, ticketed);
     }
 
     /** The same, without metadata if that is long: for what is told often. */
@@ -100,7 +102,12 @@ public record MemberFacts(ConnectionId connectionId, ClientId clientId, BundleId
         return weight() - BASE_WEIGHT <= MAX_BRIEF_WEIGHT
                 ? this
                 : new MemberFacts(connectionId, clientId, bundleId, role, audio, video, formats, "", "", "", transport,
-                        ageMillis, moves, rights, encrypted);
+                        ageMillis, moves, rights, encrypted, ticketed);
+    }
+
+    /** Whether a lock lets it back in: it can return under its client id, and is not hidden, since moderators can list those that a lock remembers. */
+    public boolean rememberedByLock() {
+        return (ticketed || !clientId.value().equals(connectionId.value())) && rights.filter(Rights::hidden).isEmpty();
     }
 
     /** An upper estimate of its size between nodes, bytes. */

@@ -79,6 +79,11 @@ public record Moderation(boolean locked, Map<ClientId, Ruling> rulings, boolean 
         return locked && !of(client).invites() && !given.hidden() && !standing(client, given).rights().moderate();
     }
 
+    /** The same for a joining client. */
+    public boolean locksOut(ClientId client, Rights given, Identity identity) {
+        return locked && (identity.isNewToLock(client) ? new Moderation(true, Map.of()) : this).locksOut(client, given);
+    }
+
     /** The same with another ruling for each of these. */
     Moderation with(Collection<ClientId> clients, UnaryOperator<Ruling> change) {
         Map<ClientId, Ruling> all = new HashMap<>(rulings);

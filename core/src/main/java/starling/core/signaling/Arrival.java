@@ -87,6 +87,7 @@ final class Arrival {
     /** The same for an agent. */
     List<Effect> connectAgent(Fields connect, long nowNanos) {
         agent = true;
+        resume = Resume.read(connect);
         return connect(connect, new ConnectReader(connect, settings).read(id).map(ConnectRequest::ofAgent), nowNanos);
     }
 
@@ -168,6 +169,9 @@ final class Arrival {
             return List.of(Effect.Close.of(CloseReason.INVALID_CONNECT, "role: expected recvonly of who is hidden"));
         }
         member = request.member(id, terms.overrides(), settings.names());
+        if (resume.isPresent() && allowed.identity().invited()) {
+            member = member.withTickets();
+        }
         terms.overrides().service().lifetimeSeconds()
                 .ifPresent(seconds -> lifetimeEnd = nowNanos + Duration.ofSeconds(seconds).toNanos());
         return isGathered() || unused || nowNanos - askedNanos >= PLACEMENT_NANOS

@@ -281,7 +281,8 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
         }
         registry.connectionJoined(message.member());
         channel.joins++;
-        channel.actor.tell(new BranchCommand.Join(message.member(), message.connection(), message.meter()));
+        channel.actor.tell(
+                new BranchCommand.Join(message.member(), message.connection(), message.meter(), message.identity()));
         return this;
     }
 

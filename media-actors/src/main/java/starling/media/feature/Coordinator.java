@@ -38,7 +38,7 @@ public interface Coordinator {
 
     Optional<MemberFacts> participant(ConnectionId id);
 
-    /** Clients whose takeover is pending; without hidden ones and those that have no client id. */
+    /** The clients whose takeover is pending, and which a lock remembers. */
     Stream<ClientId> pendingClients();
 
     Optional<SessionId> session();

@@ -3,13 +3,14 @@ package starling.media.feature;
 import java.util.Optional;
 import starling.core.id.ConnectionId;
 import starling.core.member.Member;
+import starling.core.rights.Identity;
 import starling.media.actor.command.ConnectionCommand;
 
 /** What a feature learns about participants that join and leave. */
 public interface ParticipantEvents {
 
     /** Returns the command that ends the connection if it may not enter. */
-    default Optional<ConnectionCommand> refusal(Member member) {
+    default Optional<ConnectionCommand> refusal(Member member, Identity identity) {
         return Optional.empty();
     }
 

@@ -4,7 +4,7 @@ import java.net.InetAddress;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import starling.core.id.ClientId;
+import starling.core.rights.Identity;
 import starling.core.terms.AuthQuestion;
 import starling.core.terms.AuthVerdict;
 import starling.core.terms.Overrides;
@@ -42,11 +42,11 @@ public interface AuthPort {
         Ticket NONE = invitation -> CompletableFuture.completedStage(Optional.empty());
 
         /**
-         * Returns the client that the ticket was issued to; empty without a valid ticket for this invitation. Fails if the channel does not answer.
+         * Returns the ticket if the current session has signed it for this invitation. Fails if the channel does not answer.
          *
          * @param invitation a token with a verified signature. If the client connects, it gets tickets for this token
          */
-        CompletionStage<Optional<ClientId>> redeem(String invitation);
+        CompletionStage<Optional<Identity.Ticket>> redeem(String invitation);
     }
 
     default CompletionStage<AuthVerdict> authorizeWithTicket(AuthQuestion question, InetAddress client, Ticket ticket) {

@@ -218,6 +218,6 @@ public final class ActorFixture {
 
     public static Member encrypted(Member plain) {
         return new Member(plain.ids(), plain.role(), plain.audio(), plain.video(), plain.formats(), plain.metadata(),
-                plain.soraClient(), plain.details(), plain.names(), plain.given(), true);
+                plain.soraClient(), plain.details(), plain.names(), plain.given(), true, false);
     }
 }

@@ -9,6 +9,7 @@ import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
 import starling.core.member.Member;
 import starling.core.member.SessionTerms;
+import starling.core.rights.Identity;
 import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.ConnectionCommand;
 import starling.media.actor.command.NodeCommand;
@@ -262,8 +263,8 @@ final class BranchSession implements SessionGate.Door {
     }
 
     @Override
-    public Optional<ConnectionCommand> refusal(Member member) {
-        return features.refusal(member);
+    public Optional<ConnectionCommand> refusal(Member member, Identity identity) {
+        return features.refusal(member, identity);
     }
 
     @Override

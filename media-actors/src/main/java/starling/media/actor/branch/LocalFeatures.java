@@ -14,6 +14,7 @@ import starling.core.id.ChannelId;
 import starling.core.id.SessionId;
 import starling.core.member.Member;
 import starling.core.member.RecordingOrder;
+import starling.core.rights.Identity;
 import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.ConnectionCommand;
 import starling.media.channel.FeatureState;
@@ -72,8 +73,8 @@ final class LocalFeatures implements LocalChannel {
         parts.values().forEach(event);
     }
 
-    Optional<ConnectionCommand> refusal(Member member) {
-        return parts.values().stream().flatMap(part -> part.refusal(member).stream()).findFirst();
+    Optional<ConnectionCommand> refusal(Member member, Identity identity) {
+        return parts.values().stream().flatMap(part -> part.refusal(member, identity).stream()).findFirst();
     }
 
     MigrationEvents.Snapshot export(Member member, ChannelTies ties) {

@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import starling.core.id.ConnectionId;
-import starling.core.member.Member;
+import starling.core.member.MemberFacts;
 import starling.media.channel.PendingTakeovers;
 
 /** The participants that this node may still take over, and what the coordinator knows of them (ADR 68). Part of {@link BranchActor}. */
@@ -53,10 +53,9 @@ final class PendingParticipants {
                 ? Optional.empty()
                 : Optional.of(new PendingTakeovers(List.copyOf(reported),
                         reported.stream().flatMap(id -> Stream.ofNullable(members.announced(id)))
-                                .map(known -> known.member)
-                                .filter(member -> !member.rights().hidden()
-                                        && !member.clientId().value().equals(member.connectionId().value()))
-                                .map(Member::clientId).limit(ChannelCopies.MAX_PARTICIPANTS).toList()));
+                                .map(known -> MemberFacts.of(known.member, known.transport(), 0))
+                                .filter(MemberFacts::rememberedByLock).map(MemberFacts::clientId)
+                                .limit(ChannelCopies.MAX_PARTICIPANTS).toList()));
     }
 
     boolean needsReport() {

@@ -11,6 +11,7 @@ import starling.core.id.SessionId;
 import starling.core.member.CloseReason;
 import starling.core.member.Member;
 import starling.core.member.SessionTerms;
+import starling.core.rights.Identity;
 import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.ConnectionCommand;
 import starling.media.channel.BranchNews;
@@ -34,7 +35,7 @@ final class SessionGate {
     /** Behind the gate. */
     interface Door {
         /** What ends the connection of one who may not enter; empty: he may. */
-        Optional<ConnectionCommand> refusal(Member member);
+        Optional<ConnectionCommand> refusal(Member member, Identity identity);
 
         void enter(BranchCommand.Join join);
 
@@ -156,7 +157,7 @@ final class SessionGate {
 
     /** Whether the member may be in the session at all; it is refused if not. */
     private boolean fits(BranchCommand.Join join) {
-        Optional<ConnectionCommand> refusal = door.refusal(join.member())
+        Optional<ConnectionCommand> refusal = door.refusal(join.member(), join.identity())
                 .or(() -> terms.conflict(join.member()).map(ConnectionCommand.Ended::new));
         refusal.ifPresent(how -> refuse(join.member().connectionId(), how));
         return refusal.isEmpty();

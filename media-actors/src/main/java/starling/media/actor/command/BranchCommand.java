@@ -7,6 +7,7 @@ import starling.core.json.JsonText;
 import starling.core.media.Choice;
 import starling.core.media.TransportKind;
 import starling.core.member.Member;
+import starling.core.rights.Identity;
 import starling.core.terms.ClientPreferences;
 import starling.media.channel.HubNews;
 import starling.media.channel.NodeLife;
@@ -21,7 +22,12 @@ import starling.media.port.MediaMeter;
 public interface BranchCommand {
 
     /** A member enters; answered with {@link ConnectionCommand.Joined}, and from then on told what to receive. */
-    record Join(Member member, ActorRef<ConnectionCommand> connection, MediaMeter meter) implements BranchCommand {}
+    record Join(Member member, ActorRef<ConnectionCommand> connection, MediaMeter meter,
+            Identity identity) implements BranchCommand {
+        public Join(Member member, ActorRef<ConnectionCommand> connection, MediaMeter meter) {
+            this(member, connection, meter, Identity.UNINVITED);
+        }
+    }
 
     /** A member's media is up: the others are told, and receive what it sends. */
     record Connected(ConnectionId connection, TransportKind transport) implements BranchCommand {}

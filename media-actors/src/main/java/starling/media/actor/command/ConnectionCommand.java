@@ -96,6 +96,9 @@ public interface ConnectionCommand {
     /** The server ends the connection by itself, for example because the channel does not take the member in. */
     record Ended(CloseReason reason) implements UntilClosing {}
 
+    /** The same with a close reason of its own. */
+    record Refused(CloseReason cause, String reason) implements UntilClosing {}
+
     /** Somebody wants what the client's {@code getStats()} says now; empty: it is not asked such things. */
     record AskStats(CompletableFuture<Optional<String>> reply) implements Always {}
 

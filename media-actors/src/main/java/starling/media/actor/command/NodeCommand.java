@@ -7,6 +7,7 @@ import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
 import starling.core.member.Member;
+import starling.core.rights.Identity;
 import starling.media.move.MoveAnswer;
 import starling.media.move.StandbyRequest;
 import starling.media.port.ConnectionEnd;
@@ -22,7 +23,7 @@ public interface NodeCommand {
      * @param meter of the connection's media
      */
     record JoinChannel(Member member, Optional<SessionId> session, ActorRef<ConnectionCommand> connection,
-            MediaMeter meter) implements NodeCommand {}
+            MediaMeter meter, Identity identity) implements NodeCommand {}
 
     /** Another node wants to hand a connection over, or does not any more. */
     record Receive(ConnectionCommand.MoveStep step) implements NodeCommand {}

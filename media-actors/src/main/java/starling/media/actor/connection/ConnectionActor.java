@@ -117,6 +117,8 @@ public final class ConnectionActor extends Receive<ConnectionCommand> {
                 .on(ConnectionCommand.Removed.class,
                         (actor, by) -> actor.effects().onDisconnect(by.apiReason(), by.closeReason()))
                 .on(ConnectionCommand.Ended.class, (actor, ended) -> actor.end(ended.reason()))
+                .on(ConnectionCommand.Refused.class,
+                        (actor, by) -> actor.protocol.onEnded(by.cause(), by.reason(), actor.now()))
                 .on(ConnectionCommand.ShutDown.class, (actor, any) -> actor.end(CloseReason.SERVER_SHUTDOWN))
                 .on(DeadlineReached.class, ConnectionActor::onDeadlineReached)
                 .on(MediaRetry.class, (actor, any) -> List.of());

@@ -26,6 +26,7 @@ import starling.core.member.CloseReason;
 import starling.core.member.Member;
 import starling.core.member.Notify;
 import starling.core.member.RemoteTrack;
+import starling.core.rights.Identity;
 import starling.core.signaling.ClientProtocol;
 import starling.core.signaling.Effect;
 import starling.core.signaling.Label;
@@ -74,6 +75,7 @@ public final class ConnectionEffects {
     private final List<CompletableFuture<Optional<String>>> statsAwaited = new ArrayList<>();
 
     private Optional<Member> member = Optional.empty();
+    private Identity identity = Identity.UNINVITED;
     private Optional<SessionId> channelSession = Optional.empty();
     private Optional<ConnectionCommand.Joined> joined = Optional.empty();
     /** The question where this client belongs. */
@@ -118,10 +120,11 @@ public final class ConnectionEffects {
     }
 
     private List<Effect> onAuthorized(AuthVerdict verdict) {
-        if (verdict instanceof AuthVerdict.Allowed) {
+        if (verdict instanceof AuthVerdict.Allowed allowed) {
             if (!place.orElseThrow().admit()) {
                 return List.of(); // the place is gone, and another message says so
             }
+            identity = allowed.identity();
             socket.authorize();
             reporter.admitted();
         }
@@ -405,7 +408,7 @@ public final class ConnectionEffects {
         }
         member = Optional.of(open.member());
         streams.begin(open.member());
-        nodeActor.tell(new NodeCommand.JoinChannel(open.member(), channelSession, context.getSelf(), media));
+        nodeActor.tell(new NodeCommand.JoinChannel(open.member(), channelSession, context.getSelf(), media, identity));
     }
 
     /** Has the client's next statistics told there, too; who asks too many times at once hears nothing. */

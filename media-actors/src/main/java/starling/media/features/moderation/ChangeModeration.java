@@ -9,7 +9,6 @@ import starling.core.id.SessionId;
 import starling.core.member.MemberFacts;
 import starling.core.rights.Moderation;
 import starling.core.rights.ModerationChange;
-import starling.core.rights.Rights;
 import starling.media.channel.Moderated;
 import starling.media.feature.Coordinator;
 import starling.media.feature.CoordinatorRequest;
@@ -43,11 +42,10 @@ public record ChangeModeration(ModerationChange change) implements CoordinatorRe
                         coordinator.locals().stream().map(local -> local.node().node()).toList());
     }
 
-    /** Senders first. A client without a client id would return under another one, and a hidden client must not appear in any list. */
+    /** Senders first. */
     private static List<ClientId> present(Coordinator coordinator) {
         return Stream.concat(coordinator.participants()
-                .filter(each -> !each.clientId().value().equals(each.connectionId().value())
-                        && each.rights().filter(Rights::hidden).isEmpty())
+                .filter(MemberFacts::rememberedByLock)
                 .sorted(Comparator.comparing(each -> !each.role().sends())).map(MemberFacts::clientId),
                 coordinator.pendingClients()).toList();
     }

@@ -13,6 +13,7 @@ import starling.core.media.TrackKey;
 import starling.core.member.CloseReason;
 import starling.core.member.Member;
 import starling.core.member.RemoteTrack;
+import starling.core.rights.Identity;
 import starling.core.rights.Moderation;
 import starling.core.rights.Ruling;
 import starling.core.rights.Sending;
@@ -123,8 +124,8 @@ public final class LocalModeration implements LocalPart {
     }
 
     @Override
-    public Optional<ConnectionCommand> refusal(Member member) {
-        return removal(member).or(() -> state.value().locksOut(member.clientId(), member.rights())
+    public Optional<ConnectionCommand> refusal(Member member, Identity identity) {
+        return removal(member).or(() -> state.value().locksOut(member.clientId(), member.rights(), identity)
                 ? Optional.of(new ConnectionCommand.Ended(CloseReason.CHANNEL_LOCKED))
                 : Optional.empty());
     }

@@ -5,7 +5,6 @@ import org.jspecify.annotations.NullMarked;
 import starling.media.feature.ChannelFeature;
 import starling.media.feature.Coordinator;
 import starling.media.feature.CoordinatorRequest;
-import starling.media.feature.LocalPart;
 import starling.media.feature.Replica;
 import starling.media.feature.StateKey;
 
@@ -18,7 +17,7 @@ import starling.media.feature.StateKey;
 public record GetTicketKey(String proposed) implements CoordinatorRequest<GetTicketKey.Key> {
     private static final StateKey<String> STATE = new StateKey<>("ticket-key", "", key -> key, Optional::of)
             .combinedBy((continuing, ended) -> continuing);
-    public static final ChannelFeature FEATURE = ChannelFeature.of(channel -> new LocalPart() {}, STATE)
+    public static final ChannelFeature FEATURE = ChannelFeature.of(LocalTickets::new, STATE)
             .withRequest("ticket-key.get", GetTicketKey.class, Key.class);
 
     public record Key(String secret) {}

@@ -34,8 +34,11 @@ import starling.core.member.MemberNames;
 import starling.core.member.RecordingOrder;
 import starling.core.member.RecordingTerms;
 import starling.core.member.SessionTerms;
+import starling.core.rights.Identity;
 import starling.core.rights.Moderation;
 import starling.core.signaling.Label;
+import starling.core.terms.AuthVerdict;
+import starling.core.terms.Overrides;
 import starling.media.actor.connection.standby.TakeoverQueue;
 import starling.media.channel.Audience;
 import starling.media.channel.BranchNews;
@@ -610,6 +613,27 @@ class StandbyConnectionTest extends TwoNodesAndACall {
         assertEquals(1, b.fixture.cluster.news.stream().filter(BranchNews.Summary.class::isInstance).count());
         assertEquals(List.of(id), lastNews(BranchNews.Summary.class).takeovers().orElseThrow().connections());
         assertEquals(locked, lastNews(BranchNews.Moderation.class).moderated());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldReportAPendingGuestToTheLockOnlyIfItGetsTickets(boolean tickets) throws InterruptedException {
+        socket = new TestSocket();
+        id = enter(a, socket,
+                new AuthVerdict.Allowed(Overrides.NONE,
+                        new Identity(true, Optional.empty(), Optional.empty(), false, 0)),
+                ClientText.connect(MovingNode.ROOM.value(), "sendrecv").replace("}",
+                        ",\"data_channel_signaling\":true,\"ignore_disconnect_websocket\":true"
+                                + (tickets ? ",\"starling_resume\":{}}" : "}")));
+        a.media.events(id).dataChannelsOpened();
+        run(2_000);
+        assertStandby(b);
+        b.attaches = false;
+
+        cluster.remove(a);
+
+        assertEquals(tickets ? List.of(new ClientId(id.value())) : List.of(),
+                lastNews(BranchNews.Summary.class).takeovers().orElseThrow().clients());
     }
 
     @Test

@@ -21,6 +21,7 @@ import starling.core.member.MemberNames;
 import starling.core.member.NotifyMetadata;
 import starling.core.signaling.Label;
 import starling.core.terms.AuthAnswer;
+import starling.core.terms.AuthVerdict;
 import starling.media.actor.ActorFixture;
 import starling.media.actor.NodeActor;
 import starling.media.members.MemberSelection;
@@ -79,10 +80,15 @@ abstract class TwoNodesAndACall {
     }
 
     static ConnectionId enter(MovingNode node, TestSocket by, String terms) throws InterruptedException {
-        node.fixture.auth = (question, client) -> CompletableFuture
-                .completedStage(AuthAnswer.read("{\"allowed\":true" + terms + "}").verdict());
+        return enter(node, by, AuthAnswer.read("{\"allowed\":true" + terms + "}").verdict(),
+                ClientText.connect(MovingNode.ROOM.value(), terms.isEmpty() ? "recvonly" : "sendrecv"));
+    }
+
+    static ConnectionId enter(MovingNode node, TestSocket by, AuthVerdict verdict, String connect)
+            throws InterruptedException {
+        node.fixture.auth = (question, client) -> CompletableFuture.completedStage(verdict);
         SignalingInput input = NodeActor.accept(node.actor, by);
-        input.text(ClientText.connect(MovingNode.ROOM.value(), terms.isEmpty() ? "recvonly" : "sendrecv"));
+        input.text(connect);
         node.keepBooks();
         String offer = by.next("offer");
         input.text(ClientText.answer(offer));
