@@ -2,6 +2,7 @@ package starling.api;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -247,6 +248,34 @@ class ScriptsTest {
         assertTrue(flags.contains("-Xchosen_by=5000,-XX:+UseG1GC,-Xmx8m"), flags.toString());
         assertTrue(flags.contains("the node has -XX:+UseG1GC"), flags.toString());
         assertTrue(flags.stream().noneMatch(flag -> flag.contains("asked")), flags.toString());
+    }
+
+    /** Each of the two JVMs signals the whole process group, as {@code systemctl kill} does: one during the start, one as the node. */
+    @Test
+    void shouldIgnoreTheSignalsOfLogRotationWithoutATerminal() throws Exception {
+        assertEquals("survived\n", signalled("kill -HUP 0; kill -USR1 0; kill -USR2 0", "setsid -w %s"));
+    }
+
+    @Test
+    void shouldEndAtAHangupOnlyInATerminalAndWithoutNohup() throws Exception {
+        assumeTrue(InstalledTool.exists("script"), "script is not installed");
+
+        assertEquals("", signalled("kill -HUP $$", "script -q /dev/null -c 'env --default-signal=HUP %s'"));
+        assertEquals("survived\n", signalled("kill -HUP $$", "script -q /dev/null -c 'nohup %s'"));
+    }
+
+    /** Runs {@code foreground} through the launcher, with a Java that sends the signals. */
+    private String signalled(String signals, String launcher) throws Exception {
+        if (Files.notExists(dir.resolve("scripts"))) {
+            install();
+        }
+        Path marker = Files.writeString(dir.resolve("marker"), "");
+        Files.writeString(dir.resolve("jdk/bin/java"),
+                "#!/bin/sh\n" + signals + "\ncase $* in *-jar*) echo survived >marker ;; esac\n");
+        Path launch = Files.writeString(dir.resolve("launch"),
+                "cd '" + dir + "' && " + launcher.replace("%s", "sh scripts/starling foreground"));
+        run(Map.of("JAVA_HOME", dir.resolve("jdk").toString()), launch);
+        return Files.readString(marker);
     }
 
     private Outcome start(String configuration, String options) throws Exception {

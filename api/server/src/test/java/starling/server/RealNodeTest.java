@@ -122,6 +122,7 @@ class RealNodeTest {
         grant.otherField("plan", "gold");
         Agent ada = Agent.join(node, new TokenSigner(node.invitationSecret()).sign(grant, VALID));
         Agent.join(node, new TokenSigner(privateKey).sign(grant.sub("bob"), VALID));
+        sendSignalsOfLogRotation();
         StarlingApi api = node.api();
 
         Session session = api.listSessions().get(0);
@@ -132,6 +133,12 @@ class RealNodeTest {
         ada.await("close REMOVED");
         assertEquals("gold", destroyed.get(1, TimeUnit.MINUTES).eventMetadata());
         assertFalse(api.getModeration(new GetModerationRequest("room")).clients().get(0).rights().enter());
+    }
+
+    /** The calls must go on. If the tests run in a terminal, SIGHUP means that it has closed. */
+    private void sendSignalsOfLogRotation() throws Exception {
+        Commands.run(node.directory(), "sh", "-ec",
+                "read -r pid <pid; kill -USR1 $pid; kill -USR2 $pid; (: </dev/tty) || kill -HUP $pid");
     }
 
     private void runNpmPackage() throws Exception {
