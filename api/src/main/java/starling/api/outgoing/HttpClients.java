@@ -30,9 +30,6 @@ public final class HttpClients {
 
     private HttpClients() {}
 
-    /** Runs the initializer, for a client that does not come from {@link #builder}. */
-    static void setProperties() {}
-
     /** Every client of the process starts here, so that the first one finds the properties set. */
     public static HttpClient.Builder builder() {
         return HttpClient.newBuilder();

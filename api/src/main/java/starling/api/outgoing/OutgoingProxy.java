@@ -1,10 +1,8 @@
 package starling.api.outgoing;
 
 import java.io.IOException;
-import java.net.Authenticator;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
-import java.net.PasswordAuthentication;
 import java.net.Proxy;
 import java.net.ProxySelector;
 import java.net.SocketAddress;
@@ -17,7 +15,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 import starling.core.settings.ProxySettings;
 import starling.media.port.Threads;
 
@@ -27,17 +24,8 @@ public final class OutgoingProxy extends ProxySelector {
     private static final int MAX_ATTEMPTS = 5;
 
     private final ProxySettings settings;
-    /** The JDK caches credentials for each instance, so there is only one. */
-    private final Authenticator authenticator = new Authenticator() {
-        @Override
-        protected @Nullable PasswordAuthentication getPasswordAuthentication() {
-            return settings.credentials().filter(own -> getRequestorType() == RequestorType.PROXY)
-                    .map(own -> new PasswordAuthentication(own.user(), own.password().toCharArray())).orElse(null);
-        }
-    };
 
     public OutgoingProxy(ProxySettings settings) {
-        HttpClients.setProperties();
         this.settings = settings;
     }
 
@@ -53,12 +41,6 @@ public final class OutgoingProxy extends ProxySelector {
     @Override
     public void connectFailed(URI url, SocketAddress proxy, IOException failure) {
         // The request fails: there is no second proxy, and no fallback to a direct connection.
-    }
-
-    public HttpURLConnection open(URI url) throws IOException {
-        HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection(select(url).get(0));
-        connection.setAuthenticator(authenticator);
-        return connection;
     }
 
     /** Like {@link HttpClients#sendAsync}, but through the client's proxy if that is an {@code OutgoingProxy} and applies to the URL. */
@@ -112,7 +94,7 @@ public final class OutgoingProxy extends ProxySelector {
     }
 
     /** Adds the proxy and the remedy to the failure of a request that used it. */
-    public IOException explain(Throwable failure) {
+    private IOException explain(Throwable failure) {
         return new IOException(
                 failure + " through outgoing_proxy_url = http://" + settings.address().getHostString() + ":"
                         + settings.address().getPort() + " (check the proxy, its password and its rules)",

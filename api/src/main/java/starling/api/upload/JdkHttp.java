@@ -24,8 +24,8 @@ import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.http.SdkHttpResponse;
 import starling.api.outgoing.HttpClients;
+import starling.api.outgoing.LimitedBody;
 import starling.api.outgoing.OutgoingProxy;
-import starling.api.webhook.LimitedBody;
 import starling.core.settings.ProxySettings;
 
 /**

@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
 import starling.api.outgoing.HttpClients;
+import starling.api.outgoing.LimitedBody;
 import starling.api.outgoing.OutgoingProxy;
 import starling.api.tls.ClientTls;
 import starling.core.json.Json;

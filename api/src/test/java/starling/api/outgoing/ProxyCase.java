@@ -23,6 +23,7 @@ import starling.api.ProxyProcess;
 import starling.api.tls.TestPki;
 import starling.api.webhook.WebhookReceiver;
 import starling.core.settings.AddressRange;
+import starling.core.settings.ProxyBypass;
 import starling.core.settings.ProxySettings;
 import starling.partition.FreePorts;
 
@@ -76,6 +77,16 @@ public abstract class ProxyCase {
         assertOwnAuthorizationOnly();
     }
 
+    /** Tinyproxy accepts no such password, so the target plays a proxy. It does not ask for the password, as some do not. */
+    @Test
+    protected void shouldSendThePasswordUnaskedAndInUtf8() throws Exception {
+        listen(false);
+
+        call(proxy(target.url().getPort(), "合言葉", List.of()));
+
+        assertEquals("Basic bm9kZTrlkIjoqIDokYk=", target.next().headers().getFirst("proxy-authorization"));
+    }
+
     private void assertFailureNamesProxy(Optional<ProxySettings> proxy) {
         String message = assertThrows(Exception.class, () -> call(proxy)).getMessage();
         assertTrue(message.contains("outgoing_proxy_url = http://127.0.0.1:" + port), message);
@@ -101,6 +112,6 @@ public abstract class ProxyCase {
     protected static Optional<ProxySettings> proxy(int port, String password, List<AddressRange> direct) {
         return Optional.of(new ProxySettings(InetSocketAddress.createUnresolved("127.0.0.1", port),
                 password.isEmpty() ? Optional.empty() : Optional.of(new ProxySettings.Credentials("node", password)),
-                List.of(), direct));
+                direct.stream().map(ProxyBypass::of).toList()));
     }
 }

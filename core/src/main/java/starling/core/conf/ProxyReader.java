@@ -1,11 +1,12 @@
 package starling.core.conf;
 
 import java.net.InetSocketAddress;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import starling.core.settings.AddressRange;
+import starling.core.settings.ProxyBypass;
 import starling.core.settings.ProxySettings;
 
 /** Reads the {@code outgoing_proxy_...} keys. */
@@ -21,13 +22,12 @@ final class ProxyReader {
             conf.require(SettingKeys.OUTGOING_PROXY_URL, SettingKeys.OUTGOING_PROXY_USER,
                     SettingKeys.OUTGOING_PROXY_PASSWORD);
         }
-        List<String> domains = new ArrayList<>(List.of("localhost"));
-        List<AddressRange> networks = new ArrayList<>(AddressRange.THIS_MACHINE);
-        for (String exception : conf.find(SettingKeys.OUTGOING_PROXY_EXCEPTIONS).orElse(List.of())) {
-            AddressRange.parse(exception).ifPresentOrElse(networks::add, () -> domains.add(exception));
-        }
+        List<String> given = conf.find(SettingKeys.OUTGOING_PROXY_EXCEPTIONS).orElse(List.of());
+        List<ProxyBypass> exceptions = Stream.concat(AddressRange.THIS_MACHINE.stream().map(ProxyBypass::of),
+                Stream.concat(Stream.of("localhost"), given.stream()).flatMap(text -> ProxyBypass.parse(text).stream()))
+                .toList();
         return address.map(proxy -> new ProxySettings(proxy,
                 user.flatMap(name -> password.map(secret -> new ProxySettings.Credentials(name, secret))),
-                List.copyOf(domains), List.copyOf(networks)));
+                exceptions));
     }
 }

@@ -10,6 +10,11 @@ interface SettingType<T> {
     /** Type and range in a few words. */
     String expectation();
 
+    /** The first entry that is invalid, if the type is a list. */
+    default Optional<String> invalidEntry(String text) {
+        return Optional.empty();
+    }
+
     /** Whether a value names a file or a directory. */
     default boolean path() {
         return false;

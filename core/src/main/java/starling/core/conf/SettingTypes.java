@@ -22,6 +22,7 @@ import starling.core.id.RegionName;
 import starling.core.settings.AddressRange;
 import starling.core.settings.ClusterSecretSettings;
 import starling.core.settings.IpLiteral;
+import starling.core.settings.ProxyBypass;
 import starling.core.settings.SigningSecret;
 import starling.core.settings.UploadSettings;
 import starling.core.settings.UrlHost;
@@ -162,7 +163,7 @@ final class SettingTypes {
 
     /** Never asks a name server. */
     static SettingType<List<AddressRange>> addressRanges() {
-        return type("addresses or networks with commas between, for example 192.0.2.7, 10.0.0.0/8", text -> {
+        return listType("addresses or networks with commas between, for example 192.0.2.7, 10.0.0.0/8", text -> {
             List<AddressRange> ranges = new ArrayList<>();
             for (String part : text.split(",", -1)) {
                 Optional<AddressRange> range = AddressRange.parse(part.strip());
@@ -218,7 +219,7 @@ final class SettingTypes {
     /** @param unique what no two elements may share */
     private static <T> SettingType<List<T>> list(String what, String example, int max,
             Function<String, Optional<T>> element, Function<T, Object> unique) {
-        return type("up to " + max + " " + what + " with commas between, for example " + example, text -> {
+        return listType("up to " + max + " " + what + " with commas between, for example " + example, text -> {
             String[] parts = text.split(",", -1);
             List<T> values = Stream.of(parts).flatMap(part -> element.apply(PlainValue.strip(part)).stream()).toList();
             boolean fits = parts.length <= max && values.stream().map(unique).distinct().count() == parts.length;
@@ -242,7 +243,7 @@ final class SettingTypes {
 
     /** What browsers send as the origin of a page (RFC 6454 section 7). */
     static SettingType<List<String>> origins() {
-        return type(
+        return listType(
                 "http or https origin without path, for example http://127.0.0.1:5000, or several with commas between",
                 text -> {
                     List<String> origins = Stream.of(text.split(",", -1))
@@ -276,11 +277,16 @@ final class SettingTypes {
                         .map(host -> InetSocketAddress.createUnresolved(host.name(), host.port())));
     }
 
+    /** Values are copied from {@code no_proxy}, where spaces also separate, and empty and repeated entries are common. */
     static SettingType<List<String>> proxyExceptions() {
-        return list("different domains, addresses or networks", "example.com, 10.0.0.0/8", MAX_PROXY_EXCEPTIONS,
-                text -> AddressRange.parse(text).map(network -> text)
-                        .or(() -> fqdn().parse(text.toLowerCase(Locale.ROOT))),
-                exception -> exception);
+        Function<String, List<String>> split = text -> Stream.of(text.split("[,\\s]")).map(PlainValue::strip)
+                .filter(entry -> !entry.isEmpty()).distinct().toList();
+        return new ListType<>(type("up to " + MAX_PROXY_EXCEPTIONS
+                + " different domains, addresses or networks with commas between, for example example.com, 10.0.0.0/8",
+                text -> Optional.of(split.apply(text))
+                        .filter(entries -> !entries.isEmpty() && entries.size() <= MAX_PROXY_EXCEPTIONS
+                                && entries.stream().allMatch(entry -> ProxyBypass.parse(entry).isPresent()))),
+                split);
     }
 
     /** RFC 7617 section 2: the first colon ends the user. */
@@ -340,6 +346,10 @@ final class SettingTypes {
 
     private static <T> SettingType<T> type(String expectation, Function<String, Optional<T>> parse) {
         return new Type<>(expectation, parse, false, false);
+    }
+
+    private static <T> SettingType<T> listType(String expectation, Function<String, Optional<T>> parse) {
+        return new ListType<>(type(expectation, parse));
     }
 
     private record Type<T>(String expectation, Function<String, Optional<T>> reader, boolean path,

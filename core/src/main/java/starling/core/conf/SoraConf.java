@@ -115,7 +115,9 @@ final class SoraConf {
             if (value.isPresent()) {
                 return value;
             }
-            problems.add(problem(key.name(), entry, key.type().expectation()));
+            String detail = key.type().invalidEntry(entry.value).filter(any -> !entry.masked)
+                    .map(invalid -> ": the entry " + ShownText.of(invalid) + " is invalid").orElse("");
+            problems.add(new SettingProblem(entry.line, shown(key.name(), entry) + detail, key.type().expectation()));
             badKeys.add(key.name());
         }
         return key.standard().isEmpty() ? Optional.empty() : key.type().parse(key.standard());

@@ -1,4 +1,4 @@
-package starling.api.webhook;
+package starling.api.outgoing;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -13,7 +13,7 @@ import java.util.concurrent.Flow;
 public final class LimitedBody implements BodySubscriber<byte[]> {
 
     /** The body went on behind the limit. */
-    static final class TooLargeException extends IOException {
+    public static final class TooLargeException extends IOException {
         private static final long serialVersionUID = 1L;
 
         TooLargeException(int limit) {
