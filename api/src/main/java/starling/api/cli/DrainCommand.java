@@ -6,6 +6,7 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import starling.core.text.TerminalText;
 import starling.core.text.Written;
 
 /** {@code drain}: blocks newcomers, moves or closes calls if asked to, and shows what is left, until nothing is or the time is over. */
@@ -174,7 +175,8 @@ final class DrainCommand {
         showMoves(status);
         out.println("Not drained at the deadline: " + left(status) + "; the node goes on taking no new ones");
         status.path("largest_channels").forEach(channel -> out.println(
-                "  " + channel.path("channel_id").asText() + ": " + channel.path("connections").asText()));
+                "  " + TerminalText.line(channel.path("channel_id").asText()) + ": "
+                        + channel.path("connections").asText()));
         return AT_DEADLINE;
     }
 

@@ -11,6 +11,7 @@ import java.util.stream.StreamSupport;
 import org.jspecify.annotations.NullMarked;
 import starling.api.operation.OperationError;
 import starling.core.forwarding.ForwardingTarget;
+import starling.core.text.TerminalText;
 
 /** The RTP forwarding of one sender to this machine. It lasts until it is closed. */
 @NullMarked
@@ -136,6 +137,7 @@ final class Forwarding implements AutoCloseable {
         throw new CommandException(CommandException.FAILED, senders.size() + " send in " + channel
                 + " (expected: one, or a connection_id behind the channel)"
                 + senders.stream().limit(NAMED_SENDERS).map(one -> "\n  " + one.path("connection_id").asText() + "  "
-                        + one.path("name").asText(one.path("client_id").asText())).collect(Collectors.joining()));
+                        + TerminalText.line(one.path("name").asText(one.path("client_id").asText())))
+                        .collect(Collectors.joining()));
     }
 }

@@ -19,6 +19,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import starling.core.id.ConnectionId;
+import starling.core.text.TerminalText;
 
 /** {@code why}: says whose picture is frozen, since when, and whose fault it is. */
 final class WhyCommand {
@@ -74,7 +75,7 @@ final class WhyCommand {
                     + ": no such connection (expected: one that is there; of one that has ended, the channel and --at TIME)");
         }
         if (json) {
-            out.println(answer.toPrettyString());
+            out.println(TerminalText.json(answer.toPrettyString()));
         } else {
             tell(answer, findings);
         }
@@ -106,7 +107,7 @@ final class WhyCommand {
         JsonNode silent = answer.path(SILENT_NODES);
         boolean past = body.has("at"); // then nobody has counted
         String people = members == 1 ? "1 member" : members + " members";
-        out.println(onOneLine(answer.path(CHANNEL_ID).asText()) + ", "
+        out.println(TerminalText.line(answer.path(CHANNEL_ID).asText()) + ", "
                 + (past ? "at " + day(answer.path("timestamp").asText()) : people) + ":");
         if (!isTrouble(findings)) {
             out.println("  " + fine(past, members) + (silent.isEmpty() ? "." : ", as far as nodes have answered."));
@@ -114,7 +115,7 @@ final class WhyCommand {
         for (int i = 0; i < Math.min(findings.size(), TOLD); i++) {
             String since = findings.get(i).path("since").asText();
             String utc = CLOCK.format(Instant.parse(since).atOffset(ZoneOffset.UTC)) + "Z";
-            out.println("  " + onOneLine(findings.get(i).path("text").asText().replace(utc, local(since))));
+            out.println("  " + TerminalText.line(findings.get(i).path("text").asText().replace(utc, local(since))));
         }
         if (findings.size() > TOLD) {
             out.println("  And " + (findings.size() - TOLD) + " more, which --json tells.");
@@ -129,11 +130,6 @@ final class WhyCommand {
             return "Nothing wrong is known of then";
         }
         return members == 0 ? "Nobody is in it" : "Nothing is wrong here";
-    }
-
-    /** Whoever connects chooses the channel's name, and terminals obey control characters. */
-    private static String onOneLine(String text) {
-        return text.replaceAll("\\p{Cntrl}|[\\u0080-\\u009f\\u2028-\\u202e\\u2066-\\u2069]", "?");
     }
 
     private String local(String timestamp) {

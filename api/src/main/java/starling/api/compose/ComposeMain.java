@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import starling.api.archive.RecordingDirectory;
+import starling.core.text.TerminalText;
 
 /** {@code scripts/compose-recording}: makes one video of the files of a recording. */
 public final class ComposeMain {
@@ -92,8 +93,9 @@ public final class ComposeMain {
     }
 
     private void report(String problem) {
-        problems.add(problem);
-        out.println(problem);
+        String line = TerminalText.line(problem);
+        problems.add(line);
+        out.println(line);
     }
 
     private void show(double seconds, double of) {

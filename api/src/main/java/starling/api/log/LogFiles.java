@@ -29,6 +29,7 @@ import starling.cluster.journal.VanishedSessions;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
 import starling.core.settings.LogSettings;
+import starling.core.text.TerminalText;
 
 /**
  * The node's log files, which {@link LogFile} lists. What the process logs goes to {@code sora.jsonl}, {@code cluster.jsonl},
@@ -179,7 +180,8 @@ public final class LogFiles implements AutoCloseable {
     private ConsoleAppender<ILoggingEvent> console(LoggerContext context) {
         PatternLayoutEncoder encoder = new PatternLayoutEncoder();
         encoder.setContext(context);
-        encoder.setPattern("%d{HH:mm:ss.SSS} %-5level %logger{0} %.-2048msg%n");
+        encoder.setPattern(
+                "%d{HH:mm:ss.SSS} %-5level %logger{0} %replace(%.-2048msg){'" + TerminalText.CONTROL + "', '?'}%n");
         encoder.start();
         ThresholdFilter warnings = new ThresholdFilter();
         warnings.setLevel("WARN");

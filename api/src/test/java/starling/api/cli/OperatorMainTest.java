@@ -289,6 +289,34 @@ class OperatorMainTest {
     }
 
     @Test
+    void shouldEscapeControlCharactersInJson() throws CommandException {
+        answers.add("200 {'channel_id':'a\\u001b\\u009b\\u202e','members':1,'findings':[]}");
+
+        run("why room --json");
+
+        assertTrue(printed().contains("\"a\\u001B\\u009B\\u202E\",\n"), printed());
+    }
+
+    @Test
+    void shouldReplaceControlCharactersInChannelsThatADrainLeaves() throws CommandException {
+        answers.addAll(Collections.nCopies(20, left(2, 1).replace("room", "a\\u001b[2J\\n")));
+
+        drain("--deadline", "1");
+
+        assertTrue(printed().endsWith("\n  a?[2J?: 2"), printed());
+    }
+
+    @Test
+    void shouldReplaceControlCharactersInTheNamesOfSenders() {
+        answers.add("200 [{'connection_id':'A','name':'a\\u001b[2J','audio_codec_type':'OPUS'},"
+                + "{'connection_id':'B','client_id':'b\\r\\n','video_codec_type':'VP9'}]");
+
+        String message = assertThrows(CommandException.class, () -> run("hls room")).getMessage();
+
+        assertTrue(message.endsWith("\n  A  a?[2J\n  B  b??"), message);
+    }
+
+    @Test
     void shouldTellTheWorstOfMany() throws CommandException {
         String finding = "{'text':'Anna is muted.','since':'2026-12-22T14:03:10Z'}";
         answers.add("200 {'channel_id':'room','members':60,'findings':["

@@ -123,6 +123,20 @@ class ComposeMainTest {
         assertTrue(Files.notExists(dir.resolve("composed.mp4")));
     }
 
+    @Test
+    void shouldReplaceControlCharactersInIdsAndNames() throws Exception {
+        write("report-R#.json",
+                "{'archives':[{'connection_id':'E#','client_id':'e\\n','name':'\\u009b','node_name':'n2'}],"
+                        + "'failed_archives':[{'connection_id':'F#','client_id':'f\\u001b[2J','node_name':'n3'}]}");
+
+        assertThrows(IOException.class, () -> compose(dir.toString()));
+
+        assertEquals("""
+                ? (e?) is left out: the file lies on n2 (copy it into the directory)
+                the recording of f?[2J failed on n3 (see that node's log and archive_dir)
+                """, printed.toString(StandardCharsets.UTF_8));
+    }
+
     /** A letter with # stands for an id. */
     private void write(String name, String text) throws IOException {
         String id = "$1".repeat(26);

@@ -225,6 +225,21 @@ class LogFilesTest {
         assertTrue(console.size() < 20 * 2_500, console.size() + " bytes");
     }
 
+    @Test
+    void shouldReplaceControlCharactersOnTheConsole() throws IOException {
+        PrintStream standard = System.err;
+        ByteArrayOutputStream console = new ByteArrayOutputStream();
+        System.setErr(new PrintStream(console, true, StandardCharsets.UTF_8));
+        try {
+            log(() -> LoggerFactory.getLogger("starling.media.Test").warn("ODD | channel_id={}", "a\033[2J\nb"));
+        } finally {
+            System.setErr(standard);
+        }
+
+        String printed = console.toString(StandardCharsets.UTF_8);
+        assertTrue(printed.contains("ODD | channel_id=a?[2J?b\n"), printed);
+    }
+
     /** Akka HTTP tells the address of each request whose body it did not wait for. */
     @Test
     void shouldTakeALibrarysLinesForOneKindWhateverTheyQuote() throws IOException {
