@@ -17,7 +17,7 @@ It changes no existing setting. A repeated run restarts a running service only i
 
 By requesting a certificate you accept the CA's terms of service. The CA must reach TCP port 80.
 
-  --address IP        the public IPv4 address, if this machine is behind NAT
+  --address IP        the public IPv4 address, if this machine is behind NAT; or a private one, for a private network
   --ca URL            the CA's ACME directory (default: the CA used before, else certbot's, Let's Encrypt)
   --email ADDRESS     the contact address for a new account at the CA
   --certificate FILE  installs this PEM chain instead of asking a CA; repeat the command when you renew it
@@ -123,6 +123,7 @@ plan_settings() {
 }
 
 print_plan() {
+    say "Address: the node advertises $advertised"
     say "Certificate: $certificate_plan"
     [ -z "$new_keys" ] || say "Invitation key: create $new_keys"
     [ -z "$additions" ] || say "Settings: append to $config$additions" | sed 's/^api_token = .*/api_token = ***/; 2,$s/^/  /'
@@ -218,17 +219,19 @@ setup() {
     # The service does not see this shell's variables.
     unset_settings
     export STARLING_CONF="$config" STARLING_PID_FILE=/run/starling/pid
-    additions='' new_keys='' restart='' previous_pid=$(service_pid)
+    additions='' new_keys='' restart='' warned='' previous_pid=$(service_pid)
     check_name
     plan_settings
     check_port "$port" "stop it, or set another signaling_tls_port in $config"
     plan_certificate
     if [ -n "$additions" ] || ! service_listens; then restart=1; fi
     print_plan
-    if [ -n "$dry_run" ]; then
-        say 'The checks passed. This was a dry run: nothing was changed.'
-    else
+    if [ -z "$dry_run" ]; then
         apply_plan
         print_result
+    elif [ -n "$warned" ]; then
+        say 'Check the warnings above. This was a dry run: nothing was changed.'
+    else
+        say 'The checks passed. This was a dry run: nothing was changed.'
     fi
 }
