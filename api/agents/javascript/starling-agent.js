@@ -1,6 +1,7 @@
 // Joins a Starling call, and listens and speaks in 16-bit mono PCM. See docs/agents.md.
 import { Application, createDecoder, createEncoder } from 'libopus-wasm';
 import WebSocket from 'ws';
+import { Closed } from './starling-agent.cjs';
 
 const [AUDIO, CLEAR, MARK, MESSAGE, SPEAKING] = [1, 2, 3, 4, 5];
 const LIVE = 0x80;
@@ -14,13 +15,7 @@ const MAX_FLOAT = 8; // mixing overshoots 1 and is clipped; a larger sample has 
 const FILE_MAGICS = ['RIFF', 'OggS', 'fLaC', 'ID3\x03', 'ID3\x04'];
 const SILENT_NODE_MS = 30_000; // a node pings every second
 
-/** The node has refused or ended the connection. */
-export class Closed extends Error {
-  constructor(code, reason) {
-    super(`connection closed: ${code} ${reason}`);
-    Object.assign(this, { code, reason });
-  }
-}
+export { Closed };
 
 /** Joins a channel. `labels` are the data channels to use; further options are sent as fields of `connect`. */
 export async function connect(url, channel, { token, sampleRate = 48000, labels = [], ...fields } = {}) {

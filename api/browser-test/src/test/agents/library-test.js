@@ -1,7 +1,9 @@
 // For AgentTest: what the JavaScript library sends for each kind of input, against a mock node.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
+import { createRequire } from 'node:module';
 import test from 'node:test';
+import { types } from 'node:util';
 import { Closed, connect } from 'starling-agent';
 import { WebSocketServer } from 'ws';
 
@@ -30,6 +32,13 @@ async function sent(act, incoming = []) {
 }
 
 const say = (pcm, incoming) => sent((agent) => agent.say(pcm), incoming);
+
+test('has a CommonJS entry, since Jest and older versions of Node.js cannot require an ES module', async () => {
+  const library = createRequire(import.meta.url)('starling-agent');
+  assert.equal(types.isModuleNamespaceObject(library), false);
+  assert.equal(library.Closed, Closed);
+  await assert.rejects(library.connect('ws://127.0.0.1:1', 'room', { sampleRate: 1 }), /sampleRate 1 /);
+});
 
 test('converts and clips floats, and refuses another scale', async () => {
   assert.deepEqual(await say(Float32Array.from(TONE, (sample) => sample / 32768)), await say(TONE));

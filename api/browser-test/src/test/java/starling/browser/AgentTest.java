@@ -41,7 +41,8 @@ class AgentTest {
     static void installJavaScript() throws Exception {
         Path library = LIBRARIES.resolve("javascript");
         run(Directories.root().resolve("scripts/npm-ci"), library, INSTALLED);
-        run("cp", library.resolve("starling-agent.js"), library.resolve("echo.js"), PROBES.resolve("probe.js"),
+        run("cp", library.resolve("starling-agent.js"), library.resolve("starling-agent.cjs"),
+                library.resolve("package.json"), library.resolve("echo.js"), PROBES.resolve("probe.js"),
                 LIBRARIES.resolve("python/echo.py"), LIBRARIES.resolve("python/speak.py"), PROBES.resolve("probe.py"),
                 PROBES.resolve("library-test.js"), PROBES.resolve("missed.js"), INSTALLED);
     }
