@@ -1,4 +1,4 @@
-// Runs the example and uses it in Chromium: login, call, webhooks and kick. Needs a build of api/browser-test.
+// Runs the example and uses it in Chromium: login, call, webhooks, kick and ban. Needs a build of api/browser-test.
 // usage: node trial.mjs express|spring
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
@@ -43,10 +43,13 @@ try {
   assert.equal(await pages.ada.textContent('main div'), 'bob Kick')
   const kicked = pages.ada.waitForResponse('**/kick')
   await pages.ada.getByText('Kick').click()
-  assert.deepEqual(await (await kicked).json(), { channel_id: 'lobby', client_id: 'bob' })
+  assert.deepEqual(await (await kicked).json(), { channel_id: 'lobby', client_id: 'bob', may_return: false })
   await pages.bob.getByLabel('User').waitFor()
   await pages.ada.getByText('Kick').waitFor({ state: 'detached' })
   await printed(/^bob left: DISCONNECTED-API/)
+  await pages.bob.getByRole('button').click()
+  await pages.bob.waitForFunction("document.querySelector('div video') || document.querySelector('p').textContent")
+  assert.match(await pages.bob.textContent('p'), /REMOVED|BANNED/i)
   console.log('passed')
 } finally {
   await browser?.close()

@@ -26,6 +26,7 @@ app.post('/webhook', express.raw({ type: '*/*', limit: '2mb' }), (request, respo
 
 app.use(express.json())
 
+// All users share one password, so any of them can log in as the host. Replace this with your own login.
 app.post('/login', (request, response) => {
   const { user, password } = request.body ?? {}
   if (!sessions.has(user) || !password || password !== PASSWORD) return response.status(403).send('Wrong user or password')
@@ -40,7 +41,8 @@ app.post('/token', (request, response) => {
 
 app.post('/kick', async (request, response) => {
   if (userOf(request) !== HOST) return response.status(403).send('Only the host can kick')
-  response.json(await api.removeClient({ channel_id: CHANNEL, client_id: request.body.user }))
+  // Without may_return: false, the user could fetch a new token and join again. The ban lasts until the session ends.
+  response.json(await api.removeClient({ channel_id: CHANNEL, client_id: request.body.user, may_return: false }))
 })
 
 app.use((error, request, response, next) => {

@@ -43,6 +43,7 @@ public class App {
         }
     }
 
+    /** All users share one password, so any of them can log in as the host. Replace this with your own login. */
     @PostMapping("/login")
     Map<String, Object> login(@RequestBody Form form) {
         UUID session = sessions.get(String.valueOf(form.user()));
@@ -63,7 +64,8 @@ public class App {
         if (!userOf(form).equals(HOST)) {
             throw new SecurityException("Only the host can kick");
         }
-        return api.removeClient(new RemoveClientRequest(CHANNEL, Objects.toString(form.user(), "")));
+        // Without mayReturn(false), the user could fetch a new token and join again. The ban lasts until the session ends.
+        return api.removeClient(new RemoveClientRequest(CHANNEL, Objects.toString(form.user(), "")).mayReturn(false));
     }
 
     private String userOf(Form form) {
