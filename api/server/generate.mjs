@@ -67,6 +67,9 @@ const camelCase = (key) => key.replace(/_(.)/g, (_, letter) => letter.toUpperCas
 /** The names of a type and of all types inside it. */
 const closure = (name) => [name, ...(JSON.stringify(schemas[name]).match(/(?<=schemas\/)\w+/g) ?? []).flatMap(closure)]
 
+/** A token permits more without these claims, so their setters refuse null. The setters of its other restrictions take primitives. */
+const RESTRICTING = ['Grant.sub', 'Grant.role', 'Grant.rights', 'Grant.starling_regions']
+
 /** A type that applications send has a constructor with its required fields. */
 function javaClass(name, sent) {
   const base = events.includes(name) ? 'WebhookEnvelope' : 'Model'
@@ -76,10 +79,11 @@ function javaClass(name, sent) {
     const id = camelCase(key)
     const type = required && !schema.nullable ? unboxed(schema) : `@Nullable ${javaType(schema)}`
     const doc = comment(schema.enum ? `One of: ${schema.enum.join(', ')}.` : schema.description)
+    const value = RESTRICTING.includes(`${name}.${key}`) ? `restriction("${key}", value)` : 'value'
     return `
     @JsonProperty("${key}") ${required ? '' : '@JsonInclude(JsonInclude.Include.NON_NULL) '}private ${type} ${id};
     ${doc}public ${type} ${id}() { return ${id}; }
-    ${doc}public ${name} ${id}(${unboxed(schema)} value) { this.${id} = value; return this; }`
+    ${doc}public ${name} ${id}(${unboxed(schema)} value) { this.${id} = ${value}; return this; }`
   }
   const constructors = `
     private ${name}() {}

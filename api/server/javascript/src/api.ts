@@ -9,6 +9,8 @@ export interface ApiOptions {
   token?: string
   /** For each HTTP request. The default is 10,000. */
   timeoutMs?: number
+  /** For the body of each response. The default is 128 MiB. */
+  maxResponseBytes?: number
 }
 
 const MAX_REDIRECTS = 3
@@ -23,10 +25,11 @@ export class StarlingApi extends Operations {
   readonly #urls: string[]
   readonly #authorization: Record<string, string>
   readonly #timeoutMs: number
+  readonly #maxBytes: number
   #listed: string[] = []
   #preferred = 0
 
-  constructor({ urls, token, timeoutMs = 10_000 }: ApiOptions) {
+  constructor({ urls, token, timeoutMs = 10_000, maxResponseBytes = 2 ** 27 }: ApiOptions) {
     super()
     const list = [urls].flat()
     if (!list.length || !list.every((url) => NODE_URL.test(url) && new URL(url))) {
@@ -34,9 +37,11 @@ export class StarlingApi extends Operations {
     }
     if (token && !/^[!-~]+$/.test(token)) throw new TypeError('token: invalid (expected: the api_token, without spaces or line ends)')
     if (!(timeoutMs >= 1 && timeoutMs <= 86_400_000)) throw new TypeError(`timeoutMs: ${timeoutMs} (expected: 1 to 86400000)`)
+    if (!(maxResponseBytes >= 1)) throw new TypeError(`maxResponseBytes: ${maxResponseBytes} (expected: a number, at least 1)`)
     this.#urls = list.map(withSlash)
     this.#authorization = token ? { authorization: `Bearer ${token}` } : {}
     this.#timeoutMs = timeoutMs
+    this.#maxBytes = maxResponseBytes
   }
 
   protected async call<T>(operation: Operation, request?: { local?: boolean }): Promise<T> {
@@ -65,7 +70,7 @@ export class StarlingApi extends Operations {
 
   /** Skips a node that hangs before it gets a command, and one outside its cluster, which knows only its own clients. */
   async #checkReady(node: string): Promise<void> {
-    const { status, json } = await send('GET', `${node}health`, {}, '', this.#timeoutMs).catch(unsent)
+    const { status, json } = await send('GET', `${node}health`, {}, '', this.#timeoutMs, this.#maxBytes).catch(unsent)
     if (json?.state !== 'ready') throw new Failure('NotReady', 'unsent', `${node}health: ${json?.state ?? status} (expected: the state ready)`)
   }
 
@@ -95,7 +100,7 @@ export class StarlingApi extends Operations {
 
   #post(node: string, target: string, body: string, slow: boolean): Promise<Reply> {
     const headers = { ...this.#authorization, 'x-sora-target': target, 'content-type': 'application/json' }
-    return send('POST', node, headers, body, this.#timeoutMs + (slow ? SLOW_MS : 0))
+    return send('POST', node, headers, body, this.#timeoutMs + (slow ? SLOW_MS : 0), this.#maxBytes)
   }
 }
 

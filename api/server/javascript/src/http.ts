@@ -26,7 +26,7 @@ const plain = { client: http, agent: new http.Agent(pool), connected: 'connect' 
 const secure = { client: https, agent: new https.Agent(pool), connected: 'secureConnect' }
 
 /** One HTTP exchange. It does not use fetch, which cannot say whether a request that timed out was sent. */
-export function send(method: string, url: string, headers: Record<string, string>, body: string, timeoutMs: number): Promise<Reply> {
+export function send(method: string, url: string, headers: Record<string, string>, body: string, timeoutMs: number, maxBytes: number): Promise<Reply> {
   const { client, agent, connected } = url.startsWith('https:') ? secure : plain
   return new Promise((resolve, reject) => {
     let sent = false
@@ -41,7 +41,13 @@ export function send(method: string, url: string, headers: Record<string, string
     request.on('socket', (socket) => (socket.connecting ? socket.once(connected, () => (sent = true)) : (sent = true)))
     request.on('error', broken).on('response', (response) => {
       const chunks: Buffer[] = []
-      response.on('error', broken).on('data', (chunk) => chunks.push(chunk)).on('end', () => {
+      let bytes = 0
+      response.on('error', broken).on('data', (chunk: Buffer) => {
+        bytes += chunk.length
+        if (bytes <= maxBytes) chunks.push(chunk)
+        else fail('BadResponse', `a response of more than ${maxBytes} bytes (expected: a shorter one; check the URL, or raise maxResponseBytes)`)
+      }).on('end', () => {
+        if (bytes > maxBytes) return
         clearTimeout(timer)
         resolve({ status: response.statusCode!, location: response.headers.location ?? '', json: parse(chunks) })
       })

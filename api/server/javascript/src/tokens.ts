@@ -2,6 +2,9 @@ import { createHmac, createPrivateKey, sign, type KeyObject } from 'node:crypto'
 import type { Grant } from './generated.js'
 
 const MAX_CHARACTERS = 8000
+/** A token permits more without these, so a value that a failed lookup has left empty must not be dropped. */
+const RESTRICTING_CLAIMS = ['sub', 'role', 'rights', 'connection_lifetime', 'starling_regions', 'nbf']
+const RESTRICTING_RIGHTS = ['send_audio', 'send_video', 'send_messages']
 const encode = (json: object) => Buffer.from(JSON.stringify(json)).toString('base64url')
 
 /** Signs invitations: the tokens with which clients join a channel. */
@@ -20,6 +23,8 @@ export class TokenSigner {
   sign(grant: Grant, validSeconds: number): string {
     if (!grant.channel_id) throw new TypeError('channel_id: missing (expected: the channel that the token opens)')
     if (!Number.isFinite(validSeconds) || validSeconds < 1) throw new TypeError(`validSeconds: ${validSeconds} (expected: a number, at least 1)`)
+    requireValues(grant, RESTRICTING_CLAIMS, '')
+    requireValues(grant.rights ?? {}, RESTRICTING_RIGHTS, 'rights.')
     const key = this.#key
     const header = encode({ alg: typeof key === 'string' ? 'HS256' : 'ES256' })
     const text = `${header}.${encode({ ...grant, exp: Math.floor(Date.now() / 1000 + validSeconds) })}`
@@ -29,6 +34,14 @@ export class TokenSigner {
     const token = `${text}.${signature.toString('base64url')}`
     if (token.length > MAX_CHARACTERS) throw new TypeError(`token: ${token.length} characters (expected: <= ${MAX_CHARACTERS}; shorten the claims)`)
     return token
+  }
+}
+
+function requireValues(claims: object, names: string[], prefix: string): void {
+  for (const [name, value] of Object.entries(claims)) {
+    if (names.includes(name) && (value === undefined || value === null || Number.isNaN(value))) {
+      throw new TypeError(`${prefix}${name}: ${value} (expected: a value; leave the key out for a token without this restriction)`)
+    }
   }
 }
 

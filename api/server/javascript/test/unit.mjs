@@ -2,8 +2,9 @@ import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { createServer, request as httpRequest } from 'node:http'
 import https from 'node:https'
+import { createRequire } from 'node:module'
 import test from 'node:test'
-import { inspect } from 'node:util'
+import { inspect, types } from 'node:util'
 import { Webhook } from 'standardwebhooks'
 import { StarlingApi, TokenSigner, WebhookVerifier } from 'starling-server'
 
@@ -62,6 +63,14 @@ test('times out in the middle of a response', async (t) => {
   await assert.rejects(push(new StarlingApi({ urls: node.url, timeoutMs: 100 })), { code: 'Timeout', mayHaveRun: true })
 })
 
+test('gives up a response that is too long', async (t) => {
+  const node = await mock(t, (response) => response.end(Buffer.alloc(2 ** 27 + 1)))
+  await assert.rejects(push(client(node)), { code: 'BadResponse', mayHaveRun: true, message: /more than 134217728 bytes.*maxResponseBytes/ })
+  node.answer = json(200, [1])
+  assert.deepEqual(await push(new StarlingApi({ urls: node.url, maxResponseBytes: 3 })), [1])
+  await assert.rejects(push(new StarlingApi({ urls: node.url, maxResponseBytes: 2 })), /more than 2 bytes/)
+})
+
 test('reports a refusal without repeating the call or its data', async (t) => {
   const node = await mock(t, json(400, { error_type: 'InvalidJSON', error_reason: [{ error: 'wrong_type', path: ['data'], data: token }] }))
   await assert.rejects(push(client(node, node)), { code: 'InvalidJSON', mayHaveRun: false, message: /\/: wrong_type \["data"]$/ })
@@ -112,11 +121,34 @@ test('verifies webhooks and names the cause of a failure', () => {
   assert.throws(() => verifier.auth(body, signed(0)), { code: 'BadBody' })
 })
 
+test('refuses a claim without a value if the token would permit more without it', () => {
+  const sign = (claims) => new TokenSigner(secret).sign({ channel_id: 'room', ...claims }, 60)
+  for (const value of [undefined, null, NaN]) {
+    for (const claim of ['sub', 'role', 'rights', 'connection_lifetime', 'starling_regions', 'nbf']) {
+      assert.throws(() => sign({ [claim]: value }), { name: 'TypeError', message: RegExp(`^${claim}: ${value} `) })
+    }
+    for (const right of ['send_audio', 'send_video', 'send_messages']) {
+      assert.throws(() => sign({ rights: { [right]: value } }), { name: 'TypeError', message: RegExp(`^rights.${right}: ${value} `) })
+    }
+  }
+  const token = sign({ name: undefined, plan: undefined, rights: { moderate: undefined, hidden: undefined, send_audio: false } })
+  const { exp, ...claims } = JSON.parse(Buffer.from(token.split('.')[1], 'base64url'))
+  assert.deepEqual(claims, { channel_id: 'room', rights: { send_audio: false } })
+})
+
+test('has a CommonJS build, since Jest and Node.js 18 cannot require an ES module', async (t) => {
+  const library = createRequire(import.meta.url)('starling-server')
+  assert.equal(types.isModuleNamespaceObject(library), false)
+  assert.deepEqual(Object.keys(library).sort(), Object.keys(await import('starling-server')))
+  assert.deepEqual(await push(new library.StarlingApi({ urls: (await mock(t)).url })), { future: 1 })
+})
+
 test('refuses bad arguments and shows no secret', () => {
   const signer = new TokenSigner(secret)
   for (const wrong of [
     () => new StarlingApi({ urls: 'http://a:SECRET@127.0.0.1' }),
     () => new StarlingApi({ urls: 'http://127.0.0.1', token: 'SECRET\n' }),
+    () => new StarlingApi({ urls: 'http://127.0.0.1', maxResponseBytes: 0 }),
     () => new WebhookVerifier('SECRET'),
     () => new TokenSigner('SECRET'),
     () => new TokenSigner(undefined),

@@ -24,13 +24,19 @@ public class StarlingApi extends Operations {
         this(urls, token, Duration.ofSeconds(10));
     }
 
+    /** Creates a client that accepts responses of up to 128 MiB. */
+    public StarlingApi(List<String> urls, @Nullable String token, Duration timeout) {
+        this(urls, token, timeout, 128 << 20);
+    }
+
     /**
      * @param urls the API URLs of some or all nodes of one cluster
      * @param token their {@code api_token}, if they have one
      * @param timeout for each HTTP request
+     * @param maxResponseBytes for the body of each response
      */
-    public StarlingApi(List<String> urls, @Nullable String token, Duration timeout) {
-        transport = new Transport(urls, token == null ? "" : token, timeout);
+    public StarlingApi(List<String> urls, @Nullable String token, Duration timeout, int maxResponseBytes) {
+        transport = new Transport(urls, token == null ? "" : token, timeout, maxResponseBytes);
     }
 
     @Override

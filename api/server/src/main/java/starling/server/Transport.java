@@ -31,10 +31,11 @@ final class Transport {
     final List<String> urls;
     private final String token;
     private final Duration timeout;
+    private final int maxResponseBytes;
     private final HttpClient http;
     private volatile List<String> listed = List.of();
 
-    Transport(List<String> urls, String token, Duration timeout) {
+    Transport(List<String> urls, String token, Duration timeout, int maxResponseBytes) {
         if (urls.isEmpty() || !urls.stream().allMatch(Transport::isNodeUrl)) {
             throw new IllegalArgumentException("urls: invalid (expected: one or more like http://10.0.0.1:3000,"
                     + " without password, query or _ in the host)");
@@ -45,6 +46,10 @@ final class Transport {
         if (timeout.toMillis() < 1) {
             throw new IllegalArgumentException("timeout: " + timeout + " (expected: at least 1 ms)");
         }
+        if (maxResponseBytes < 1) {
+            throw new IllegalArgumentException("maxResponseBytes: " + maxResponseBytes + " (expected: at least 1)");
+        }
+        this.maxResponseBytes = maxResponseBytes;
         this.urls = urls.stream().map(Transport::withSlash).toList();
         this.token = token;
         this.timeout = timeout;
@@ -117,7 +122,7 @@ final class Transport {
     private HttpResponse<byte[]> send(HttpRequest request, Duration limit, Outcome onceConnected) throws Failure {
         // The timeout of HttpRequest would not cover the body of the response.
         CompletableFuture<HttpResponse<byte[]>> reply = http.sendAsync(request,
-                HttpResponse.BodyHandlers.ofByteArray());
+                head -> new BoundedBody(maxResponseBytes));
         try {
             return reply.get(limit.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
@@ -125,6 +130,11 @@ final class Transport {
                     request.uri() + ": no response within " + limit.toMillis() + " ms");
         } catch (ExecutionException e) {
             Throwable cause = e.getCause();
+            if (cause instanceof BoundedBody.TooLongException) {
+                throw new Failure("BadResponse", onceConnected, request.uri() + ": a response of more than "
+                        + maxResponseBytes
+                        + " bytes (expected: a shorter one; check the URL, or raise maxResponseBytes)");
+            }
             boolean late = cause instanceof HttpConnectTimeoutException;
             boolean unsent = late || cause instanceof ConnectException || cause instanceof SSLHandshakeException;
             throw new Failure(late ? "Timeout" : "Unreachable", unsent ? Outcome.UNSENT : onceConnected,

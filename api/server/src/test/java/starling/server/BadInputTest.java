@@ -52,6 +52,17 @@ class BadInputTest {
     }
 
     @Test
+    void shouldRefuseNullForAClaimThatRestrictsTheToken() {
+        Grant grant = new Grant("room");
+        Map.<String, Executable>of("sub", () -> grant.sub(null), "role", () -> grant.role(null), "rights",
+                () -> grant.rights(null), "starling_regions", () -> grant.starlingRegions(null))
+                .forEach((claim, set) -> assertTrue(
+                        assertThrows(IllegalArgumentException.class, set).getMessage().startsWith(claim + ": null")));
+
+        assertEquals("{\"channel_id\":\"room\"}", grant.name(null).toJson());
+    }
+
+    @Test
     void shouldRefuseBadArgumentsAndShowNoSecret() {
         TokenSigner signer = new TokenSigner(SECRET);
         for (Executable wrong : List.<Executable>of(() -> new StarlingApi(List.of("http://a:SECRET@127.0.0.1"), null),

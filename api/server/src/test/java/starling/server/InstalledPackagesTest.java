@@ -152,5 +152,12 @@ class InstalledPackagesTest {
         Files.copy(Commands.NPM_PACKAGE.resolve("test/driver.mts"), project.resolve("driver.mts"));
         Commands.run(project, Commands.NPM_PACKAGE.resolve("node_modules/.bin/tsc"), "--strict", "--module", "nodenext",
                 "driver.mts");
+        Files.writeString(project.resolve("required.ts"),
+                "import { TokenSigner } from 'starling-server'; new TokenSigner('k'.repeat(32)).sign({ channel_id: 'a' }, 1)");
+        for (String module : List.of("commonjs", "node16")) {
+            Commands.run(project, Commands.NPM_PACKAGE.resolve("node_modules/.bin/tsc"), "--strict", "--target",
+                    "es2021", "--module", module, "required.ts");
+            Commands.run(project, "node", "required.js");
+        }
     }
 }

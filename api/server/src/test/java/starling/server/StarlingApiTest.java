@@ -133,6 +133,24 @@ class StarlingApiTest {
     }
 
     @Test
+    void shouldGiveUpAResponseThatIsTooLong() throws IOException {
+        Mock node = new Mock();
+        node.answer = exchange -> {
+            exchange.sendResponseHeaders(200, 0);
+            byte[] mebibyte = new byte[1 << 20];
+            for (int i = 0; i < 129; i++) {
+                exchange.getResponseBody().write(mebibyte);
+            }
+            exchange.close();
+        };
+        assertTrue(assertPushFails(client(node), "BadResponse", true).contains("more than 134217728 bytes"));
+
+        node.answer = json(200, "{ }");
+        new StarlingApi(List.of(node.url), TOKEN, Duration.ofMinutes(1), 3).pushChannel(PUSH);
+        assertPushFails(new StarlingApi(List.of(node.url), TOKEN, Duration.ofMinutes(1), 2), "BadResponse", true);
+    }
+
+    @Test
     void shouldReportARefusalWithoutRepeatingTheCallOrItsData() throws IOException {
         Mock node = new Mock();
         node.answer = json(400,
@@ -162,7 +180,7 @@ class StarlingApiTest {
         Mock node = new Mock();
         String url = node.url + "/";
         node.nodes = json(200, "[{'cluster_api_url':'" + url + "'}]");
-        Transport transport = new Transport(List.of(url), TOKEN, Duration.ofMinutes(1));
+        Transport transport = new Transport(List.of(url), TOKEN, Duration.ofMinutes(1), 1000);
 
         assertTrue(transport.isListed(url, url));
         assertFalse(transport.isListed(url.replace("http", "https"), url));

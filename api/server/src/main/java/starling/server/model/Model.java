@@ -15,6 +15,15 @@ public abstract class Model {
 
     private final Map<String, @Nullable Object> otherFields = new LinkedHashMap<>();
 
+    /** Refuses the null of a failed lookup, which would drop a claim that restricts a token. */
+    static <T> T restriction(String claim, @Nullable T value) {
+        if (value == null) {
+            throw new IllegalArgumentException(
+                    claim + ": null (expected: a value; do not set it for a token without this restriction)");
+        }
+        return value;
+    }
+
     /** Returns the fields that this version of the library does not know. */
     @JsonAnyGetter
     public final Map<String, @Nullable Object> otherFields() {
