@@ -67,8 +67,8 @@ const camelCase = (key) => key.replace(/_(.)/g, (_, letter) => letter.toUpperCas
 /** The names of a type and of all types inside it. */
 const closure = (name) => [name, ...(JSON.stringify(schemas[name]).match(/(?<=schemas\/)\w+/g) ?? []).flatMap(closure)]
 
-/** A token permits more without these claims, so their setters refuse null. The setters of its other restrictions take primitives. */
-const RESTRICTING = ['Grant.sub', 'Grant.role', 'Grant.rights', 'Grant.starling_regions']
+/** Without these claims a token is a guest's, for any role, so their setters refuse null. */
+const RESTRICTING = ['Grant.sub', 'Grant.role']
 
 /** A type that applications send has a constructor with its required fields. */
 function javaClass(name, sent) {

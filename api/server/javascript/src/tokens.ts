@@ -2,9 +2,13 @@ import { createHmac, createPrivateKey, sign, type KeyObject } from 'node:crypto'
 import type { Grant } from './generated.js'
 
 const MAX_CHARACTERS = 8000
-/** A token permits more without these, so a value that a failed lookup has left empty must not be dropped. */
-const RESTRICTING_CLAIMS = ['sub', 'role', 'rights', 'connection_lifetime', 'starling_regions', 'nbf']
+/** Without these a token is a guest's, for any role. So a value that a failed lookup has left empty must not be dropped. */
+const IDENTITY_CLAIMS = ['sub', 'role']
+/** A token permits more without these too, but programs leave them undefined on purpose. */
+const RESTRICTING_CLAIMS = ['rights', 'connection_lifetime', 'starling_regions', 'nbf']
 const RESTRICTING_RIGHTS = ['send_audio', 'send_video', 'send_messages']
+const EXPECTED = '(expected: a value; leave the key out for a token without this restriction)'
+const warned = new Set<string>()
 const encode = (json: object) => Buffer.from(JSON.stringify(json)).toString('base64url')
 
 /** Signs invitations: the tokens with which clients join a channel. */
@@ -23,8 +27,12 @@ export class TokenSigner {
   sign(grant: Grant, validSeconds: number): string {
     if (!grant.channel_id) throw new TypeError('channel_id: missing (expected: the channel that the token opens)')
     if (!Number.isFinite(validSeconds) || validSeconds < 1) throw new TypeError(`validSeconds: ${validSeconds} (expected: a number, at least 1)`)
-    requireValues(grant, RESTRICTING_CLAIMS, '')
-    requireValues(grant.rights ?? {}, RESTRICTING_RIGHTS, 'rights.')
+    const [missing] = withoutValue(grant, IDENTITY_CLAIMS)
+    if (missing) throw new TypeError(`${missing} ${EXPECTED}`)
+    for (const claim of [...withoutValue(grant, RESTRICTING_CLAIMS), ...withoutValue(grant.rights ?? {}, RESTRICTING_RIGHTS)]) {
+      if (!warned.has(claim)) process.emitWarning(`${claim} ${EXPECTED}`, 'TokenSignerWarning')
+      warned.add(claim)
+    }
     const key = this.#key
     const header = encode({ alg: typeof key === 'string' ? 'HS256' : 'ES256' })
     const text = `${header}.${encode({ ...grant, exp: Math.floor(Date.now() / 1000 + validSeconds) })}`
@@ -37,12 +45,11 @@ export class TokenSigner {
   }
 }
 
-function requireValues(claims: object, names: string[], prefix: string): void {
-  for (const [name, value] of Object.entries(claims)) {
-    if (names.includes(name) && (value === undefined || value === null || Number.isNaN(value))) {
-      throw new TypeError(`${prefix}${name}: ${value} (expected: a value; leave the key out for a token without this restriction)`)
-    }
-  }
+/** Returns such as `sub: undefined` for each of the named claims that is present but empty. */
+function withoutValue(claims: object, names: string[]): string[] {
+  return Object.entries(claims)
+    .filter(([name, value]) => names.includes(name) && (value === undefined || value === null || Number.isNaN(value)))
+    .map(([name, value]) => `${name}: ${value}`)
 }
 
 function privateKey(pem: string): KeyObject | undefined {

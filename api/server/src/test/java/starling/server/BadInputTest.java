@@ -54,12 +54,11 @@ class BadInputTest {
     @Test
     void shouldRefuseNullForAClaimThatRestrictsTheToken() {
         Grant grant = new Grant("room");
-        Map.<String, Executable>of("sub", () -> grant.sub(null), "role", () -> grant.role(null), "rights",
-                () -> grant.rights(null), "starling_regions", () -> grant.starlingRegions(null))
+        Map.<String, Executable>of("sub", () -> grant.sub(null), "role", () -> grant.role(null))
                 .forEach((claim, set) -> assertTrue(
                         assertThrows(IllegalArgumentException.class, set).getMessage().startsWith(claim + ": null")));
 
-        assertEquals("{\"channel_id\":\"room\"}", grant.name(null).toJson());
+        assertEquals("{\"channel_id\":\"room\"}", grant.name(null).rights(null).toJson());
     }
 
     @Test
