@@ -54,6 +54,11 @@ final class SettingKeys {
     static final SettingKey<Integer> SIGNALING_TLS_PORT = key("signaling_tls_port", SettingTypes.port(0), "",
             "Additional TCP port for signaling over TLS (wss), on listen_address. Needs tls_fullchain_file. Leave"
                     + " it unset if a proxy terminates TLS.");
+    static final SettingKey<Boolean> SIGNALING_TLS_PROXY_PROTOCOL = key("signaling_tls_proxy_protocol",
+            SettingTypes.bool(), "",
+            "Requires local proxies and trusted_proxies to send a PROXY protocol header (version 1 or 2) on"
+                    + " signaling_tls_port. Defaults to turn_tcp_proxy_protocol if TURN shares that port, or else to"
+                    + " false.");
     static final SettingKey<Boolean> WHIP = key("whip", SettingTypes.bool(), "true",
             "Enables publishing by WHIP, at /whip/ on the signaling ports.");
     static final SettingKey<Boolean> WHEP = key("whep", SettingTypes.bool(), "true",
@@ -88,7 +93,7 @@ final class SettingKeys {
                     + " a file can play the call's audio and video.");
     static final SettingKey<List<AddressRange>> TRUSTED_PROXIES = key("trusted_proxies",
             SettingTypes.addressRanges(), "",
-            "Proxies in front of signaling_port whose X-Forwarded-For is trusted. Proxies on this machine are"
+            "Proxies whose X-Forwarded-For and PROXY protocol headers are trusted. Proxies on this machine are"
                     + " always trusted. All clients behind an untrusted proxy share the limits of one address.");
     static final SettingKey<String> TLS_FULLCHAIN_FILE = key("tls_fullchain_file", SettingTypes.path("file"), "",
             "PEM file with the server certificate and its intermediates, for signaling_tls_port and"

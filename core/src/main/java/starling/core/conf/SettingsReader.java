@@ -191,7 +191,18 @@ public final class SettingsReader {
         if (signalingPort.isPresent() || conf.find(SettingKeys.TURN_TLS_LISTEN_PORT).isPresent()) {
             conf.require(SettingKeys.TLS_FULLCHAIN_FILE, SettingKeys.TLS_PRIVKEY_FILE);
         }
-        return new TlsSettings(own, signalingPort);
+        boolean proxyProtocol = conf.find(SettingKeys.SIGNALING_TLS_PROXY_PROTOCOL)
+                .orElse(sharesTlsPort() && conf.get(SettingKeys.TURN_TCP_PROXY_PROTOCOL));
+        if (proxyProtocol) {
+            conf.require(SettingKeys.SIGNALING_TLS_PORT);
+        }
+        return new TlsSettings(own, signalingPort, proxyProtocol);
+    }
+
+    private boolean sharesTlsPort() throws InvalidSettingException {
+        Optional<Integer> turnPort = conf.find(SettingKeys.TURN_TLS_LISTEN_PORT);
+        return conf.get(SettingKeys.TURN_TLS) && turnPort.orElse(0) > 0
+                && turnPort.equals(conf.find(SettingKeys.SIGNALING_TLS_PORT));
     }
 
     private Optional<CertificateFiles> certificate(SettingKey<String> fullChainFile, SettingKey<String> privateKeyFile)
@@ -299,20 +310,14 @@ public final class SettingsReader {
         int port = listenPort.orElse(STANDARD_TURN_PORT);
         Optional<Integer> tlsListenPort = conf.find(SettingKeys.TURN_TLS_LISTEN_PORT).filter(given -> tls);
         int tlsPort = conf.find(SettingKeys.TURN_TLS_PORT).or(() -> tlsListenPort).orElse(STANDARD_TLS_PORT);
-        boolean shared = tlsListenPort.orElse(0) > 0 && tlsListenPort.equals(conf.find(SettingKeys.SIGNALING_TLS_PORT));
         List<AddressRange> proxies = new ArrayList<>();
         if (conf.get(SettingKeys.TURN_TCP_PROXY_PROTOCOL)) {
-            if (shared) {
-                throw conf.contradiction(SettingKeys.TURN_TCP_PROXY_PROTOCOL,
-                        "false, or a turn_tls_listen_port other than signaling_tls_port: a shared port reads no PROXY header",
-                        SettingKeys.TURN_TLS_LISTEN_PORT, SettingKeys.SIGNALING_TLS_PORT);
-            }
             proxies.addAll(AddressRange.THIS_MACHINE);
             proxies.addAll(conf.find(SettingKeys.TRUSTED_PROXIES).orElse(List.of()));
         }
         return new TurnTcpSettings(conf.get(SettingKeys.TURN_TCP), port, listenPort.isPresent(),
                 conf.find(SettingKeys.TURN_TCP_PORT).orElse(port), tls, name, tlsPort, tlsListenPort,
-                proxies, shared);
+                proxies, sharesTlsPort());
     }
 
     private SignalingSettings signaling() throws InvalidSettingException {

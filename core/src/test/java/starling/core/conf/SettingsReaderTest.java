@@ -495,7 +495,23 @@ class SettingsReaderTest {
         assertFalse(read(ports.formatted(443, 5349)).media().turnTcp().orElseThrow().sharesTlsPort());
         assertFalse(read(ports.formatted(0, 0)).media().turnTcp().orElseThrow().sharesTlsPort());
         assertTrue(refusal(ports.formatted(443, 443) + "api_port = 443").contains("where api_port listens"));
-        assertTrue(refusal(ports.formatted(443, 443) + "turn_tcp_proxy_protocol = true").contains("no PROXY header"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"443, false, , false", "443, true, , true", "443, true, false, false", "443, false, true, true",
+            "5349, true, , false", "5349, false, true, true"})
+    void shouldExpectProxyHeadersOnTheTlsPort(int turnPort, boolean turn, Boolean signaling, boolean expected)
+            throws InvalidSettingException {
+        String text = "tls_fullchain_file = a\ntls_privkey_file = b\nturn_tls = true\nturn_fqdn = sfu.example.com\n"
+                + "signaling_tls_port = 443\nturn_tls_listen_port = " + turnPort + "\nturn_tcp_proxy_protocol = " + turn
+                + (signaling == null ? "" : "\nsignaling_tls_proxy_protocol = " + signaling);
+
+        assertEquals(expected, read(text).tls().proxyProtocol());
+    }
+
+    @Test
+    void shouldRefuseProxyHeadersWithoutATlsPort() {
+        assertTrue(refusal("signaling_tls_proxy_protocol = true").startsWith("signaling_tls_port: missing"));
     }
 
     @Test
