@@ -2,6 +2,7 @@ package starling.core.turn;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import starling.core.stun.MappedAddress;
 import starling.core.stun.StunAttribute;
 import starling.core.stun.StunKey;
 import starling.core.stun.StunReader;
@@ -51,7 +52,8 @@ final class TurnReplies {
 
     void allocated(TurnAllocation allocation, long lifetimeSeconds) {
         success().xorAddress(StunAttribute.XOR_RELAYED_ADDRESS, allocation.relayed())
-                .xorAddress(StunAttribute.XOR_MAPPED_ADDRESS, allocation.lane().client())
+                .xorAddress(StunAttribute.XOR_MAPPED_ADDRESS,
+                        MappedAddress.of(allocation.lane().client(), allocation.relayed().getAddress()))
                 .number(StunAttribute.LIFETIME, lifetimeSeconds);
         if (software.length > 0) {
             writer.value(StunAttribute.SOFTWARE, software);

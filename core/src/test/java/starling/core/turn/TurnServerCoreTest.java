@@ -89,6 +89,14 @@ class TurnServerCoreTest {
         assertFalse(allocation.canReach(turn.now));
     }
 
+    @ParameterizedTest
+    @CsvSource({"127.0.0.1, 192.0.0.8", "127.3.2.1, 192.0.0.8", "::1, 100::1", "10.0.0.1, 10.0.0.1"})
+    void shouldReportNoLoopbackAddressBehindALocalProxy(String source, String mapped) {
+        StunReader answer = turn.allocate(address(source, 7));
+
+        assertEquals(address(mapped, 7), answer.xorAddress(answer.find(StunAttribute.XOR_MAPPED_ADDRESS)));
+    }
+
     @Test
     void shouldRefuseAWrongPasswordAndAnUnknownUser() {
         turn.challenge(CLIENT);

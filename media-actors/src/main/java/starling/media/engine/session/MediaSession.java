@@ -268,7 +268,8 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
         if (tap != null && request) {
             tap.datagram(from, false, packet.bytes, packet.offset, packet.length);
         }
-        boolean ours = ice.handle(from, from.remote(), packet.bytes, packet.offset, packet.length, nowNanos);
+        boolean ours = ice.handle(from, table.flows().mappedAddress(from), packet.bytes, packet.offset, packet.length,
+                nowNanos);
         if (tap != null && !request && ours) {
             tap.datagram(from, false, packet.bytes, packet.offset, packet.length);
         }

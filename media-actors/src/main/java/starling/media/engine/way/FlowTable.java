@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import starling.core.buffer.PacketBuffer;
 import starling.core.limit.SharedRate;
 import starling.core.settings.AddressRange;
+import starling.core.stun.MappedAddress;
 import starling.core.stun.StunHeader;
 import starling.core.stun.StunType;
 import starling.core.turn.TurnAllocation;
@@ -59,6 +60,7 @@ public final class FlowTable implements TimerWheel.Expiry {
     /** Other threads look for names here; media never does. */
     private final Map<String, MediaPath.Owner> byUfrag = new ConcurrentHashMap<>();
     private final TimerWheel.Timer turnTimer = new TimerWheel.Timer(this);
+    private InetAddress advertised;
     /** Of the last datagram, or null: clients send several at once. */
     private @Nullable Flow latest;
     private @Nullable DatagramPort latestPort;
@@ -72,6 +74,7 @@ public final class FlowTable implements TimerWheel.Expiry {
         this.streams = streams;
         this.counters = tools.counters();
         this.settings = settings;
+        this.advertised = settings.advertisedAddress();
         InetSocketAddress own = new InetSocketAddress(settings.advertisedAddress(), port);
         this.strangers = new SharedRate(STRANGERS, STRANGERS_PER_ADDRESS, TimeUnit.SECONDS.toNanos(1), tools.random());
         this.turn = new TurnServerCore(new TurnSettings(settings.turnRealm(), SOFTWARE, List.of(own),
@@ -88,7 +91,13 @@ public final class FlowTable implements TimerWheel.Expiry {
 
     /** Clients are told that address from now on. */
     public void moveTo(InetAddress advertised) {
+        this.advertised = advertised;
         turn.moveTo(new InetSocketAddress(advertised, port));
+    }
+
+    /** The address that responses to ICE checks on this path report to the client. */
+    public InetSocketAddress mappedAddress(MediaPath path) {
+        return MappedAddress.of(path.remote(), advertised);
     }
 
     /** Whether that socket can be closed: nobody comes by it any more. */

@@ -47,13 +47,17 @@ class IceTcpTest {
     private InetSocketAddress candidate;
 
     private void start(boolean hostCandidate, List<AddressRange> proxies) throws IOException {
+        start(hostCandidate, proxies, InetAddress.getLoopbackAddress());
+    }
+
+    private void start(boolean hostCandidate, List<AddressRange> proxies, InetAddress advertised) throws IOException {
         InetAddress loopback = InetAddress.getLoopbackAddress();
-        calls = new SocketCalls(new EngineSettings(loopback, loopback, 2, 0, hostCandidate, "starling",
+        calls = new SocketCalls(new EngineSettings(loopback, advertised, 2, 0, hostCandidate, "starling",
                 IceTimers.DEFAULT, TimeUnit.MINUTES.toNanos(2), Optional.empty(), Optional.empty(),
                 SenderLimits.STANDARD,
                 Optional.of(new TurnTcpSettings(true, 0, true, 0, false, Optional.empty(), 443, Optional.empty(),
                         proxies, false))));
-        candidate = Wire.server(calls.node.addresses().turnUrls().get(1));
+        candidate = new InetSocketAddress(loopback, Wire.server(calls.node.addresses().turnUrls().get(1)).getPort());
     }
 
     @AfterEach
@@ -147,6 +151,15 @@ class IceTcpTest {
         socket.getOutputStream().write(FramedWire.check(open(id(1), "room")));
 
         assertEquals(new InetSocketAddress("192.0.2.7", 7), answer(socket));
+    }
+
+    @Test
+    void shouldReportNoLoopbackAddressBehindALocalProxy() throws IOException {
+        start(true, List.of(), InetAddress.getByName("192.0.2.1"));
+
+        Socket socket = connect(FramedWire.check(open(id(1), "room")));
+
+        assertEquals(new InetSocketAddress("192.0.0.8", socket.getLocalPort()), answer(socket));
     }
 
     @Test
