@@ -2,6 +2,7 @@ package starling.api;
 
 import akka.actor.typed.ActorSystem;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.util.List;
 import java.util.Optional;
@@ -110,7 +111,7 @@ public final class FakeNode implements StarlingNode, ClusterOperations {
     }
 
     @Override
-    public void acceptTurn(SocketChannel socket, TlsBytes bytes) {
+    public void acceptTurn(SocketChannel socket, TlsBytes bytes, InetSocketAddress client) {
         throw new UnsupportedOperationException();
     }
 

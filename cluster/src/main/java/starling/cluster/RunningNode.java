@@ -6,6 +6,7 @@ import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.Config;
+import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -351,8 +352,8 @@ final class RunningNode implements StarlingNode {
     }
 
     @Override
-    public void acceptTurn(SocketChannel socket, TlsBytes bytes) {
-        node.media().acceptTurn(socket, bytes);
+    public void acceptTurn(SocketChannel socket, TlsBytes bytes, InetSocketAddress client) {
+        node.media().acceptTurn(socket, bytes, client);
     }
 
     @Override

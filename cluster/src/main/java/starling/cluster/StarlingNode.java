@@ -1,6 +1,7 @@
 package starling.cluster;
 
 import akka.actor.typed.ActorSystem;
+import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.util.concurrent.CompletionStage;
 import starling.cluster.node.NodeStartException;
@@ -46,7 +47,7 @@ public interface StarlingNode {
     SignalingInput accept(SignalingSocket socket);
 
     /** Takes over a TURN client of the TLS port that is shared with signaling, after its handshake. */
-    void acceptTurn(SocketChannel socket, TlsBytes bytes);
+    void acceptTurn(SocketChannel socket, TlsBytes bytes, InetSocketAddress client);
 
     /** The clients that wait for their set-up; a port asks it whom to refuse. */
     JoinQueue joins();

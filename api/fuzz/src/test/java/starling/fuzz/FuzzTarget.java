@@ -17,6 +17,7 @@ public enum FuzzTarget {
     SDP("core.sdp.SdpFuzz"), SIGNALING("core.signaling.SignalingFuzz"), WEBHOOK("core.signaling.AnswerFuzz"), //
     LOOP("media.engine.node.LoopFuzz"), RELAY("media.engine.node.RelayFuzz"), LINK("cluster.link.LinkFuzz"), //
     MEMBERSHIP("cluster.formation.MembershipFuzz"), WEBSOCKET("api.websocket.FrameFuzz"), //
+    PROXY("media.tls.ProxyHeaderFuzz"), //
     STRANGER("media.engine.node.StrangerFuzz"), API("api.operation.RequestFuzz"), AGENT("core.agent.AgentFuzz");
 
     private final String className;

@@ -58,9 +58,9 @@ final class Acceptor {
         /** Serves a socket from which {@code first} was read. Completes when the signaling threads have reached it. */
         CompletionStage<Void> serve(SocketChannel socket, ByteString first, Exchange exchange);
 
-        /** Sockets that wait for the signaling threads a second time, after a TLS handshake. */
-        default int starting() {
-            return 0;
+        /** If so, the acceptor reads nothing from a socket, because it could not recognize a join. */
+        default boolean isEncrypted() {
+            return false;
         }
 
         /** The port has closed, or could not be opened. */
@@ -154,7 +154,7 @@ final class Acceptor {
     }
 
     private void accept() throws IOException {
-        if (pending.get() + http.starting() >= MAX_PENDING) {
+        if (pending.get() >= MAX_PENDING) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS));
             return;
         }
@@ -163,7 +163,7 @@ final class Acceptor {
             return;
         }
         socket.configureBlocking(false);
-        if (entrance.joins().waiting() + pending.get() < BUSY_WAITING) {
+        if (http.isEncrypted() || entrance.joins().waiting() + pending.get() < BUSY_WAITING) {
             serve(socket, ByteString.emptyByteString(), new Exchange());
         } else {
             silent.add(new Silent(socket.register(selector, SelectionKey.OP_READ), System.nanoTime()));

@@ -38,6 +38,7 @@ final class Entrance {
     private final SharedBudget budget;
     private final JoinQueue joins;
     private final LongAdder late = new LongAdder();
+    private final LongAdder handshakesRefused = new LongAdder();
     private final AtomicLong nextLogNanos = new AtomicLong(System.nanoTime());
 
     Entrance(ClientAddresses addresses, SharedBudget budget, JoinQueue joins) {
@@ -73,6 +74,21 @@ final class Entrance {
                 evicted -> open(client, evicted), joins.add(client));
     }
 
+    /** The address under which a peer takes turns before its request can be read. */
+    InetAddress client(InetAddress peer) {
+        return addresses.client(peer, List.of());
+    }
+
+    boolean isProxy(InetAddress peer) {
+        return addresses.isProxy(peer);
+    }
+
+    /** A connection was closed because too many wait for their TLS handshake. */
+    void onHandshakeRefused() {
+        handshakesRefused.increment();
+        report();
+    }
+
     /** A request head did not come in time, or was too long. */
     void late() {
         late.increment();
@@ -83,7 +99,11 @@ final class Entrance {
     }
 
     EntranceCounts counts() {
-        return new EntranceCounts(budget.held(), budget.evicted(), late.sum());
+        return new EntranceCounts(budget.held(), dropped(), late.sum());
+    }
+
+    private long dropped() {
+        return budget.evicted() + handshakesRefused.sum();
     }
 
     /** Once a minute at most: whoever causes this can cause it often. */
@@ -93,9 +113,9 @@ final class Entrance {
         if (now - next >= 0 && nextLogNanos.compareAndSet(next, now + LOG_INTERVAL_NANOS)) {
             LOG.warn(
                     "CLIENTS-DROPPED | dropped={} held_bytes={} clients that say much and finish nothing fill the memory kept"
-                            + " for them; those that hold most were cut off (see starling_clients_dropped_total)",
-                    budget.evicted(),
-                    budget.held());
+                            + " for them; those that hold most were cut off (see starling_clients_dropped_total)."
+                            + " {} of them were closed because too many waited for a TLS handshake",
+                    dropped(), budget.held(), handshakesRefused.sum());
         }
     }
 }

@@ -1,12 +1,13 @@
 package starling.api.http;
 
 import akka.http.javadsl.model.AttributeKey;
+import java.net.InetSocketAddress;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import starling.api.websocket.Visitor;
 import starling.core.limit.SharedBudget;
@@ -25,18 +26,26 @@ final class Exchange {
     private volatile SharedBudget.Share share;
     private volatile Optional<Visitor> joining = Optional.empty();
     private volatile @Nullable TlsConnection tls;
+    private volatile @Nullable InetSocketAddress client;
     private volatile Duration handshakeTime = Duration.ZERO;
 
-    /** On a port shared with TURN, the handshake is done before HTTP gets the connection. */
-    void established(TlsConnection connection, Duration took) {
+    /** On a TLS port, the handshake is done before HTTP gets the connection. */
+    void established(TlsConnection connection, InetSocketAddress from, Duration took) {
         tls = connection;
+        client = from;
         handshakeTime = took;
     }
 
-    /** Returns the established TLS connection, or else a new one. */
-    TlsConnection tls(Supplier<SSLContext> certificates) {
-        TlsConnection established = tls;
-        return established == null ? TlsConnection.open(certificates.get()) : established;
+    /** Null on a port without TLS. */
+    @Nullable
+    TlsConnection tls() {
+        return tls;
+    }
+
+    /** The socket's peer, or the client that its PROXY header has named. */
+    InetSocketAddress remote(SocketChannel socket) {
+        InetSocketAddress named = client;
+        return named == null ? (InetSocketAddress) socket.socket().getRemoteSocketAddress() : named;
     }
 
     /** The part of the timeout that is left for the first request head. */

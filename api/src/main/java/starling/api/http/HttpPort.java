@@ -28,12 +28,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiConsumer;
-import java.util.function.Supplier;
-import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import starling.api.websocket.SocketLoan;
-import starling.media.tls.TlsBytes;
 
 /**
  * One listening port that speaks HTTP. Akka HTTP's own binding knows neither a deadline for request heads nor who holds its
@@ -45,8 +41,6 @@ final class HttpPort {
     private final Entrance entrance;
     private final Function<HttpRequest, CompletionStage<HttpResponse>> route;
     private final BidiFlow<HttpResponse, ByteString, ByteString, HttpRequest, NotUsed> http;
-    /** Null: without TLS. */
-    private final @Nullable Supplier<SSLContext> tls;
     private final Materializer materializer;
     private final Set<ConnectionGuard> connections = ConcurrentHashMap.newKeySet();
     @SuppressWarnings("NullAway.Init") // set by bind before anybody gets the port
@@ -55,8 +49,7 @@ final class HttpPort {
     private volatile @Nullable Duration gracePeriod;
 
     private HttpPort(ActorSystem<?> system, ServerSettings settings, ConnectionGuard.Limits limits, Entrance entrance,
-            @Nullable Supplier<SSLContext> tls, Function<HttpRequest, CompletionStage<HttpResponse>> route) {
-        this.tls = tls;
+            Function<HttpRequest, CompletionStage<HttpResponse>> route) {
         this.limits = limits;
         this.entrance = entrance;
         this.route = route;
@@ -74,23 +67,19 @@ final class HttpPort {
     /**
      * Listens; fails if the port cannot be had.
      *
-     * @param tls shows the node to the next client; null: without TLS
-     * @param turn takes the TURN clients of a port with TLS; null: the port serves only HTTP
+     * @param tls null: without TLS
      */
     static CompletionStage<HttpPort> bind(ActorSystem<?> system, InetSocketAddress address, ServerSettings settings,
-            ConnectionGuard.Limits limits, Entrance entrance, @Nullable Supplier<SSLContext> tls,
-            @Nullable BiConsumer<SocketChannel, TlsBytes> turn,
+            ConnectionGuard.Limits limits, Entrance entrance, @Nullable TlsPort tls,
             Function<HttpRequest, CompletionStage<HttpResponse>> route) {
-        HttpPort port = new HttpPort(system, settings, limits, entrance, tls, route);
+        HttpPort port = new HttpPort(system, settings, limits, entrance, route);
         try {
             SocketPoller poller = new SocketPoller("sockets-" + address.getPort());
             system.getWhenTerminated().thenRun(poller::close);
             Acceptor.Http server = (socket, first, exchange) -> port.serve(socket,
                     new SocketStage(socket, first, poller, limits.idle()), exchange);
             port.binding = Acceptor.bind(address, settings.getBacklog(), entrance,
-                    tls == null || turn == null
-                            ? server
-                            : new TlsDemultiplexer(system, entrance, limits.headTimeout(), tls, server, turn));
+                    tls == null ? server : new TlsDemultiplexer(system, entrance, limits.headTimeout(), tls, server));
         } catch (IOException e) {
             return CompletableFuture.failedStage(e);
         }
@@ -113,11 +102,12 @@ final class HttpPort {
     }
 
     private void accept(SocketChannel socket, SocketStage tcp, Exchange exchange) {
-        InetSocketAddress remote = (InetSocketAddress) socket.socket().getRemoteSocketAddress();
+        InetSocketAddress remote = exchange.remote(socket);
         ConnectionGuard guard = new ConnectionGuard(remote.getAddress(), exchange, limits,
                 entrance);
         BidiFlow<ByteString, ByteString, ByteString, ByteString, NotUsed> bytes = BidiFlow.fromGraph(guard);
-        TlsStage encryption = tls == null ? null : new TlsStage(exchange.tls(tls), tcp);
+        TlsConnection tls = exchange.tls();
+        TlsStage encryption = tls == null ? null : new TlsStage(tls, tcp);
         SocketLoan loan = encryption == null ? tcp : encryption;
         if (encryption != null) {
             bytes = bytes.atop(BidiFlow.fromGraph(encryption))

@@ -103,13 +103,14 @@ public final class HttpServers {
         boolean shared = settings.media().turnTcp().filter(TurnTcpSettings::sharesTlsPort).isPresent();
         List<Door> doors = new ArrayList<>();
         doors.add(new Door("signaling_port", network.signalingAddress(), network.signalingPort(),
-                at -> HttpPort.bind(system, at, signalingHttp, signalingLimits, entrance, null, null, signaling)));
+                at -> HttpPort.bind(system, at, signalingHttp, signalingLimits, entrance, null, signaling)));
         settings.tls().signalingPort().ifPresent(port -> doors.add(new Door("signaling_tls_port",
                 network.listenAddress(), port,
-                at -> HttpPort.bind(system, at, signalingHttp, signalingLimits, entrance, tls,
-                        shared ? node::acceptTurn : null, signaling))));
+                at -> HttpPort.bind(system, at, signalingHttp, signalingLimits, entrance,
+                        new TlsPort(tls, settings.tls().proxyProtocol(), shared ? node::acceptTurn : null),
+                        signaling))));
         doors.add(new Door("api_port", network.apiAddress(), network.apiPort(),
-                at -> HttpPort.bind(system, at, http, API_LIMITS, entrance, null, null, apiRoute::answer)));
+                at -> HttpPort.bind(system, at, http, API_LIMITS, entrance, null, apiRoute::answer)));
         return open(doors, List.of()).thenApply(HttpServers::new);
     }
 

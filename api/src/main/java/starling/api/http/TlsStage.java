@@ -140,7 +140,7 @@ final class TlsStage extends GraphStage<BidiShape<ByteString, ByteString, ByteSt
             });
         }
 
-        /** Gives HTTP the next bytes; does the handshake before. Waits while the client does not take what TLS has to say. */
+        /** Gives HTTP the next bytes. Waits while the client does not take what TLS has to say. */
         private void listen() {
             if (lent || !isAvailable(toHttp) || encrypted.hasUnsent() && !isClosed(toNet)) {
                 return;

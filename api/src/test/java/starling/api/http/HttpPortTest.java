@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import akka.http.javadsl.model.AttributeKeys;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.settings.ServerSettings;
@@ -40,9 +41,9 @@ import starling.media.port.SignalingSocket;
 
 /** Strangers at the door, over real sockets: other addresses of loopback are other clients. */
 class HttpPortTest {
-    private static final String STRANGER = "127.0.0.2";
+    static final String STRANGER = "127.0.0.2";
     static final String GUEST = "127.0.0.3";
-    private static final String PROXY = "127.0.0.4";
+    static final String PROXY = "127.0.0.4";
     private static final int SOCKETS = 20;
     static final String GET = "GET /elsewhere HTTP/1.1\r\nHost: a\r\n\r\n";
     static final String UPGRADE = "GET /signaling HTTP/1.1\r\nHost: a\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
@@ -50,14 +51,19 @@ class HttpPortTest {
 
     private static ActorTestKit kit;
 
-    private final List<Socket> open = new ArrayList<>();
+    final List<Socket> open = new ArrayList<>();
     private final CompletableFuture<HttpResponse> slowAnswer = new CompletableFuture<>();
     final JoinQueue joins = new JoinQueue(() -> 0);
+    final CompletableFuture<InetSocketAddress> turnClient = new CompletableFuture<>();
     Entrance entrance;
     HttpPort port;
     /** Whether the port is shared with TURN. */
     boolean shared;
-    private Supplier<SSLContext> brokenTls;
+    boolean proxyProtocol;
+    /** The budget, in sockets. */
+    int budget = SOCKETS;
+    /** Replaces {@link #tls()}. */
+    Supplier<SSLContext> otherTls;
 
     @BeforeAll
     static void start() {
@@ -88,15 +94,19 @@ class HttpPortTest {
 
     private void listen(Duration headTimeout, Duration idle) throws Exception {
         joins.startWith(() -> joins.startNext(0));
-        long bytes = (long) SOCKETS * Entrance.SOCKET_BYTES;
+        long bytes = (long) budget * Entrance.SOCKET_BYTES;
         entrance = new Entrance(new ClientAddresses(SettingsReader.read("trusted_proxies = " + PROXY, "1").settings()
                 .network().trustedProxies()), new SharedBudget(bytes), joins);
         SignalingRoute route = new SignalingRoute(HttpPortTest::welcome, entrance,
                 new ClientPages(false, false, List::of));
+        Supplier<SSLContext> certificates = otherTls == null ? tls() : otherTls;
         port = HttpPort.bind(kit.system(), new InetSocketAddress("127.0.0.1", 0),
                 ServerSettings.create(kit.system().settings().config()),
                 new ConnectionGuard.Limits(headTimeout, 32 * 1024, idle), entrance,
-                brokenTls == null ? tls() : brokenTls, shared ? (socket, turn) -> {} : null,
+                certificates == null
+                        ? null
+                        : new TlsPort(certificates, proxyProtocol,
+                                shared ? (socket, turn, client) -> turnClient.complete(client) : null),
                 request -> answer(route, request))
                 .toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
@@ -112,6 +122,10 @@ class HttpPortTest {
     }
 
     private CompletionStage<HttpResponse> answer(SignalingRoute route, HttpRequest request) {
+        if (request.getUri().path().equals("/peer")) {
+            return CompletableFuture.completedStage(HttpResponse.create().withEntity(
+                    request.getAttribute(AttributeKeys.remoteAddress).orElseThrow() + " is the peer"));
+        }
         return request.getUri().path().equals("/slow")
                 ? slowAnswer
                 : CompletableFuture.completedStage(route.answer(request));
@@ -261,7 +275,7 @@ class HttpPortTest {
     @Test
     void shouldEndAlthoughAConnectionCouldNotBeStarted() throws Exception {
         CompletableFuture<Void> tried = new CompletableFuture<>();
-        brokenTls = () -> {
+        otherTls = () -> {
             tried.complete(null);
             throw new IllegalStateException("no certificate");
         };

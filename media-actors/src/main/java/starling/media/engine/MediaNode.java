@@ -1,5 +1,6 @@
 package starling.media.engine;
 
+import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.Collection;
@@ -262,7 +263,7 @@ public interface MediaNode extends AutoCloseable {
     }
 
     /** Takes over a TURN client of the TLS port that is shared with signaling, after its handshake. */
-    default void acceptTurn(SocketChannel socket, TlsBytes bytes) {
+    default void acceptTurn(SocketChannel socket, TlsBytes bytes, InetSocketAddress client) {
         throw new UnsupportedOperationException("this media node has no TURN server");
     }
 

@@ -25,6 +25,10 @@ public final class TestTls {
 
     /** For both ends. */
     public static SSLContext context() throws GeneralSecurityException, IOException {
+        return context(new SecureRandom());
+    }
+
+    public static SSLContext context(SecureRandom random) throws GeneralSecurityException, IOException {
         DtlsCertificate made = DtlsCertificate.generate(new SecureRandom(), Instant.now());
         Certificate certificate = CertificateFactory.getInstance("X.509")
                 .generateCertificate(new ByteArrayInputStream(made.encoded()));
@@ -39,7 +43,7 @@ public final class TestTls {
         TrustManagerFactory trusted = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         trusted.init(store);
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(own.getKeyManagers(), trusted.getTrustManagers(), null);
+        context.init(own.getKeyManagers(), trusted.getTrustManagers(), random);
         return context;
     }
 }

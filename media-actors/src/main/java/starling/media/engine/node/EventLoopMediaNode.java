@@ -271,8 +271,8 @@ public final class EventLoopMediaNode implements MediaNode {
     }
 
     @Override
-    public void acceptTurn(SocketChannel socket, TlsBytes bytes) {
-        tcp.adopt(socket, bytes);
+    public void acceptTurn(SocketChannel socket, TlsBytes bytes, InetSocketAddress client) {
+        tcp.adopt(socket, bytes, client);
     }
 
     @Override

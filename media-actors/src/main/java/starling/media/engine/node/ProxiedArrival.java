@@ -1,10 +1,11 @@
 package starling.media.engine.node;
 
-import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import org.jspecify.annotations.Nullable;
+import starling.media.tls.InvalidProxyHeaderException;
+import starling.media.tls.ProxyHeader;
 
 /** A connection by a proxy that says first who its client is. */
 final class ProxiedArrival implements TcpArrival {
@@ -25,20 +26,10 @@ final class ProxiedArrival implements TcpArrival {
      * @return the client; null: not all has come
      * @throws IOException if the proxy has gone, or says something else
      */
+    @Nullable
     InetSocketAddress client() throws IOException {
         try {
-            for (int missing = header.missing(); missing > 0; missing = header.missing()) {
-                ByteBuffer next = ByteBuffer.allocate(missing);
-                int length = socket.read(next);
-                if (length < 0) {
-                    throw new EOFException();
-                }
-                if (length == 0) {
-                    return null;
-                }
-                header.append(next.array(), length);
-            }
-            return header.client();
+            return header.read(socket);
         } catch (InvalidProxyHeaderException e) {
             invalid = true;
             throw e;

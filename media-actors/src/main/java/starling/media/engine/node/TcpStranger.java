@@ -39,6 +39,7 @@ final class TcpStranger extends TurnLane implements TcpArrival {
     private @Nullable String ufrag;
     private boolean invalid;
     private boolean failed;
+    private boolean hasBeenRead;
     private int answered;
 
     TcpStranger(SocketChannel socket, ByteChannel bytes, InetSocketAddress client, long deadlineNanos) {
@@ -50,6 +51,7 @@ final class TcpStranger extends TurnLane implements TcpArrival {
 
     /** Reads what it says, and lets the TURN server answer until a name is in it. */
     Fate read(TurnServerCore turn, long nowNanos) {
+        hasBeenRead = true;
         try {
             // Until nothing comes: TLS may hold what no selector tells of.
             int length;
@@ -126,6 +128,10 @@ final class TcpStranger extends TurnLane implements TcpArrival {
     @Nullable
     String ufrag() {
         return ufrag;
+    }
+
+    boolean hasBeenRead() {
+        return hasBeenRead;
     }
 
     String username() {

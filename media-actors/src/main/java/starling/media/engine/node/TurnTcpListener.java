@@ -10,6 +10,7 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -26,6 +27,7 @@ import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import starling.core.limit.HandshakeScheduler;
 import starling.core.settings.AddressRange;
 import starling.core.settings.IpLiteral;
 import starling.core.settings.TurnTcpSettings;
@@ -47,6 +49,8 @@ final class TurnTcpListener implements Runnable, AutoCloseable {
     static final int MAX_STRANGERS = 2_000;
     /** So that one address leaves room for others; behind a proxy on this machine all have one. */
     static final int MAX_PER_ADDRESS = 200;
+    /** Also the most that are accepted between two handshake steps. With the default of 50, one address could keep the backlog full. */
+    private static final int BACKLOG = 4_096;
     /** How often deadlines are looked at, and names that no session had. */
     private static final long CHECK_MILLIS = 50;
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -65,7 +69,10 @@ final class TurnTcpListener implements Runnable, AutoCloseable {
     private final boolean hostCandidate;
     private final Selector selector;
     private final Set<TcpArrival> arrivals = new LinkedHashSet<>();
-    private final Map<Object, Integer> byAddress = new HashMap<>();
+    /** Oldest first. No set is empty. */
+    private final Map<InetAddress, Set<TcpArrival>> byAddress = new HashMap<>();
+    /** TLS clients whose input has arrived. {@link #makeRoom} limits them. */
+    private final HandshakeScheduler<TcpStranger> handshakes = new HandshakeScheduler<>(Integer.MAX_VALUE);
     private final AtomicLong invalid = new AtomicLong();
     private final AtomicLong refused = new AtomicLong();
     private final AtomicLong directRefused = new AtomicLong();
@@ -129,8 +136,7 @@ final class TurnTcpListener implements Runnable, AutoCloseable {
     }
 
     /** Takes a non-blocking socket whose TLS handshake is done. Any thread may call. */
-    void adopt(SocketChannel socket, TlsBytes bytes) {
-        InetSocketAddress client = (InetSocketAddress) socket.socket().getRemoteSocketAddress();
+    void adopt(SocketChannel socket, TlsBytes bytes, InetSocketAddress client) {
         if (running && adopted.offer(new TcpStranger(socket, bytes, client, System.nanoTime() + PATIENCE_NANOS))) {
             selector.wakeup();
         } else {
@@ -142,7 +148,7 @@ final class TurnTcpListener implements Runnable, AutoCloseable {
         ServerSocketChannel server = ServerSocketChannel.open();
         try {
             server.setOption(StandardSocketOptions.SO_REUSEADDR, true);
-            server.bind(new InetSocketAddress(address, port));
+            server.bind(new InetSocketAddress(address, port), BACKLOG);
             server.configureBlocking(false);
             return server;
         } catch (IOException e) {
@@ -191,7 +197,12 @@ final class TurnTcpListener implements Runnable, AutoCloseable {
     public void run() {
         while (running) {
             try {
-                selector.select(this::onSelected, arrivals.isEmpty() ? 0 : CHECK_MILLIS); // 0: until somebody comes
+                if (handshakes.isEmpty()) {
+                    selector.select(this::onSelected, arrivals.isEmpty() ? 0 : CHECK_MILLIS); // 0: until somebody comes
+                } else {
+                    advanceHandshake();
+                    selector.selectNow(this::onSelected);
+                }
                 admitAdopted();
                 review(System.nanoTime());
             } catch (IOException | UncheckedIOException e) {
@@ -218,8 +229,29 @@ final class TurnTcpListener implements Runnable, AutoCloseable {
     private void makeRoom() {
         if (arrivals.size() >= MAX_STRANGERS) {
             refused.incrementAndGet();
-            dismiss(arrivals.iterator().next()); // who has had most time to say who it is
+            Set<TcpArrival> largest = byAddress.values().stream().max(Comparator.comparingInt(Set::size))
+                    .filter(ofAddress -> ofAddress.size() > 1).orElse(arrivals);
+            dismiss(largest.iterator().next()); // who has had most time to say who it is
         }
+    }
+
+    private void queueHandshake(SelectionKey key, TcpStranger stranger) {
+        key.interestOps(0);
+        if (stranger.hasBeenRead()) {
+            handshakes.addInProgress(addressOf(stranger), stranger);
+        } else {
+            handshakes.addNew(addressOf(stranger), stranger);
+        }
+    }
+
+    private void advanceHandshake() {
+        TcpStranger stranger = handshakes.next();
+        stranger.socket().keyFor(selector).interestOps(SelectionKey.OP_READ);
+        hear(stranger);
+    }
+
+    private static InetAddress addressOf(TcpStranger stranger) {
+        return AddressRange.customerOf(stranger.client().getAddress());
     }
 
     private void refuse(SocketChannel socket) {
@@ -243,7 +275,11 @@ final class TurnTcpListener implements Runnable, AutoCloseable {
 
     private void onSelected(SelectionKey key) {
         if (key.isValid() && key.attachment() instanceof TcpStranger stranger) {
-            hear(stranger);
+            if (tls == null) {
+                hear(stranger);
+            } else {
+                queueHandshake(key, stranger);
+            }
         } else if (key.isValid() && key.attachment() instanceof ProxiedArrival proxied) {
             introduce(proxied);
         } else if (key.isValid()) {
@@ -253,7 +289,11 @@ final class TurnTcpListener implements Runnable, AutoCloseable {
 
     private void accept(ServerSocketChannel server) {
         try {
-            for (SocketChannel socket = server.accept(); socket != null; socket = server.accept()) {
+            for (int left = BACKLOG; left > 0; left--) {
+                SocketChannel socket = server.accept();
+                if (socket == null) {
+                    return;
+                }
                 welcome(socket);
             }
         } catch (IOException e) {
@@ -313,12 +353,12 @@ final class TurnTcpListener implements Runnable, AutoCloseable {
     private void watch(TcpStranger stranger) throws IOException {
         stranger.socket().register(selector, SelectionKey.OP_READ, stranger);
         arrivals.add(stranger);
-        byAddress.merge(AddressRange.customerOf(stranger.client().getAddress()), 1, Integer::sum);
+        byAddress.computeIfAbsent(addressOf(stranger), address -> new LinkedHashSet<>()).add(stranger);
     }
 
     private boolean isCrowded(InetAddress client) {
         return !client.isLoopbackAddress()
-                && byAddress.getOrDefault(AddressRange.customerOf(client), 0) >= MAX_PER_ADDRESS;
+                && byAddress.getOrDefault(AddressRange.customerOf(client), Set.of()).size() >= MAX_PER_ADDRESS;
     }
 
     private void hear(TcpStranger stranger) {
@@ -383,8 +423,11 @@ final class TurnTcpListener implements Runnable, AutoCloseable {
         }
         arrival.socket().keyFor(selector).cancel();
         if (arrival instanceof TcpStranger stranger) {
-            byAddress.computeIfPresent(AddressRange.customerOf(stranger.client().getAddress()),
-                    (address, count) -> count == 1 ? null : count - 1);
+            handshakes.remove(addressOf(stranger), stranger);
+            byAddress.computeIfPresent(addressOf(stranger), (address, ofAddress) -> {
+                ofAddress.remove(stranger);
+                return ofAddress.isEmpty() ? null : ofAddress;
+            });
         }
     }
 

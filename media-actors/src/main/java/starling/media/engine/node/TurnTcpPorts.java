@@ -2,6 +2,7 @@ package starling.media.engine.node;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.util.List;
 import java.util.Objects;
@@ -91,8 +92,8 @@ final class TurnTcpPorts implements AutoCloseable {
     }
 
     /** Requires a port with TLS. Any thread may call. */
-    void adopt(SocketChannel socket, TlsBytes bytes) {
-        tls.adopt(socket, bytes);
+    void adopt(SocketChannel socket, TlsBytes bytes, InetSocketAddress client) {
+        tls.adopt(socket, bytes, client);
     }
 
     /** Those that are there. */

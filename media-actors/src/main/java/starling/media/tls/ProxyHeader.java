@@ -1,12 +1,17 @@
-package starling.media.engine.node;
+package starling.media.tls;
 
+import java.io.EOFException;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.ReadableByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import starling.core.buffer.BigEndian;
 import starling.core.settings.IpLiteral;
 
@@ -14,7 +19,7 @@ import starling.core.settings.IpLiteral;
  * What a proxy says of its client before it passes on the client's first byte: the PROXY protocol, version 1 (a line) or 2 (binary). Asks for
  * so many bytes as are missing at least, so that nothing behind it is read.
  */
-final class ProxyHeader {
+public final class ProxyHeader {
     /** Of version 2 with what proxies add: AWS some 100 bytes, others a certificate's name. */
     private static final int MOST_BYTES = 2_048;
     private static final int MOST_LINE_BYTES = 107;
@@ -34,8 +39,29 @@ final class ProxyHeader {
     private int length;
 
     /** @param proxy who says it */
-    ProxyHeader(InetSocketAddress proxy) {
+    public ProxyHeader(InetSocketAddress proxy) {
         this.proxy = proxy;
+    }
+
+    /**
+     * Reads what has arrived of the header, and nothing behind it, which may be TLS.
+     *
+     * @return the client, or null if the header is incomplete
+     * @throws IOException if the proxy has closed the connection, or sends something else
+     */
+    public @Nullable InetSocketAddress read(ReadableByteChannel socket) throws IOException {
+        for (int missing = missing(); missing > 0; missing = missing()) {
+            ByteBuffer next = ByteBuffer.allocate(missing);
+            int count = socket.read(next);
+            if (count < 0) {
+                throw new EOFException();
+            }
+            if (count == 0) {
+                return null;
+            }
+            append(next.array(), count);
+        }
+        return client();
     }
 
     /** Of the last answer to {@link #missing}, or fewer. */

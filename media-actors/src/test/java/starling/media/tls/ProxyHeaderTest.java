@@ -1,4 +1,4 @@
-package starling.media.engine.node;
+package starling.media.tls;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

@@ -1,9 +1,9 @@
-package starling.media.engine.node;
+package starling.media.tls;
 
 import java.io.IOException;
 
 /** A proxy that is believed began with something else than the PROXY protocol. */
-final class InvalidProxyHeaderException extends IOException {
+public final class InvalidProxyHeaderException extends IOException {
     private static final long serialVersionUID = 1L;
 
     InvalidProxyHeaderException() {
