@@ -61,7 +61,7 @@ class NativeClient {
   }
 
   #open(url, extra) {
-    const socket = new WebSocket(url);
+    const socket = new WebSocket(url, { rejectUnauthorized: false }); // the tests' certificates are self-signed
     this.socket = socket;
     socket.on('open', () => this.#sendByWebSocket({ type: 'connect', sora_client: SORA_CLIENT, ...this.options.connect, ...extra }));
     socket.on('message', (data) => this.#enqueue(data, (reply) => this.#sendByWebSocket(reply)));

@@ -24,8 +24,9 @@ enum Engine {
      *
      * @param title the name and the major version
      * @param methods calls a method of clients.mjs
+     * @param page null if the engine is no browser
      */
-    record Running(Engine engine, String title, BiFunction<String, ObjectNode, JsonNode> methods) {
+    record Running(Engine engine, String title, BiFunction<String, ObjectNode, JsonNode> methods, Page page) {
         JsonNode call(String method, ObjectNode argument) {
             return methods.apply(method, argument);
         }
@@ -49,7 +50,7 @@ enum Engine {
         return this != FIREFOX;
     }
 
-    private Path executable() {
+    Path executable() {
         if (this != OLD_CHROMIUM) {
             return kind.executable();
         }
@@ -60,11 +61,17 @@ enum Engine {
 
     /** Starts the engine in a network namespace. It ends after the test. */
     Running start(Stage stage, String namespace, PageServer pages, String... browserArguments) throws IOException {
+        return start(stage, namespace, pages, kind == null ? null : executable(), browserArguments);
+    }
+
+    /** The same with another executable of the browser. */
+    Running start(Stage stage, String namespace, PageServer pages, Path executable, String... browserArguments)
+            throws IOException {
         Driver driver = stage
                 .closeAfterTest(Driver.start(List.of("ip", "netns", "exec", namespace)));
         if (kind == null) {
             return new Running(this, title, (method, argument) -> driver.command("native",
-                    Driver.parameters().put("method", method).set("argument", argument)));
+                    Driver.parameters().put("method", method).set("argument", argument)), null);
         }
         List<String> arguments = new ArrayList<>(List.of(browserArguments));
         if (kind == Browser.Kind.CHROMIUM) {
@@ -74,9 +81,9 @@ enum Engine {
             arguments.add("--unsafely-treat-insecure-origin-as-secure=" + pages.url());
         }
         Browser browser = stage
-                .closeAfterTest(Browser.launch(driver, kind, executable(), name(), arguments.toArray(String[]::new)));
+                .closeAfterTest(Browser.launch(driver, kind, executable, name(), arguments.toArray(String[]::new)));
         Page page = browser.open(pages.url() + "matrix/index.html");
         return new Running(this, title + " " + browser.version().replaceAll("\\D*(\\d+).*", "$1"),
-                (method, argument) -> page.call("(argument) => clients." + method + "(argument)", argument));
+                (method, argument) -> page.call("(argument) => clients." + method + "(argument)", argument), page);
     }
 }

@@ -28,7 +28,7 @@ import starling.testing.Timing;
 @Order(2)
 @Tag("network")
 @ExtendWith(Stage.Extension.class)
-@EnabledIf(value = "starling.browser.Nginx#isInstalled", disabledReason = "needs Debian's nginx and libnginx-mod-stream")
+@EnabledIf(value = "starling.browser.ReverseProxy#hasNginx", disabledReason = "needs Debian's nginx and libnginx-mod-stream")
 class Port443Test {
     private static final Duration LIMIT = Duration.ofMinutes(1);
     /** About one on a busy machine, WebSocket and all; two to three for the first client of a node. */
@@ -52,10 +52,12 @@ class Port443Test {
                 auth_webhook_url = %s
                 """.formatted(port, backend.url()));
         DtlsCertificate certificate = DtlsCertificate.generate(new SecureRandom(), Instant.now());
-        stage.closeAfterTest(Nginx.start(Directories.module().resolve("target/nginx"), certificate, HOST,
-                Map.of(443, port, 5000, node.address().signalingPort(), 3478, node.address().mediaPort(), 3000,
-                        node.address().apiPort(),
-                        8443, FreePorts.freePorts(1, HOST), 5349, FreePorts.freePorts(1, HOST))));
+        stage.closeAfterTest(
+                new ReverseProxy.Setup(Directories.module().resolve("target/nginx"), certificate, HOST, HOST,
+                        Map.of(443, port, 5000, node.address().signalingPort(), 3478, node.address().mediaPort(), 3000,
+                                node.address().apiPort(),
+                                8443, FreePorts.freePorts(1, HOST), 5349, FreePorts.freePorts(1, HOST)))
+                        .nginx443());
         Browser browser = launchTrusting(stage, certificate);
         String site = "sfu.example.com:" + port;
         String channel = stage.channel();
@@ -90,7 +92,7 @@ class Port443Test {
     @Tag("network")
     void shouldCarryACallOverTls13WithoutAProxy(Stage stage, @TempDir Path dir) throws Exception {
         DtlsCertificate certificate = DtlsCertificate.generate(new SecureRandom(), Instant.now());
-        Nginx.writePemFiles(dir, certificate);
+        ReverseProxy.writePemFiles(dir, certificate);
         Path security = Files.writeString(dir.resolve("security"), "jdk.tls.disabledAlgorithms=TLSv1.2");
         int port = FreePorts.freePorts(2, HOST);
         stage.node("tls-13", HOST, """
@@ -130,7 +132,7 @@ class Port443Test {
     }
 
     /** By which Chromium trusts a certificate that nobody has signed. */
-    private static String pin(DtlsCertificate certificate) throws Exception {
+    static String pin(DtlsCertificate certificate) throws Exception {
         byte[] key = certificate.structure().getSubjectPublicKeyInfo().getEncoded();
         return Base64.getEncoder().encodeToString(MessageDigest.getInstance("SHA-256").digest(key));
     }
