@@ -100,6 +100,7 @@ plan_settings() {
     esac
     expect_setting turn_tcp true
     expect_setting turn_tcp_proxy_protocol false
+    expect_setting signaling_tls_proxy_protocol false
     expect_setting turn_tls_port "$port"
     add_setting signaling_tls_port "$port"
     require_setting turn_tls_listen_port "$port"

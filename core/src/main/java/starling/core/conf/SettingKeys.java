@@ -506,8 +506,8 @@ final class SettingKeys {
             SettingTypes.secret("password"), "", "Password of outgoing_proxy_user.");
     static final SettingKey<List<String>> OUTGOING_PROXY_EXCEPTIONS = key("outgoing_proxy_exceptions",
             SettingTypes.proxyExceptions(), "",
-            "Hosts that the node calls without the proxy, besides localhost and loopback addresses. A domain includes"
-                    + " its subdomains.");
+            "Hosts that the node calls without the proxy, besides localhost and loopback addresses, written as in"
+                    + " no_proxy. A domain includes its subdomains, and an entry may have a port.");
     static final SettingKey<Integer> EVENT_WEBHOOK_WORKER_NUMBER = key("event_webhook_worker_number",
             SettingTypes.integer(1, 256), "5",
             "Number of workers for event webhooks, and separately for session webhooks. Each sends one request at a"
