@@ -45,7 +45,11 @@ export class Cluster {
         { STARLING_JAVA_OPTS: `${COMPACT} ${process.env.STARLING_JAVA_OPTS ?? ''} -Xlog:gc,gc+phases:file=${dir}/gc.log:timemillis:filecount=0` }, join(dir, 'console.log'));
     }
     await this.untilAll('started', (node) => /^started: /m.test(readFileSync(join(node.dir, 'console.log'), 'utf8')));
-    await http('POST', this.nodes[0].api, { node_name_list: this.nodes.map((node) => node.name) }, { 'x-sora-target': 'Sora_20221221.InitCluster' });
+    await http('POST', this.nodes[0].api, { node_name_list: this.nodes.map((node) => node.name) }, { 'x-sora-target': 'Sora_20221221.InitCluster' })
+      .catch((error) => {
+        // On a busy machine the cluster can form after the call has ended.
+        if (!/Cluster(OutcomeUnknown|JoinTimeout)/.test(error.message)) throw error;
+      });
     await this.untilAll('ready', (node) => http('GET', `${node.api}ready`).then(() => true, () => false));
   }
 

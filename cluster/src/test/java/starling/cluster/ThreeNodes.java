@@ -86,7 +86,8 @@ final class ThreeNodes {
         try {
             first.initCluster(names).toCompletableFuture().get(2 * ClusterOperations.TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
-            if (!(e.getCause() instanceof ClusterException late) || late.error() != ClusterError.JOIN_TIMEOUT) {
+            if (!(e.getCause() instanceof ClusterException late)
+                    || (late.error() != ClusterError.JOIN_TIMEOUT && late.error() != ClusterError.OUTCOME_UNKNOWN)) {
                 throw e;
             }
         }

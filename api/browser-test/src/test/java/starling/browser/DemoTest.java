@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import starling.partition.FreePorts;
 import starling.testing.Timing;
 
@@ -85,10 +86,7 @@ class DemoTest {
 
     @Test
     void shouldCarryTheLoadToolLoseANodeAndLeaveNothingBehind(Stage stage) throws Exception {
-        assumeTrue(demoProcesses().isEmpty() && portsAreFree(), "a demo or something else has the demo's ports");
-        stop = new Thread(DemoTest::stopDemo, "demo-stop");
-        Runtime.getRuntime().addShutdownHook(stop);
-
+        claimPorts();
         tails = IntStream.rangeClosed(1, NODES)
                 .mapToObj(node -> LogTail.follow(Directories.root().resolve(".demo/node-0" + node))).toList();
         // The kernel may lend the default, 49010, to an outgoing connection of another test.
@@ -130,6 +128,39 @@ class DemoTest {
         assertTrue(portsAreFree());
     }
 
+    /** A stand-in for curl loses the result of InitCluster, and the first RegisterClusterNode as a whole. */
+    @Test
+    @Tag("trial")
+    void shouldFindOutAnUnknownOutcome(@TempDir Path bin) throws Exception {
+        claimPorts();
+        Files.writeString(bin.resolve("curl"), """
+                #!/bin/sh
+                PATH=${PATH#*:}
+                case $* in
+                    *InitCluster*) echo init >>"$0.calls" && curl "$@" >/dev/null ;;
+                    *RegisterClusterNode*)
+                        echo register >>"$0.calls"
+                        mkdir "$0.lost" 2>/dev/null || exec curl "$@"
+                        ;;
+                    *) exec curl "$@" ;;
+                esac
+                printf '{"error_type":"ClusterOutcomeUnknown"}\\n400'
+                """);
+        assertTrue(bin.resolve("curl").toFile().setExecutable(true));
+
+        Finished started = run(List.of("env", "PATH=" + bin + ":" + System.getenv("PATH"), "scripts/demo", "--detach",
+                "--nodes", "2", "--set", "cluster_listen_min_port=" + FreePorts.freePorts(Cluster.PORTS, NODES)));
+
+        assertEquals("ready", started.lastLine(), started.output());
+        assertEquals(List.of("init", "register", "register"), Files.readAllLines(bin.resolve("curl.calls")));
+    }
+
+    private void claimPorts() throws IOException {
+        assumeTrue(demoProcesses().isEmpty() && portsAreFree(), "a demo or something else has the demo's ports");
+        stop = new Thread(DemoTest::stopDemo, "demo-stop");
+        Runtime.getRuntime().addShutdownHook(stop);
+    }
+
     /** Returns the number of the node. */
     private static String killOneDuringACall(Stage stage) throws Exception {
         MovingCall call = new MovingCall(stage.channel(), "ws://127.0.0.1:5000/signaling", stage.participant(),
@@ -169,7 +200,7 @@ class DemoTest {
         }
     }
 
-    private record Finished(int exitCode, String output) {
+    record Finished(int exitCode, String output) {
         String lastLine() {
             return output.strip().lines().reduce((a, b) -> b).orElse("");
         }
@@ -178,6 +209,11 @@ class DemoTest {
     private static Finished script(String name, String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(Directories.root().resolve("scripts").resolve(name).toString()));
         command.addAll(List.of(arguments));
+        return run(command);
+    }
+
+    /** Runs a command in the root of the source tree. */
+    static Finished run(List<String> command) throws IOException, InterruptedException {
         // A file, not a pipe: the nodes inherit it and would hold a pipe open.
         Path output = Files.createTempFile("starling-demo", ".log");
         try {
@@ -204,7 +240,7 @@ class DemoTest {
                 .sorted().toList();
     }
 
-    private static boolean portsAreFree() throws IOException {
+    static boolean portsAreFree() throws IOException {
         for (int node = 1; node <= NODES; node++) {
             InetAddress host = InetAddress.getByName("127.0.0." + node);
             for (int port : PORTS) {

@@ -102,8 +102,7 @@ class KilledNodeTest {
 
                 cluster.node(3).kill();
                 cluster.node(3).awaitStopped();
-                cluster.node(1).operation("Sora_20211215.PurgeClusterNode",
-                        "{\"node_name\": \"" + killed + "\", \"force\": true}");
+                cluster.node(1).purge(cluster.node(3));
 
                 backend.await("its ends are told", told -> told.told("session.vanished").size() >= CHANNELS
                         && told.told("connection.destroyed").size() >= lost.size());
