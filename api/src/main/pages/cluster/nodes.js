@@ -61,7 +61,7 @@ function facts(node, self) {
   ].filter(Boolean).map((line) => h('div', {}, line));
 }
 
-function card(node, self) {
+function card(node, self, advice) {
   const [word, kind] = stateOf(node);
   const settings = Object.entries(node.different_settings ?? {}).map(([key, value]) => `${key} = ${value}`).join(', ');
   const told = node.max_connections !== undefined;
@@ -69,14 +69,15 @@ function card(node, self) {
     h('div', { class: 'row' }, h('h3', {}, node.node_name),
       node.region && h('span', { class: 'badge soft', title: t('Region') }, node.region), h('span', { class: `badge ${kind}` }, word)),
     told && load(node),
-    !node.connected && h('p', {}, t('Restart it, or remove it permanently: starling cluster purge {node}', { node: node.node_name })),
+    node.node_name === self ? advice && h('p', {}, advice) : !node.connected && h('p', {},
+      t('Restart it. If it is gone for good or has lost its data_dir, purge it, then register it or a replacement: starling cluster purge {node}', { node: node.node_name })),
     told && h('div', { class: 'shares', 'data-key': 'shares' }, node.largest_channels.slice(0, SHARES)
       .map(({ channel_id: id, connections }) => h('a', { href: linkTo(id), 'data-key': id }, id, ' ', h('b', {}, connections)))),
     settings !== '' && h('p', { class: 'bad' }, t('Settings that differ from this node: {settings}', { settings })),
     h('div', { class: 'row foot', 'data-key': 'foot' }, h('small', {}, facts(node, self)), told && drainButton(node)));
 }
 
-export function cards({ nodes, node_name: self }) {
+export function cards({ nodes, node_name: self, advice }) {
   silent = new Map(nodes.map(({ node_name: name, state }) => [name, state === 'unknown' ? (silent.get(name) ?? 0) + 1 : 0]));
-  return [...nodes].sort((a, b) => (a.region ?? '').localeCompare(b.region ?? '')).map((node) => card(node, self));
+  return [...nodes].sort((a, b) => (a.region ?? '').localeCompare(b.region ?? '')).map((node) => card(node, self, advice));
 }

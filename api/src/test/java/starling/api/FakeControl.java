@@ -187,7 +187,7 @@ public final class FakeControl implements NodeControl {
     @Override
     public NodeStatistics statistics() {
         return new NodeStatistics("2026.1.0", 7,
-                new NodeCounters.Counts(10, 3, 2, 9, 1, 6_000_000_000L, 1_500_000_000L, 4, 1, 6, 8, 5, 2,
+                new NodeCounters.Counts(10, 3, 2, 9, 1, 6_000_000_000L, 1_500_000_000L, 4, 1, 6, 8, 5, 2, 11,
                         NodeCounters.Clients.NONE),
                 new NodeMediaStats(Map.of("received_srtp", 100L, "received_srtp_bytes", 110_000L, "sent_srtp", 200L,
                         "sent_srtp_bytes", 220_000L, "received_sctp", 30L, "received_sctp_bytes", 3_000L, "sent_sctp",

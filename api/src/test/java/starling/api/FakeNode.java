@@ -33,6 +33,7 @@ public final class FakeNode implements StarlingNode, ClusterOperations {
     public volatile NodeStatus.State state = NodeStatus.State.READY;
     public volatile NodeMode mode = NodeMode.NORMAL;
     public volatile Optional<String> fault = Optional.empty();
+    public volatile Optional<String> advice = Optional.empty();
     public final CompletableFuture<String> failed = new CompletableFuture<>();
     public volatile List<ClusterNode> nodes = List.of();
     public volatile LedgerStatus ledger = LedgerStatus.NONE;
@@ -97,7 +98,7 @@ public final class FakeNode implements StarlingNode, ClusterOperations {
 
     @Override
     public NodeStatus status() {
-        return new NodeStatus("node-01@127.0.0.1", state, mode, 1, 5000, 1, fault);
+        return new NodeStatus("node-01@127.0.0.1", state, mode, 1, 5000, 1, fault, advice);
     }
 
     @Override
@@ -144,8 +145,8 @@ public final class FakeNode implements StarlingNode, ClusterOperations {
     }
 
     @Override
-    public CompletionStage<Void> purgeNode(String nodeName, boolean force) {
-        return CompletableFuture.completedStage(null);
+    public CompletionStage<List<String>> purgeNode(String nodeName, boolean force) {
+        return CompletableFuture.completedStage(List.of());
     }
 
     @Override

@@ -24,8 +24,9 @@ public interface ClusterOperations {
      * Removes a node from the list of registered nodes, for good; runs on any member.
      *
      * @param force whether the node may be alive
+     * @return the registered nodes that remain
      */
-    CompletionStage<Void> purgeNode(String nodeName, boolean force);
+    CompletionStage<List<String>> purgeNode(String nodeName, boolean force);
 
     /** Whether everybody who reaches the ports between nodes is taken for a node: there is no {@code cluster_secret}. */
     boolean open();

@@ -175,6 +175,10 @@ final class NodeSupervisor implements ClusterPort, ClusterOperations {
         return Optional.ofNullable(keeper).map(MembershipKeeper::standing).orElse(NodeStatus.State.STARTING);
     }
 
+    Optional<String> advice() {
+        return Optional.ofNullable(keeper).filter(running -> !stopping).flatMap(MembershipKeeper::advice);
+    }
+
     @Override
     public boolean serves() {
         return state() == NodeStatus.State.READY;
@@ -286,9 +290,11 @@ final class NodeSupervisor implements ClusterPort, ClusterOperations {
     }
 
     @Override
-    public CompletionStage<Void> purgeNode(String nodeName, boolean force) {
-        return operate(membership -> membership.purgeNode(nodeName, force))
-                .thenRun(() -> lives.current().ifPresent(system -> system.purged(new NodeName(nodeName))));
+    public CompletionStage<List<String>> purgeNode(String nodeName, boolean force) {
+        return operate(membership -> membership.purgeNode(nodeName, force)).thenApply(remaining -> {
+            lives.current().ifPresent(system -> system.purged(new NodeName(nodeName)));
+            return remaining;
+        });
     }
 
     @Override
@@ -317,7 +323,7 @@ final class NodeSupervisor implements ClusterPort, ClusterOperations {
         return listing.nodes(registered());
     }
 
-    private CompletionStage<Void> operate(Function<MembershipKeeper, CompletionStage<Void>> operation) {
+    private <T> CompletionStage<T> operate(Function<MembershipKeeper, CompletionStage<T>> operation) {
         MembershipKeeper now = keeper;
         if (!clustered) {
             return CompletableFuture.failedFuture(new ClusterException(ClusterError.CLUSTER_DISABLED,
@@ -325,7 +331,8 @@ final class NodeSupervisor implements ClusterPort, ClusterOperations {
         }
         return now == null || stopping
                 ? CompletableFuture.failedFuture(
-                        new ClusterException(ClusterError.NODE_NOT_READY, local.name() + " is starting or stopping"))
+                        new ClusterException(ClusterError.NODE_NOT_READY, local.name()
+                                + " is starting or stopping. Repeat the call when it has started"))
                 : operation.apply(now);
     }
 

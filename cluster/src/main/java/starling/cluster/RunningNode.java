@@ -338,7 +338,8 @@ final class RunningNode implements StarlingNode {
     public NodeStatus status() {
         LocalNode local = node.facts();
         return new NodeStatus(local.name().value(), supervisor.state(), local.mode(), local.connections().count(),
-                local.connections().max(), node.registry().branches().size(), node.media().fault());
+                local.connections().max(), node.registry().branches().size(), node.media().fault(),
+                supervisor.advice());
     }
 
     @Override

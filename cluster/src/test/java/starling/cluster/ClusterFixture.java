@@ -401,7 +401,7 @@ final class ClusterFixture implements AutoCloseable {
         Await.await("all serving", () -> ready(numbers));
     }
 
-    ClusterError error(CompletionStage<Void> operation) throws Exception {
+    ClusterError error(CompletionStage<?> operation) throws Exception {
         try {
             get(operation);
         } catch (ExecutionException e) {

@@ -131,6 +131,8 @@ class RegistrationTest {
         nodes.loseDisk(3);
         nodes.start(3);
 
+        Await.await("the advice", () -> nodes.node(3).advice().orElse(""),
+                advice -> advice.contains("purge it, then register it"));
         assertEquals(ClusterError.ALREADY_REGISTERED, nodes.error(nodes.node(3).registerNode(ThreeNodes.name(1))));
         ClusterFixture.get(nodes.node(1).purgeNode(ThreeNodes.name(3), true));
         Await.await("registered again", RegistrationTest::registerThird);

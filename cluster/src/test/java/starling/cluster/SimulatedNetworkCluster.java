@@ -85,7 +85,7 @@ final class SimulatedNetworkCluster implements ClusterUnderTest, AutoCloseable {
 
     @Override
     public CompletionStage<Outcome> operate(Action action) {
-        CompletionStage<Void> operation;
+        CompletionStage<?> operation;
         int called = action instanceof Action.Purge purge ? purge.via() : ((Action.Register) action).node();
         if (!isRunning(called)) {
             return CompletableFuture.completedFuture(Outcome.REFUSED);

@@ -94,7 +94,7 @@ final class ApiClient {
         }
     }
 
-    private String nodeName(String untold) throws CommandException {
+    String nodeName(String untold) throws CommandException {
         return read(send(api.resolve("/health"), HttpRequest.newBuilder())).path("node_name").asText(untold);
     }
 

@@ -11,12 +11,14 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import starling.cluster.node.ClusterError;
+import starling.cluster.node.FailureTolerance;
 import starling.cluster.node.NodeMode;
 import starling.core.text.Written;
 
-/** {@code cluster init|register|purge|list|mode}: one call of the API each, and what it answers in words. */
+/** {@code cluster init|register|purge|list|mode}: calls the API, and prints its answer in words. */
 final class ClusterCommand {
     static final String USAGE = """
             usage: starling cluster init NODE...          forms a cluster of exactly these nodes
@@ -28,12 +30,21 @@ final class ClusterCommand {
             --config FILE or --api URL selects the node to call. Exit codes: 0 done, 1 refused, 2 wrong arguments.
             """;
 
+    private static final String LIST = "Sora_20211215.ListClusterNodes";
+    /** How often the list of nodes is read, once a second, after a change with an unknown outcome. */
+    private static final int OUTCOME_POLLS = 30;
+
     private final ApiClient api;
     private final PrintStream out;
+    private final PrintStream err;
+    private final DrainCommand.Pause pause;
 
-    ClusterCommand(ApiClient api, PrintStream out) {
+    /** @param err for warnings, so that scripts can read {@code out} */
+    ClusterCommand(ApiClient api, PrintStream out, PrintStream err, DrainCommand.Pause pause) {
         this.api = api;
         this.out = out;
+        this.err = err;
+        this.pause = pause;
     }
 
     void run(List<String> words) throws CommandException {
@@ -64,26 +75,79 @@ final class ClusterCommand {
         ObjectNode body = ApiClient.body();
         ArrayNode list = body.putArray("node_name_list");
         names.forEach(list::add);
-        api.call("Sora_20221221.InitCluster", body);
+        try {
+            api.call("Sora_20221221.InitCluster", body);
+        } catch (CommandException e) {
+            awaitOutcome(e, registered -> registered.containsAll(names));
+        }
         out.println("The cluster is formed: " + String.join(", ", names));
+        FailureTolerance.warning(names).ifPresent(this::warn);
     }
 
     private void register(String contact) throws CommandException {
-        api.call("Sora_20211215.RegisterClusterNode", ApiClient.body().put("contact_node_name", contact));
+        try {
+            api.call("Sora_20211215.RegisterClusterNode", ApiClient.body().put("contact_node_name", contact));
+        } catch (CommandException e) {
+            awaitOutcome(e, registered -> registered.contains(api.nodeName("")));
+        }
         out.println("Registered with the cluster of " + contact);
     }
 
     private void purge(String name, boolean force) throws CommandException {
         ObjectNode body = ApiClient.body().put("node_name", name);
+        Optional<String> warning;
         try {
-            api.call("Sora_20211215.PurgeClusterNode", force ? body.put("force", true) : body);
+            warning = Optional.ofNullable(api.call("Sora_20211215.PurgeClusterNode",
+                    force ? body.put("force", true) : body).path("warning").textValue());
         } catch (CommandException e) {
-            throw e.error().equals(ClusterError.NODE_ALIVE.text())
-                    ? CommandException.refused(e.error(),
-                            name + " is alive (expected: a node that has been down for some seconds, or --force)")
-                    : e;
+            if (e.error().equals(ClusterError.NODE_ALIVE.text())) {
+                throw CommandException.refused(e.error(),
+                        name + " is alive (expected: a node that has been down for some seconds, or --force)");
+            }
+            warning = FailureTolerance.warning(awaitOutcome(e, registered -> !registered.contains(name)));
         }
         out.println("Purged: " + name);
+        warning.ifPresent(this::warn);
+    }
+
+    private interface Outcome {
+        boolean isShownBy(List<String> registered) throws CommandException;
+    }
+
+    /**
+     * Returns the registered nodes once they show that a change with an unknown outcome has taken effect. It does not repeat the
+     * call, because a second registration would replace the ledger that the first may still be filling.
+     *
+     * @param failure of the call; any other error is thrown again
+     */
+    private List<String> awaitOutcome(CommandException failure, Outcome outcome) throws CommandException {
+        if (!failure.error().equals(ClusterError.OUTCOME_UNKNOWN.text())) {
+            throw failure;
+        }
+        err.println("starling: the outcome is not known yet; watching the list of nodes");
+        for (int poll = 0; poll < OUTCOME_POLLS; poll++) {
+            List<String> registered = registered(api.call(LIST));
+            if (outcome.isShownBy(registered)) {
+                return registered;
+            }
+            try {
+                pause.sleep(1000);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw failure;
+            }
+        }
+        throw CommandException.refused(failure.error(), "the change has not taken effect after " + OUTCOME_POLLS
+                + " s. Check the nodes with starling cluster list, and repeat the command");
+    }
+
+    private static List<String> registered(JsonNode nodes) {
+        return nodes.valueStream().filter(node -> !node.path("temporary_node").asBoolean())
+                .map(node -> node.path("node_name").asText()).toList();
+    }
+
+    private void warn(String text) {
+        err.println("starling: warning: " + text);
     }
 
     private void mode(List<String> words) throws CommandException {
@@ -97,7 +161,7 @@ final class ClusterCommand {
     }
 
     private void list() throws CommandException {
-        JsonNode nodes = api.call("Sora_20211215.ListClusterNodes");
+        JsonNode nodes = api.call(LIST);
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("NODE", "CONNECTED", "MODE", "LOAD", "LEADER", "KIND", "EPOCH", "MEMBER SINCE", "VERSION",
                 "API", "SETTINGS"));
@@ -124,6 +188,12 @@ final class ClusterCommand {
         }
         table(rows);
         regionNotes(nodes).forEach(out::println);
+        if (nodes.findValuesAsText("connected").contains("false")) {
+            warn("not all nodes are connected. Start the missing ones. If one runs, starling status on it says what"
+                    + " to do");
+        } else if (nodes.size() > 1) { // a node without a cluster lists itself
+            FailureTolerance.warning(registered(nodes)).ifPresent(this::warn);
+        }
         if (nodes.findValue("region") != null) {
             routes(api.clusterState().path("nodes"));
         }

@@ -76,7 +76,7 @@ public final class OperatorMain {
             return 0;
         }
         switch (command) {
-            case "cluster" -> new ClusterCommand(api, out).run(words);
+            case "cluster" -> new ClusterCommand(api, out, System.err, Thread::sleep).run(words);
             case "record" -> new RecordCommand(api, out).run(words);
             case "hls" -> new HlsCommand(api, out, early, HlsOptions.parse(words)).run();
             case "ingest" -> new IngestCommand(api, out, early, words).run();

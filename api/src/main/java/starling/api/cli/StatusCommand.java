@@ -67,8 +67,10 @@ final class StatusCommand {
             out.println("reason: " + told.get("reason"));
         }
         FACTS.forEach(fact -> out.println(fact + ": " + told.getOrDefault(fact, otherwise)));
-        if (told.containsKey("fault")) {
-            out.println("fault: " + told.get("fault"));
+        for (String optional : List.of("fault", "advice")) {
+            if (told.containsKey(optional)) {
+                out.println(optional + ": " + told.get(optional));
+            }
         }
     }
 

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import starling.cluster.ClusterNode;
 import starling.cluster.StarlingNode;
+import starling.cluster.node.NodeStatus;
 import starling.cluster.overview.NodeOverview;
 
 /** What the operator's page of the cluster asks for once a second, at {@value #STATE_PATH}. Any thread may call. */
@@ -35,10 +36,12 @@ final class ClusterPage {
         node.cluster().listNodes().forEach(listed -> nodes.put(listed.nodeName(), describe(listed)));
         overviews.forEach(seen -> describe(seen, nodes.computeIfAbsent(seen.nodeName(),
                 name -> JsonNodeFactory.instance.objectNode().put("node_name", name).put("connected", true))));
+        NodeStatus status = node.status();
         ObjectNode state = JsonNodeFactory.instance.objectNode()
-                .put("node_name", node.status().nodeName())
+                .put("node_name", status.nodeName())
                 .put("timestamp", clock.instant().toString())
                 .put("open", node.cluster().open());
+        status.advice().ifPresent(advice -> state.put("advice", advice));
         ArrayNode all = state.putArray("nodes");
         nodes.values().forEach(all::add);
         return state;

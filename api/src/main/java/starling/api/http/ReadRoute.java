@@ -130,6 +130,7 @@ final class ReadRoute {
                     .put("max_connections", status.maxConnections())
                     .put("channels", status.channels());
             status.fault().ifPresent(fault -> json.put("fault", fault));
+            status.advice().ifPresent(advice -> json.put("advice", advice));
             disks.get().stream().filter(DiskRoom::scarce)
                     .forEach(disk -> json.withArray("disk_scarce").add(disk.directory().key()));
         }

@@ -46,6 +46,9 @@ public enum NodeMetric {
             "Connections that migrated away from this node.", s -> s.counts().movedAway()), //
     MOVED_HERE("total_connection_moved_here", "connections_moved_here_total",
             "Connections that migrated to this node.", s -> s.counts().movedHere()), //
+    REDIRECTED("total_connection_redirected", "cluster_redirects_total",
+            "Joining clients that this node redirected to another, including WHIP and WHEP clients.",
+            s -> s.counts().redirected()), //
     STANDBY_CONNECTIONS("", "standby_connections", "Connections of other nodes that this node could take over now.",
             s -> s.standbys().held()), //
     TAKEN_OVER("", "connections_taken_over_total", "Connections that this node has taken over as their standby.",

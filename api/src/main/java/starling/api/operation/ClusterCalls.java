@@ -22,6 +22,7 @@ import starling.cluster.ClusterOperations;
 import starling.cluster.NodeControl;
 import starling.cluster.node.ClusterError;
 import starling.cluster.node.ClusterException;
+import starling.cluster.node.FailureTolerance;
 import starling.cluster.node.NodeMode;
 
 /**
@@ -76,8 +77,11 @@ record ClusterCalls(ClusterOperations cluster, NodeControl node) {
 
     private CompletionStage<JsonNode> purge(ObjectNode parameters) {
         String name = parameters.get(NODE_NAME).textValue();
-        return cluster.purgeNode(name, parameters.path(FORCE).asBoolean(false))
-                .thenApply(purged -> json().put(NODE_NAME, name));
+        return cluster.purgeNode(name, parameters.path(FORCE).asBoolean(false)).thenApply(remaining -> {
+            ObjectNode answer = json().put(NODE_NAME, name);
+            FailureTolerance.warning(remaining).ifPresent(warning -> answer.put("warning", warning));
+            return answer;
+        });
     }
 
     private CompletionStage<JsonNode> changeMode(ObjectNode parameters) {

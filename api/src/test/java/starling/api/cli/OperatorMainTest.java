@@ -350,6 +350,55 @@ class OperatorMainTest {
         assertEquals("1 ClusterNodeUnknown: a@b is not registered", refusal.exitCode() + " " + refusal.getMessage());
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', value = {
+            "purge c@3 | {'warning':'no failure is tolerated now'} | no failure is tolerated now",
+            "init a@1 b@2 | {} | no failure is tolerated now: if a@1 or b@2 stops.*",
+            "list | [{'node_name':'a@1','connected':true},{'node_name':'b@2','connected':true},"
+                    + "{'node_name':'t@3','connected':true,'temporary_node':true}] | no failure .* a@1 or b@2 stops.*",
+            "list | [{'node_name':'a@1','connected':true},{'node_name':'b@2','connected':false}] | .* starling status .*",
+            "purge d@4 | {} |", "init a@1 b@2 c@3 | {} |", "list | [{'node_name':'a@1','connected':true}] |"})
+    void shouldWarnOfAFragileClusterOnStandardError(String arguments, String answer, String warning)
+            throws CommandException {
+        answers.add("200 " + answer);
+
+        assertLinesMatch(warning == null ? List.of() : List.of("starling: warning: " + warning), cluster(arguments));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', value = {
+            "init a@1 | [];[{'node_name':'a@1'}] | The cluster is formed: a@1",
+            "register b@2 | [{'node_name':'b@2'}];{'node_name':'a@1'};[{'node_name':'a@1'}];{'node_name':'a@1'}"
+                    + " | Registered with the cluster of b@2",
+            "purge b@2 | [{'node_name':'a@1'},{'node_name':'b@2'}];[{'node_name':'a@1'}] | Purged: b@2"})
+    void shouldFindOutAnUnknownOutcome(String arguments, String later, String expected) throws CommandException {
+        answers.add("400 {'error_type':'ClusterOutcomeUnknown'}");
+        List.of(later.split(";")).forEach(answer -> answers.add("200 " + answer));
+
+        cluster(arguments);
+
+        assertEquals(expected, printed());
+        assertEquals(List.of(), List.copyOf(answers));
+    }
+
+    @Test
+    void shouldFailIfAChangeWithAnUnknownOutcomeTakesNoEffect() {
+        answers.add("400 {'error_type':'ClusterOutcomeUnknown'}");
+        answers.addAll(Collections.nCopies(30, "200 []"));
+
+        assertEquals("ClusterOutcomeUnknown: the change has not taken effect after 30 s. Check the nodes with starling"
+                + " cluster list, and repeat the command",
+                assertThrows(CommandException.class, () -> cluster("init a@1")).getMessage());
+    }
+
+    /** Runs without pauses, and returns the lines of standard error. */
+    private List<String> cluster(String arguments) throws CommandException {
+        ByteArrayOutputStream errors = new ByteArrayOutputStream();
+        new ClusterCommand(new ApiClient(URI.create(api + "/")), out,
+                new PrintStream(errors, true, StandardCharsets.UTF_8), millis -> {}).run(List.of(arguments.split(" ")));
+        return errors.toString(StandardCharsets.UTF_8).lines().toList();
+    }
+
     /** The API names its own member for it, which nobody can type here. */
     @Test
     void shouldNameTheOptionThatPurgesALivingNode() {

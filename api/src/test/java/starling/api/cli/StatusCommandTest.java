@@ -15,6 +15,7 @@ import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +69,13 @@ class StatusCommandTest {
                 max_connections: 5000
                 channels: 3
                 """, printed());
+    }
+
+    @Test
+    void shouldPrintTheNodesAdvice() throws Exception {
+        statusOf("{'status':'not_ready','advice':'purge it'", "a@127.0.0.1", Optional.of("secret"));
+
+        assertEquals(List.of("advice: purge it"), printed().lines().filter(line -> line.contains("purge")).toList());
     }
 
     @Test

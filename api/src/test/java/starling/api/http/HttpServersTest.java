@@ -221,6 +221,19 @@ class HttpServersTest {
     }
 
     @Test
+    void shouldAddAdviceToTheStateAndToTheClusterPage() throws Exception {
+        node.state = NodeStatus.State.NOT_INITIALIZED;
+        node.advice = Optional.of("purge it");
+        String ready = get(api("/ready")).body();
+        String page = get(api("/cluster/state.json")).body();
+        node.advice = Optional.empty();
+
+        assertTrue(ready.contains("\"reason\":\"the state is not_initialized\""), ready);
+        assertTrue(ready.contains("\"advice\":\"purge it\""), ready);
+        assertTrue(page.contains("\"advice\":\"purge it\""), page);
+    }
+
+    @Test
     void shouldStayReadyWhileADiskIsScarceAndSayWhich() throws Exception {
         node.state = NodeStatus.State.READY;
         disks = List.of(new DiskRoom(WrittenDirectory.LOG_DIR, 5, 100, true),

@@ -53,8 +53,8 @@ final class Catalogue {
         }
 
         @Override
-        public CompletionStage<Void> purgeNode(String nodeName, boolean force) {
-            return CompletableFuture.completedStage(null);
+        public CompletionStage<List<String>> purgeNode(String nodeName, boolean force) {
+            return CompletableFuture.completedStage(List.of());
         }
 
         @Override

@@ -31,6 +31,7 @@ class ClusterOperationsTest {
     private final FakeControl control = new FakeControl();
     private final List<String> calls = new ArrayList<>();
     private String leader = "node-02@127.0.0.2";
+    private List<String> remaining = List.of("c@1", "d@2", "e@3");
     private final TargetDispatcher dispatcher = TargetDispatcher.create(new ClusterOperations() {
         @Override
         public CompletionStage<Void> initCluster(List<String> nodeNames) {
@@ -45,9 +46,9 @@ class ClusterOperationsTest {
         }
 
         @Override
-        public CompletionStage<Void> purgeNode(String nodeName, boolean force) {
+        public CompletionStage<List<String>> purgeNode(String nodeName, boolean force) {
             calls.add("purge " + nodeName + " " + force);
-            return CompletableFuture.completedStage(null);
+            return CompletableFuture.completedStage(remaining);
         }
 
         @Override
@@ -127,6 +128,17 @@ class ClusterOperationsTest {
         assertEquals(List.of("purge b@127.0.0.1 " + force), calls);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+            "c@1 d@2 | if c@1 or d@2 stops, the other refuses new connections. Register a third node",
+            "c@1 | c@1 is the only registered node. Register two more"})
+    void shouldWarnIfAPurgeLeavesNoFailureTolerance(String names, String expected) {
+        remaining = List.of(names.split(" "));
+
+        assertEquals("{'node_name':'b@0','warning':'no failure is tolerated now: " + expected + "'}",
+                call("Sora_20211215.PurgeClusterNode", "{\"node_name\":\"b@0\"}"));
+    }
+
     @Test
     void shouldChangeAndTellTheMode() {
         assertEquals("{'mode':'block_new_connection'}",
@@ -147,7 +159,8 @@ class ClusterOperationsTest {
                 + "'total_successful_connections':10,'total_ongoing_connections':7,'total_failed_connections':2,"
                 + "'total_duration_sec':6,'average_duration_sec':2,'average_setup_time_msec':150,"
                 + "'total_turn_udp_connections':9,'total_turn_tcp_connections':1,'total_session_created':4,"
-                + "'total_session_destroyed':1,'total_connection_moved_away':5,'total_connection_moved_here':2,"),
+                + "'total_session_destroyed':1,'total_connection_moved_away':5,'total_connection_moved_here':2,"
+                + "'total_connection_redirected':11,"),
                 report);
         assertTrue(report.contains("'total_auth_webhook_allowed':20,'total_auth_webhook_denied':5,"
                 + "'total_successful_auth_webhook':25,'total_failed_auth_webhook':3,'total_received_srtp':100,"

@@ -51,6 +51,7 @@ public final class MembershipKeeper implements AutoCloseable {
     private final OperatorCalls calls;
     private final RequestDesk desk;
     private final SeedJoin seedJoin;
+    private final MissingLedger missingLedger;
     private final Company company;
     private final MembershipLog log = new MembershipLog();
 
@@ -58,6 +59,7 @@ public final class MembershipKeeper implements AutoCloseable {
     private volatile boolean joining;
     private volatile boolean retired;
     private volatile LedgerState state = LedgerState.EMPTY;
+    private volatile Optional<String> joinAdvice = Optional.empty();
     private final long startedNanos;
     private long nextPingNanos;
     private long notBeforeNanos;
@@ -99,6 +101,8 @@ public final class MembershipKeeper implements AutoCloseable {
                 clocks.monotonic());
         seedJoin = new SeedJoin(self.value(), seeds, asking, calls, enrolment, desk::isEnrolled, blocking,
                 clocks.monotonic());
+        missingLedger = new MissingLedger(self.value(), ledger, asking, seedJoin::isFree, seedJoin::registersItself,
+                now());
         company = new Company(times.pings().answerNanos());
         startedNanos = now();
         notBeforeNanos = startedNanos;
@@ -191,16 +195,27 @@ public final class MembershipKeeper implements AutoCloseable {
         return serves() ? NodeStatus.State.READY : NodeStatus.State.JOINING;
     }
 
+    /** What an operator can do about the {@link #standing}; empty if the node serves or is about to. */
+    public Optional<String> advice() {
+        return switch (standing()) {
+            case NOT_INITIALIZED -> joinAdvice;
+            case NO_MAJORITY -> Optional.of(Remedies.NO_MAJORITY);
+            default -> Optional.empty();
+        };
+    }
+
     public CompletionStage<Void> initCluster(List<String> names) {
-        return onLoop(() -> calls.init(names));
+        return Remedies.append(onLoop(() -> calls.init(names)), Remedies::ofInit);
     }
 
     public CompletionStage<Void> registerNode(String contact) {
-        return onLoop(() -> calls.register(contact, desk.isEnrolled()));
+        return Remedies.append(onLoop(() -> calls.register(contact, desk.isEnrolled())),
+                error -> Remedies.ofRegister(error, self.value(), contact, state().contains(contact)));
     }
 
-    public CompletionStage<Void> purgeNode(String name, boolean force) {
-        return onLoop(() -> calls.purge(name, force));
+    /** Completes with the registered nodes that remain. */
+    public CompletionStage<List<String>> purgeNode(String name, boolean force) {
+        return Remedies.append(onLoop(() -> calls.purge(name, force)), Remedies::ofPurge);
     }
 
     /** Changes nothing any more: this node is leaving. It still answers, and still tells how it is. */
@@ -215,8 +230,11 @@ public final class MembershipKeeper implements AutoCloseable {
         blocking.shutdownNow();
     }
 
-    private CompletionStage<Void> onLoop(Supplier<CompletionStage<Void>> call) {
-        return CompletableFuture.supplyAsync(call, loop).thenCompose(stage -> stage).thenRunAsync(this::publish, loop);
+    private <T> CompletionStage<T> onLoop(Supplier<CompletionStage<T>> call) {
+        return CompletableFuture.supplyAsync(call, loop).thenCompose(stage -> stage).thenApplyAsync(result -> {
+            publish();
+            return result;
+        }, loop);
     }
 
     /** Makes the state visible to other threads: at each tick, and before an operator's call returns. */
@@ -224,6 +242,7 @@ public final class MembershipKeeper implements AutoCloseable {
         enrolled = desk.isEnrolled();
         joining = enrolment.reserved();
         state = node.state();
+        joinAdvice = enrolled ? Optional.empty() : Optional.of(missingLedger.advice().orElseGet(seedJoin::advice));
     }
 
     /** On a thread of the link. */
@@ -259,6 +278,7 @@ public final class MembershipKeeper implements AutoCloseable {
             if (!retired) {
                 removeDead();
                 seedJoin.tick(now);
+                missingLedger.tick(now);
                 form(leader.nextFormation(now));
                 take(node.next(half.state(), now - notBeforeNanos >= 0, now));
             }

@@ -5,6 +5,7 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import starling.cluster.ledger.LedgerState;
+import starling.cluster.node.FailureTolerance;
 
 /** One line for each change an operator wants to know of, none for what stays as it is. Not thread safe. */
 final class MembershipLog {
@@ -34,6 +35,9 @@ final class MembershipLog {
         }
         if (!nowState.names().equals(state.names())) {
             LOG.info("REGISTERED | nodes={} revision={}", nowState.names(), nowState.revision());
+        }
+        if (nowState.nodes().size() < state.nodes().size()) {
+            FailureTolerance.warning(nowState.names()).ifPresent(text -> LOG.warn("NO-FAILURE-TOLERATED | {}", text));
         }
         state = nowState;
     }

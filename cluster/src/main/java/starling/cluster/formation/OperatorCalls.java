@@ -118,7 +118,7 @@ final class OperatorCalls {
                         + " reached); it goes on trying");
     }
 
-    CompletionStage<Void> purge(String name, boolean force) {
+    CompletionStage<List<String>> purge(String name, boolean force) {
         if (NodeName.parse(name).isEmpty()) {
             return CompletableFuture.failedFuture(new ClusterException(ClusterError.INVALID_NODE_NAME,
                     "node_name: " + name + " (expected: name@address)"));
@@ -129,7 +129,7 @@ final class OperatorCalls {
             CompletableFuture<Boolean> applied = new CompletableFuture<>();
             look(() -> name.equals(self.value()) || !duty.state().contains(name),
                     nanoClock.getAsLong() + CHANGE_LIMIT.toNanos(), applied);
-            return applied.thenAccept(inTime -> {});
+            return applied.thenApply(inTime -> done.names());
         }, loop);
     }
 

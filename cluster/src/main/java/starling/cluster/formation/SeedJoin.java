@@ -41,6 +41,7 @@ final class SeedJoin {
     private final Executor blocking;
     private final LongSupplier nanoClock;
     private final Set<String> logged = new HashSet<>();
+    private String waitingFor = "";
     private boolean joinedBefore;
     private boolean busy;
     private long nextPollNanos;
@@ -100,7 +101,21 @@ final class SeedJoin {
                                 + " (expected: " + proposed + "): give all nodes the same list");
     }
 
-    private boolean isFree() {
+    /** Whether this node registers without an operator, as soon as the cluster accepts it. */
+    boolean registersItself() {
+        return !seeds.names().isEmpty() && !joinedBefore;
+    }
+
+    /** What keeps this node out of a cluster, or how it gets into one. */
+    String advice() {
+        if (seeds.names().isEmpty()) {
+            return self + " is in no cluster. To add it to one, run on it: starling cluster register MEMBER. To form"
+                    + " a new one, run: starling cluster init NODE...";
+        }
+        return waitingFor.isEmpty() ? "waiting for the seeds " + seeds.names() : waitingFor;
+    }
+
+    boolean isFree() {
         return !inCluster.getAsBoolean() && !enrolment.reserved();
     }
 
@@ -119,6 +134,7 @@ final class SeedJoin {
                     }
                     return seed;
                 }).toCompletableFuture()).toArray(CompletableFuture[]::new)).thenCompose(polled -> {
+                    waitingFor = "";
                     if (!isFree() || joinedBefore) { // another node's call came in between
                         return NOTHING;
                     }
@@ -167,6 +183,7 @@ final class SeedJoin {
     }
 
     private void waiting(String why) {
+        waitingFor = why;
         if (isNew(why)) {
             LOG.warn("SEEDS-WAITING | {}", why);
         }

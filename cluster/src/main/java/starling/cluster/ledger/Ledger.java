@@ -74,6 +74,9 @@ public interface Ledger extends AutoCloseable {
      */
     void leaderDied(String node);
 
+    /** The node that last sent a Raft request while no ledger ran here, if one did since the previous call. */
+    Optional<String> takeUnansweredCaller();
+
     /** If this node leads: lets another one lead, so that nobody has to notice its end first. */
     void handOver();
 

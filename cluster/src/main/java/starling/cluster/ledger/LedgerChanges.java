@@ -258,6 +258,7 @@ final class LedgerChanges {
             return LedgerException.notLeader(Optional.empty());
         }
         String why = cause instanceof TimeoutException ? "not in time" : String.valueOf(cause);
-        return new LedgerException(Reason.UNKNOWN_OUTCOME, "the change may still take effect: " + why, cause);
+        return new LedgerException(Reason.UNKNOWN_OUTCOME, "the change may still take effect: " + why
+                + ". Look at ListClusterNodes before trying again", cause);
     }
 }

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.LongSupplier;
@@ -53,6 +54,7 @@ final class LedgerRequests implements LinkHandler, AutoCloseable {
     private final LongSupplier nanoClock;
     /** Shared by the requests that are in the server. */
     private final ReadWriteLock inUse = new ReentrantReadWriteLock();
+    private final AtomicReference<Optional<String>> unanswered = new AtomicReference<>(Optional.empty());
     private volatile Optional<RaftServer> server = Optional.empty();
     private volatile Description description = Description.NONE;
 
@@ -83,6 +85,10 @@ final class LedgerRequests implements LinkHandler, AutoCloseable {
         }
     }
 
+    Optional<String> takeUnansweredCaller() {
+        return unanswered.getAndSet(Optional.empty());
+    }
+
     @Override
     public CompletionStage<byte[]> handle(NodeName from, byte[] request) {
         CompletableFuture<byte[]> answer = new CompletableFuture<>();
@@ -109,7 +115,12 @@ final class LedgerRequests implements LinkHandler, AutoCloseable {
         }
         inUse.readLock().lock();
         try {
-            return answer(server.orElseThrow(() -> new IOException("no ledger is running here")), from, request);
+            Optional<RaftServer> running = server;
+            if (running.isEmpty()) {
+                unanswered.set(Optional.of(from.value()));
+                throw new IOException("no ledger is running here");
+            }
+            return answer(running.get(), from, request);
         } finally {
             inUse.readLock().unlock();
         }

@@ -335,6 +335,11 @@ public final class RatisLedger implements Ledger {
     }
 
     @Override
+    public Optional<String> takeUnansweredCaller() {
+        return requests.takeUnansweredCaller();
+    }
+
+    @Override
     public void handOver() {
         running.map(RatisLedger.Running::member)
                 .filter(member -> member.isLeader() && member.members().size() > 1)

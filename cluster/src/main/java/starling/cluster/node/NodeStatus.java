@@ -8,9 +8,10 @@ import java.util.Optional;
  * @param nodeName this node's name
  * @param connections those with signaling open now, and {@code channels} those with members on this node
  * @param fault why newcomers are not served although the state allows it, in words for an operator
+ * @param advice what an operator can do about the state
  */
 public record NodeStatus(String nodeName, State state, NodeMode mode, int connections, int maxConnections,
-        int channels, Optional<String> fault) {
+        int channels, Optional<String> fault, Optional<String> advice) {
 
     /** Where the node stands with its cluster. */
     public enum State {

@@ -25,6 +25,7 @@ class FakeLedger implements Ledger {
     long term = 1;
     long contactNanos = Long.MIN_VALUE;
     Optional<String> leader = Optional.empty();
+    Optional<String> unansweredCaller = Optional.empty();
     /** As if nobody had led before it is noted. */
     Allegiance allegiance = new Allegiance(0);
     /** Of whose end it was told. */
@@ -102,6 +103,13 @@ class FakeLedger implements Ledger {
     @Override
     public void leaderDied(String node) {
         dead.add(node);
+    }
+
+    @Override
+    public Optional<String> takeUnansweredCaller() {
+        Optional<String> last = unansweredCaller;
+        unansweredCaller = Optional.empty();
+        return last;
     }
 
     @Override

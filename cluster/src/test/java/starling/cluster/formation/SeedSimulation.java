@@ -108,6 +108,11 @@ final class SeedSimulation {
             start();
         }
 
+        /** A Raft request of that node arrives, although no ledger runs here. */
+        void calledBy(Node other) {
+            disk.unansweredCaller = Optional.of(other.name);
+        }
+
         boolean online() {
             return link != null && !cut;
         }
@@ -124,6 +129,10 @@ final class SeedSimulation {
             List<Disk> online = nodes.values().stream().filter(Node::online).map(node -> node.disk)
                     .filter(voters::contains).toList();
             voters.forEach(voter -> voter.leads = false);
+            if (!online.isEmpty()) { // as leader or as candidate, it calls all registered nodes
+                state.names().stream().map(nodes::get).filter(node -> node.online() && node.disk.clusterId.isEmpty())
+                        .forEach(node -> node.disk.unansweredCaller = Optional.of(online.get(0).node.name));
+            }
             if (2 * online.size() > size) {
                 leader = online.contains(leader) ? leader : online.get(random.nextInt(online.size()));
                 leader.leads = true;
@@ -132,6 +141,8 @@ final class SeedSimulation {
                     voter.leader = Optional.of(leader.node.name);
                     voter.state = voter.leads || random.nextBoolean() ? state : voter.state;
                 }
+            } else {
+                online.forEach(voter -> voter.leader = Optional.empty());
             }
         }
     }

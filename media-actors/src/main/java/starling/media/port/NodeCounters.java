@@ -27,6 +27,7 @@ public final class NodeCounters implements NodeEvents {
     private final LongAdder signalingErrors = new LongAdder();
     private final LongAdder movedAway = new LongAdder();
     private final LongAdder movedHere = new LongAdder();
+    private final LongAdder redirected = new LongAdder();
     private final LongAdder[] successfulClients = perType();
     private final LongAdder[] failedClients = perType();
 
@@ -40,12 +41,13 @@ public final class NodeCounters implements NodeEvents {
      * @param updated how often was told that a connection goes on
      * @param signalingErrors connections that ended because of what the client said, or did not say in time
      * @param movedAway connections that go on on another node, and {@code movedHere} those of others that go on here; in no other number
+     * @param redirected joining clients that were sent to another node
      * @param clients which software those were that are counted in {@code created} and in {@code failed}
      */
     public record Counts(long created, long destroyed, long failed, long turnUdp, long turnTcp, long durationNanos,
             long setupNanos,
             long sessionsCreated, long sessionsDestroyed, long updated, long signalingErrors, long movedAway,
-            long movedHere, Clients clients) {}
+            long movedHere, long redirected, Clients clients) {}
 
     /** Connections by their client's software; every kind is there. */
     public record Clients(Map<SoraClientType, Long> successful, Map<SoraClientType, Long> failed) {
@@ -62,7 +64,7 @@ public final class NodeCounters implements NodeEvents {
         return new Counts(created.sum(), destroyed.sum(), failed.sum(), turnUdp.sum(), turnTcp.sum(),
                 durationNanos.sum(),
                 setupNanos.sum(), sessionsCreated.sum(), sessionsDestroyed.sum(), updated.sum(), signalingErrors.sum(),
-                movedAway.sum(), movedHere.sum(),
+                movedAway.sum(), movedHere.sum(), redirected.sum(),
                 new Clients(read(successfulClients), read(failedClients)));
     }
 
@@ -126,6 +128,7 @@ public final class NodeCounters implements NodeEvents {
     public void connectionEnded(CloseReason cause) {
         switch (cause) {
             case INVALID_JSON, INVALID_CONNECT, SIGNALING_TIMEOUT -> signalingErrors.increment();
+            case REDIRECTED -> redirected.increment();
             default -> {
                 // no fault of what was said
             }

@@ -220,6 +220,7 @@ class ConnectionActorTest {
         assertEquals("ws://elsewhere/signaling",
                 ClientText.read(client.socket.next("redirect")).path("location").asText());
         assertEquals("close 1000 REDIRECTED", client.socket.next());
+        assertEquals(1, fixture.counters.counts().redirected());
         assertEquals(0, node.limit().count());
         assertEquals(List.of(), fixture.media.calls());
     }
