@@ -70,7 +70,7 @@ final class MissingLedger {
         member = names.contains(self) && free.getAsBoolean() ? by : "";
         registeredNodes = names.size();
         if (!known) {
-            advice().ifPresent(text -> LOG.error("LEDGER-MISSING | {}", text));
+            advice().ifPresent(text -> LOG.warn("LEDGER-MISSING | {}", text));
         }
     }
 
