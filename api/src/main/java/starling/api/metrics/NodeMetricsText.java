@@ -100,7 +100,8 @@ public final class NodeMetricsText {
                 "Memory held for incomplete client messages, unread output and unauthenticated sockets.",
                 counts.heldBytes());
         text.single(PREFIX + "clients_dropped_total",
-                "Clients disconnected because they held the most memory when the budget for clients ran out.",
+                "Clients disconnected because they held the most memory when the budget for clients ran out, or because"
+                        + " too many waited for a TLS handshake.",
                 counts.dropped());
         text.single(PREFIX + "unfinished_requests_total",
                 "Connections closed because the HTTP request headers timed out or were too long.",
