@@ -22,7 +22,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -77,7 +76,7 @@ class IdentityPropertyTest {
     }
 
     private enum Step {
-        JOIN, LEAVE, RELOAD, NEW_TAB, KICK, DISCONNECT, DISCONNECT_ROLE, KICK_DURING_JOIN, BAN, MUTE, RESET, LOCK, UNLOCK, EXPIRE
+        JOIN, LEAVE, RELOAD, NEW_TAB, KICK, DISCONNECT, KICK_DURING_JOIN, BAN, MUTE, RESET, LOCK, UNLOCK, EXPIRE
     }
 
     private record Connection(TestAgent agent, String client) {}
@@ -184,7 +183,7 @@ class IdentityPropertyTest {
             "GUEST, JOIN EXPIRE KICK_DURING_JOIN, INVITATION-EXPIRED", "SUB, JOIN KICK_DURING_JOIN, heard",
             "SUB, JOIN EXPIRE LEAVE KICK JOIN, INVITATION-EXPIRED",
             "GUEST, JOIN EXPIRE LEAVE DISCONNECT JOIN, INVITATION-EXPIRED",
-            "GUEST, JOIN EXPIRE LEAVE DISCONNECT_ROLE JOIN, INVITATION-EXPIRED",
+            "GUEST, JOIN LOCK EXPIRE KICK_DURING_JOIN, INVITATION-EXPIRED",
             "GUEST, JOIN EXPIRE JOIN JOIN, CONNECTION-LIMIT"})
     void shouldEndAsTheManualSays(Kind kind, String steps, String outcome) throws Exception {
         open(kind + " " + steps, 0);
@@ -237,10 +236,6 @@ class IdentityPropertyTest {
             }
             case KICK -> remove("Starling_20261226.RemoveClient", client, "");
             case DISCONNECT -> remove("Sora_20151104.DisconnectClient", client, "");
-            case DISCONNECT_ROLE -> {
-                call("Sora_20201120.DisconnectChannelByRole", "'role':'sendrecv'");
-                removed(any -> true);
-            }
             case BAN -> {
                 remove("Starling_20261226.RemoveClient", client, ",'may_return':false");
                 banned.add(client);
@@ -277,14 +272,14 @@ class IdentityPropertyTest {
         if (expired && !validTicket) {
             return "INVITATION-EXPIRED";
         }
+        if (expired && person.connections.size() >= TICKET_CONNECTIONS) {
+            return "CONNECTION-LIMIT";
+        }
         if (banned.contains(client)) {
             return "REMOVED";
         }
         if (locked && !(remembered.contains(client) && (person.kind.hasFixedId() || validTicket))) {
             return "CHANNEL-LOCKED";
-        }
-        if (expired && person.connections.size() >= TICKET_CONNECTIONS) {
-            return "CONNECTION-LIMIT";
         }
         return muted.contains(client) ? "muted" : "heard";
     }
@@ -350,14 +345,10 @@ class IdentityPropertyTest {
 
     private void remove(String target, String client, String more) throws Exception {
         call(target, "'client_id':'" + client + "'" + more);
-        removed(client::equals);
-    }
-
-    private void removed(Predicate<String> selected) throws Exception {
         for (Person person : people) {
-            person.revoked |= selected.test(person.client);
+            person.revoked |= client.equals(person.client);
             for (Connection connection : List.copyOf(person.connections)) {
-                if (selected.test(connection.client())) {
+                if (client.equals(connection.client())) {
                     connection.agent().next("close 1000");
                     notified("connection.destroyed", connection.agent());
                     person.connections.remove(connection);

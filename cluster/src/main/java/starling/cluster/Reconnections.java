@@ -22,7 +22,6 @@ import starling.core.json.Json;
 import starling.core.media.TransportKind;
 import starling.core.member.CloseReason;
 import starling.core.member.Member;
-import starling.core.member.Role;
 import starling.core.rights.Identity;
 import starling.core.terms.AuthQuestion;
 import starling.core.terms.AuthVerdict;
@@ -75,24 +74,22 @@ final class Reconnections implements AuthPort, NodeEvents {
         return next.authorizeWithTicket(question, client, invitation -> {
             String digest = SessionTicket.digest(invitation);
             invitations.replace(question.connectionId(), digest); // not put: the client may have left
-            return verify(question, resume.ticket().orElse(""), digest);
+            return verify(question.channelId(), resume.ticket().orElse(""), digest);
         });
     }
 
-    private CompletionStage<Optional<Identity.Ticket>> verify(AuthQuestion question, String text, String digest) {
-        ChannelId channel = question.channelId();
-        Role role = Role.of(question.fields().path("role").asText()).orElseThrow();
+    private CompletionStage<Optional<Identity.Ticket>> verify(ChannelId channel, String text, String digest) {
         return SessionTicket.parse(text)
                 .map(ticket -> secrets.apply(channel)
                         .thenApply(secret -> secret.filter(key -> ticket.matches(text, key, digest))
                                 .map(key -> new Identity.Ticket(ticket.client(),
-                                        () -> isValid(ticket, channel, role)))))
+                                        () -> isValid(ticket, channel)))))
                 .orElseGet(() -> CompletableFuture.completedStage(Optional.empty()));
     }
 
-    private boolean isValid(SessionTicket ticket, ChannelId channel, Role role) {
+    private boolean isValid(SessionTicket ticket, ChannelId channel) {
         return ticket.issuedMillis() > clock.millis() - VALIDITY.toMillis()
-                && !dismissals.isRevoked(channel, ticket.client(), role, ticket.issuedMillis());
+                && !dismissals.isRevoked(channel, ticket.client(), ticket.issuedMillis());
     }
 
     /** Sends each holder a new ticket. A channel that does not answer is skipped until the next call. */

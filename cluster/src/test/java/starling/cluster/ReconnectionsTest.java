@@ -143,7 +143,7 @@ class ReconnectionsTest {
 
     private String authorize(Member member, Optional<Resume> resume) {
         AuthQuestion question = new AuthQuestion(member.connectionId(), member.channelId(),
-                Json.object().put("role", "recvonly"),
+                Json.object(),
                 ChannelCounts.NONE, resume);
         return ((AuthVerdict.Refused) node.authorize(question, InetAddress.getLoopbackAddress()).toCompletableFuture()
                 .join()).reason();

@@ -7,6 +7,8 @@ import java.nio.channels.ClosedSelectorException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.NullMarked;
@@ -27,6 +29,7 @@ final class SocketPoller {
 
     private final Selector selector = Selector.open();
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(READ_BYTES);
+    private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
 
     SocketPoller(String name) throws IOException {
         Thread thread = Threads.daemon(name).newThread(this::run);
@@ -37,6 +40,12 @@ final class SocketPoller {
     /** The key has no interest yet. Wake its selector after adding one, and after closing the socket. */
     SelectionKey register(SocketChannel socket, Listener listener) throws IOException {
         return socket.register(selector, 0, listener);
+    }
+
+    /** Runs a task on the poller's thread, unless the poller is closed first. It must not block. */
+    void execute(Runnable task) {
+        tasks.add(task);
+        selector.wakeup();
     }
 
     void close() {
@@ -51,6 +60,9 @@ final class SocketPoller {
         while (selector.isOpen()) {
             try {
                 selector.select(key -> ((Listener) key.attachment()).onReady(key, buffer.clear()));
+                for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
+                    task.run();
+                }
             } catch (CancelledKeyException | ClosedSelectorException closed) {
                 LOG.trace("another thread has closed a socket or the poller", closed);
             } catch (IOException | RuntimeException e) {

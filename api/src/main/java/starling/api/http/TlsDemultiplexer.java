@@ -183,6 +183,9 @@ final class TlsDemultiplexer implements Acceptor.Http {
                 throw new EOFException();
             }
             if (tls == null) {
+                if (socket.read(received) < 0) { // it has given up while it waited, so spare the cryptography
+                    throw new EOFException();
+                }
                 // Under overload, every handshake would otherwise begin just before its deadline, and none would finish.
                 deadlineNanos += System.nanoTime() - queuedNanos;
                 scheduleDeadline();
@@ -249,7 +252,7 @@ final class TlsDemultiplexer implements Acceptor.Http {
         }
 
         private SharedBudget.Share openShare(InetAddress address) {
-            return entrance.open(address, () -> system.executionContext().execute(this::drop));
+            return entrance.open(address, () -> poller.execute(this::drop));
         }
 
         private Duration remaining() {

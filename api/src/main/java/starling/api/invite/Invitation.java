@@ -28,7 +28,8 @@ import starling.core.terms.PlayoutDelayReader;
  * @param roles in which one may come; empty: any
  */
 record Invitation(ObjectNode claims, ObjectNode items, Optional<ClientId> sub, List<String> roles, ClaimRules rules) {
-    static final String BUNDLE = "bundle_id";
+    /** Not {@code bundle_id}, under which identity services name an iOS application. */
+    static final String BUNDLE = "starling_bundle_id";
     /** The clock of who signs may be ahead, and libraries put the present into {@code nbf}. */
     private static final int EARLY_SECONDS = 60;
     /** The year 5138. More are milliseconds, and the token would never be old. */
@@ -38,7 +39,7 @@ record Invitation(ObjectNode claims, ObjectNode items, Optional<ClientId> sub, L
     private static final String MODE = "scalability_mode";
 
     /** @param signed claims that one of our keys has signed */
-    static Invitation read(ObjectNode signed, ClaimRules rules, boolean fixesBundle) throws Refusal {
+    static Invitation read(ObjectNode signed, ClaimRules rules) throws Refusal {
         ObjectNode claims = TokenClaims.withoutPrefix(signed, rules.prefix());
         Fields said = new Fields(claims);
         expect(claims.has("channel_id") || !rules.channels().isEmpty(),
@@ -67,11 +68,8 @@ record Invitation(ObjectNode claims, ObjectNode items, Optional<ClientId> sub, L
             expect(isAnswer(items), AuthAnswer.REGIONS + ": " + AuthAnswer.REGIONS_EXPECTED);
         }
         PlayoutDelayReader.KEYS.stream().filter(said::has).forEach(name -> items.set(name, claims.get(name)));
-        // Where clients cannot choose a bundle, a claim of this name may mean something else, such as an iOS application.
-        if (fixesBundle) {
-            said.text(BUNDLE, BundleId::isValid).ifPresent(bundle -> items.put(BUNDLE, bundle));
-            expect(said.blamed().isEmpty(), BUNDLE + ": expected a text of 1 to 255 bytes");
-        }
+        said.text(BUNDLE, BundleId::isValid).ifPresent(bundle -> items.put("bundle_id", bundle));
+        expect(said.blamed().isEmpty(), BUNDLE + ": expected a text of 1 to 255 bytes");
         Optional<ClientId> sub = said.text("sub", ClientId::isValid).map(ClientId::new);
         expect(said.blamed().isEmpty(), "sub: expected a text of 1 to 255 bytes");
         said.text("name").ifPresent(name -> items.putObject(NOTIFIED).put("name", name));

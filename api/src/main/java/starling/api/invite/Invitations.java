@@ -133,7 +133,7 @@ public final class Invitations implements AuthPort {
                 .orElseThrow(() -> Refusal.of("INVALID claims: expected a JSON object with each name once"));
         fields.set("invitation", claims); // before the checks, so that the log of a refusal shows them
         TokenClaims.checkScope(claims, settings.claims(), signer.strict());
-        Invitation invitation = Invitation.read(claims, settings.claims(), settings.fixesBundle());
+        Invitation invitation = Invitation.read(claims, settings.claims());
         return ticket.redeem(token(fields)).handle((redeemed, failure) -> {
             // A guest that joined without its ticket would lose its mute or ban.
             if (failure != null && (invitation.sub().isEmpty() || invitation.isExpired(clock.instant()))) {
@@ -158,7 +158,7 @@ public final class Invitations implements AuthPort {
         accepted.increment();
         // Rights and mutes go by client_id: who could choose his would get those of somebody else.
         invitation.items().put("client_id", identity.client(question.connectionId()).value());
-        fields.setAll(invitation.items().deepCopy().retain("client_id", Invitation.BUNDLE));
+        fields.setAll(invitation.items().deepCopy().retain("client_id", "bundle_id"));
         return next.authorize(question, client, invitation::complete)
                 .thenApply(verdict -> verdict instanceof AuthVerdict.Allowed allowed
                         ? new AuthVerdict.Allowed(allowed.overrides(), identity)

@@ -36,7 +36,7 @@ public final class Inviter {
         rules.issuers().stream().findFirst().ifPresent(issuer -> claims.put("iss", issuer));
         rules.audiences().stream().findFirst().ifPresent(audience -> claims.put("aud", audience));
         try {
-            Invitation.read(claims, rules, false);
+            Invitation.read(claims, rules);
             Optional<JWSSigner> own = privateKey.isEmpty()
                     ? Optional.empty()
                     : Optional.of(new ECDSASigner(read(privateKey.get()), Curve.P_256));

@@ -154,15 +154,15 @@ class InvitationsTest {
     }
 
     @Test
-    void shouldFixTheBundleWhereClientsMayChooseOne() throws Exception {
-        configure("signaling_bundle_id = true");
-        AuthQuestion question = Tokens.question(with("'bundle_id':'eve'"));
+    void shouldReplaceTheBundleThatTheClientHasChosen() {
+        AuthQuestion question = Tokens.question(with("'starling_bundle_id':'eve'"));
         question.fields().put("bundle_id", "moderator");
 
         assertEquals("eve", ((AuthVerdict.Allowed) verdict(question)).overrides().bundleId().orElseThrow().value());
         assertEquals("eve", question.fields().path("bundle_id").textValue());
         assertEquals(Optional.empty(), allowed(signed(GOOD)).bundleId());
-        assertTrue(verdict(Tokens.question(with("'bundle_id':''"))).toString().contains("INVALID bundle_id"));
+        assertTrue(verdict(Tokens.question(with("'starling_bundle_id':''"))).toString()
+                .contains("INVALID starling_bundle_id"));
     }
 
     private void configure(String line) throws Exception {

@@ -13,7 +13,6 @@ import org.jspecify.annotations.NullMarked;
 import starling.core.id.ChannelId;
 import starling.core.id.ClientId;
 import starling.core.id.ConnectionId;
-import starling.core.member.Role;
 import starling.media.members.MemberSelection;
 
 /**
@@ -32,7 +31,9 @@ public final class Dismissals {
             long atMillis) {}
 
     private final Map<ConnectionId, Dismissal> byConnection = new LinkedHashMap<>();
-    private final Map<MemberSelection, Long> revokedMillis = new LinkedHashMap<>();
+    private final Map<MemberSelection, Long> dismissedMillis = new LinkedHashMap<>();
+    /** Apart from the others, which orders for made-up clients must not push out. */
+    private final Map<MemberSelection, Long> orderedMillis = new LinkedHashMap<>();
     private final List<Dismissal> unsent = new ArrayList<>();
     private final Consumer<List<Dismissal>> broadcast;
     private final Executor soon;
@@ -67,17 +68,18 @@ public final class Dismissals {
     synchronized void add(Dismissal dismissal) {
         byConnection.put(dismissal.connection(), dismissal);
         trim(byConnection);
-        revoke(MemberSelection.of(dismissal.channel(), dismissal.client()), dismissal.atMillis());
+        revoke(dismissedMillis, MemberSelection.of(dismissal.channel(), dismissal.client()), dismissal.atMillis());
     }
 
     /** Revokes the tickets of the clients that an order selects, which may have no connection at this moment. Every node gets the order itself. */
     synchronized void revoke(MemberSelection selection) {
-        if (selection.connection().isEmpty()) {
-            revoke(selection, clock.millis());
+        // A ticket names neither a connection nor a role.
+        if (selection.connection().isEmpty() && selection.role().isEmpty()) {
+            revoke(orderedMillis, selection, clock.millis());
         }
     }
 
-    private void revoke(MemberSelection selection, long atMillis) {
+    private static void revoke(Map<MemberSelection, Long> revokedMillis, MemberSelection selection, long atMillis) {
         Long before = revokedMillis.remove(selection);
         revokedMillis.put(selection, before == null ? atMillis : Math.max(before, atMillis));
         trim(revokedMillis);
@@ -95,10 +97,10 @@ public final class Dismissals {
                 .map(Dismissal::reason);
     }
 
-    public synchronized boolean isRevoked(ChannelId channel, ClientId client, Role role, long issuedMillis) {
+    public synchronized boolean isRevoked(ChannelId channel, ClientId client, long issuedMillis) {
+        MemberSelection own = MemberSelection.of(channel, client);
         return Stream
-                .of(MemberSelection.of(channel, client), MemberSelection.of(channel, role),
-                        MemberSelection.all(channel))
-                .anyMatch(selection -> revokedMillis.getOrDefault(selection, Long.MIN_VALUE) >= issuedMillis);
+                .of(dismissedMillis.get(own), orderedMillis.get(own), orderedMillis.get(MemberSelection.all(channel)))
+                .anyMatch(millis -> millis != null && millis >= issuedMillis);
     }
 }

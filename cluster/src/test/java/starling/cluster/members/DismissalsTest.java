@@ -30,12 +30,13 @@ class DismissalsTest {
                     "REMOVED", i));
         }
         delayed.forEach(Runnable::run);
+        dismissals.revoke(MemberSelection.of(channel, new ClientId("made up")));
 
         assertEquals(Dismissals.CAPACITY + 1, sent.size());
         assertEquals(Optional.empty(), dismissals.reason(channel, sent.get(0).connection()));
         assertEquals(Optional.of("REMOVED"), dismissals.reason(channel, sent.get(1).connection()));
         assertEquals(Dismissals.CAPACITY,
-                sent.stream().filter(each -> dismissals.isRevoked(channel, each.client(), Role.SENDRECV, 0)).count());
+                sent.stream().filter(each -> dismissals.isRevoked(channel, each.client(), 0)).count());
     }
 
     @Test
@@ -49,10 +50,9 @@ class DismissalsTest {
         dismissals.revoke(MemberSelection.of(room, Role.RECVONLY));
         dismissals.revoke(MemberSelection.all(hall));
 
-        assertTrue(dismissals.isRevoked(room, ada, Role.SENDRECV, 100));
-        assertFalse(dismissals.isRevoked(room, ada, Role.SENDRECV, 101));
-        assertTrue(dismissals.isRevoked(room, bob, Role.RECVONLY, 100));
-        assertFalse(dismissals.isRevoked(room, bob, Role.SENDRECV, 100));
-        assertTrue(dismissals.isRevoked(hall, bob, Role.SENDRECV, 100));
+        assertTrue(dismissals.isRevoked(room, ada, 100));
+        assertFalse(dismissals.isRevoked(room, ada, 101));
+        assertFalse(dismissals.isRevoked(room, bob, 100));
+        assertTrue(dismissals.isRevoked(hall, bob, 100));
     }
 }

@@ -40,7 +40,6 @@ final class InvitationReader {
                         conf.find(SettingKeys.INVITATION_CLAIM_PREFIX).orElse(""),
                         conf.find(SettingKeys.INVITATION_CHANNELS).orElse(List.of())),
                 required, ProxyReader.read(conf),
-                conf.find(SettingKeys.INVITATION_TICKET_CONNECTIONS).orElse(Identity.UNLIMITED),
-                conf.get(SettingKeys.SIGNALING_BUNDLE_ID));
+                conf.find(SettingKeys.INVITATION_TICKET_CONNECTIONS).orElse(Identity.UNLIMITED));
     }
 }

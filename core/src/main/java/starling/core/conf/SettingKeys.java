@@ -461,7 +461,8 @@ final class SettingKeys {
     static final SettingKey<Integer> INVITATION_TICKET_CONNECTIONS = key("invitation_ticket_connections",
             SettingTypes.integer(0, 100_000), "",
             "A session ticket admits a client with an expired invitation only while its client_id has fewer connections"
-                    + " than this. With 0 the expiry is final. If unset, there is no limit.");
+                    + " than this. With 0 the expiry is final. If unset, there is no limit.",
+            Agreement.SAME_VALUE);
     static final SettingKey<Boolean> AUTH_WEBHOOK_LOG = key("auth_webhook_log", SettingTypes.bool(), "true",
             "Writes auth_webhook.jsonl, even if auth_webhook_url is unset.");
     static final SettingKey<URI> SESSION_WEBHOOK_URL = key("session_webhook_url", SettingTypes.webhookUrl(), "",

@@ -11,16 +11,14 @@ import starling.core.rights.Identity;
  * @param jwksCaFile verifies an https {@code jwksUrl}; empty: the machine's CA certificates do
  * @param required else the auth webhook alone decides on clients whose token none of the keys has signed
  * @param ticketConnections see {@link Identity}
- * @param fixesBundle whether the claim {@code bundle_id} counts
  */
 public record InvitationSettings(Optional<String> keysFile, Optional<URI> jwksUrl, Optional<String> jwksCaFile,
-        ClaimRules claims, boolean required, Optional<ProxySettings> proxy, int ticketConnections,
-        boolean fixesBundle) {
+        ClaimRules claims, boolean required, Optional<ProxySettings> proxy, int ticketConnections) {
     public static final InvitationSettings NONE = new InvitationSettings(Optional.empty(), true);
 
     public InvitationSettings(Optional<String> keysFile, boolean required) {
         this(keysFile, Optional.empty(), Optional.empty(), ClaimRules.NONE, required, Optional.empty(),
-                Identity.UNLIMITED, false);
+                Identity.UNLIMITED);
     }
 
     /**

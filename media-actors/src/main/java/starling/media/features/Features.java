@@ -18,6 +18,7 @@ public final class Features {
 
     public static final List<ChannelFeature> ALL = List.of(
             LocalFilters.FEATURE, //
+            GetTicketKey.FEATURE, //
             LocalModeration.FEATURE, //
             LocalRecording.FEATURE, //
             LocalSpotlight.FEATURE, //
@@ -25,8 +26,7 @@ public final class Features {
             LocalSubscriptions.FEATURE, //
             SharedBitRate.FEATURE, //
             ChannelState.FEATURE, //
-            LocalActivity.FEATURE, //
-            GetTicketKey.FEATURE);
+            LocalActivity.FEATURE);
 
     private Features() {}
 }

@@ -323,7 +323,11 @@ final class SessionGate {
         List.copyOf(waiting.values()).forEach(this::fits);
         report();
         if (!terms.limited() || !shared) {
-            List.copyOf(waiting.keySet()).forEach(this::enterOrRefuse);
+            for (BranchCommand.Join join : List.copyOf(waiting.values())) {
+                if (fits(join)) { // again, because those before it count now
+                    enterOrRefuse(join.member().connectionId());
+                }
+            }
         }
     }
 

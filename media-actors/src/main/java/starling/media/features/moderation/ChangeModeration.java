@@ -42,11 +42,14 @@ public record ChangeModeration(ModerationChange change) implements CoordinatorRe
                         coordinator.locals().stream().map(local -> local.node().node()).toList());
     }
 
-    /** Senders first. */
+    /** Guests on their first connection last, and otherwise senders first. */
     private static List<ClientId> present(Coordinator coordinator) {
         return Stream.concat(coordinator.participants()
                 .filter(MemberFacts::rememberedByLock)
-                .sorted(Comparator.comparing(each -> !each.role().sends())).map(MemberFacts::clientId),
+                .sorted(Comparator
+                        .comparing((MemberFacts each) -> each.clientId().value().equals(each.connectionId().value()))
+                        .thenComparing(each -> !each.role().sends()))
+                .map(MemberFacts::clientId),
                 coordinator.pendingClients()).toList();
     }
 }

@@ -29,6 +29,7 @@ import starling.core.member.Member;
 import starling.core.member.Role;
 import starling.core.member.SessionSpotlight;
 import starling.core.member.SessionTerms;
+import starling.core.rights.Identity;
 import starling.media.actor.ActorFixture;
 import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.ConnectionCommand;
@@ -146,6 +147,29 @@ class SessionGateTest {
             fixture.reports.expect(ChannelReport.ConnectionFailed.class);
         }
         assertEquals("{\"a\":1}", fixture.reports.expect(ChannelReport.SessionDestroyed.class).facts().metadata());
+    }
+
+    @Test
+    void shouldApplyTheTicketLimitToConnectionsThatWaitedTogether() throws Exception {
+        start(Optional.empty());
+        Client first = new Client();
+        Member plain = new Client().member;
+        Client second = new Client(
+                new Member(
+                        new Member.Ids(plain.connectionId(), first.member.clientId(), plain.bundleId(),
+                                plain.channelId()),
+                        plain.role(), true, true, plain.formats(), plain.metadata(), "", plain.details()));
+        Identity expired = new Identity(true, Optional.empty(),
+                Optional.of(new Identity.Ticket(first.member.clientId(), () -> true)), true, 1);
+        for (Client each : List.of(first, second)) {
+            channel.tell(new BranchCommand.Join(each.member, each.inbox.getRef(), MediaMeter.NONE, expired));
+        }
+
+        asked().answer().complete(Optional.of(SessionTerms.NONE));
+
+        first.entered();
+        assertEquals(CloseReason.CONNECTION_LIMIT,
+                second.inbox.expectMessageClass(ConnectionCommand.Refused.class).cause());
     }
 
     @Test
