@@ -1,7 +1,7 @@
-import { deviceError, StarlingError } from './errors.js';
+import { deviceError, StarlingError, viewerError } from './errors.js';
 import type { Room } from './room.js';
 import { Track } from './track.js';
-import { update } from './update.js';
+import { isSame, update } from './update.js';
 
 const DEFAULTS = {
   audio: { echoCancellation: true, noiseSuppression: true, autoGainControl: true },
@@ -15,7 +15,9 @@ export class DeviceTrack extends Track {
   /** Why the device is off. */
   readonly error: StarlingError | undefined;
   readonly #room: Room;
-  readonly #constraints: MediaTrackConstraints;
+  /** What the room's option last said. Only a change of it overrides the user. */
+  #option: { enabled: boolean; constraints: MediaTrackConstraints };
+  #deviceId: ConstrainDOMString | undefined;
   /** The browser's pending answer. An earlier request that is answered late is discarded. */
   #request: Promise<void> | undefined;
   /** Lets a later call or the room's end override a call that still waits for the server. */
@@ -26,7 +28,8 @@ export class DeviceTrack extends Track {
     super(source, false);
     this.#room = room;
     this.enabled = option !== false;
-    this.#constraints = { ...DEFAULTS[this.kind], ...(option !== true && option) };
+    this.#option = { enabled: this.enabled, constraints: { ...(option !== true && option) } };
+    this.#deviceId = this.#option.constraints.deviceId;
   }
 
   get mediaStreamTrack(): MediaStreamTrack | undefined {
@@ -35,6 +38,9 @@ export class DeviceTrack extends Track {
 
   /** Mutes or unmutes. A camera that is off is released. A microphone stays open, so that unmuting loses no word. */
   async setEnabled(enabled: boolean): Promise<void> {
+    if (enabled) {
+      this.#checkCanSend();
+    }
     const call = ++this.#calls;
     if (enabled && this.#room.session?.isRestricted(this.kind)) {
       await this.#room.session.unmute(this.kind);
@@ -54,9 +60,41 @@ export class DeviceTrack extends Track {
 
   /** Takes an id from `navigator.mediaDevices.enumerateDevices()`. If that device is gone, the default one is used. */
   async setDevice(deviceId: string): Promise<void> {
-    this.#constraints.deviceId = deviceId;
+    this.#checkCanSend();
+    this.#deviceId = deviceId;
     if (this.enabled || this.media) {
       await this.#throwFailure(DeviceTrack.#open([this]));
+    }
+  }
+
+  /** @internal */
+  takeOver(previous: DeviceTrack): void {
+    this.#option = previous.#option;
+    this.#deviceId = previous.#deviceId;
+    update<DeviceTrack>(this, { enabled: previous.enabled, error: previous.error });
+  }
+
+  /** @internal Applies what has changed in the room's option. New constraints never turn the device on. */
+  setOption(option: boolean | MediaTrackConstraints = true, mayOpen: boolean): void {
+    const before = this.#option;
+    const enabled = option !== false;
+    const constraints = enabled ? { ...(option !== true && option) } : before.constraints;
+    this.#option = { enabled, constraints };
+    if (!isSame(constraints.deviceId, before.constraints.deviceId)) {
+      this.#deviceId = constraints.deviceId;
+    }
+    if (!isSame(constraints, before.constraints) && (this.media || this.#request)) {
+      void DeviceTrack.#open([this]);
+    }
+    if (enabled === before.enabled) {
+      return;
+    }
+    if (enabled && !mayOpen) {
+      update<DeviceTrack>(this, { enabled, error: undefined });
+      this.#changed();
+    } else {
+      // A failure of the device itself has been emitted already.
+      this.setEnabled(enabled).catch((error: StarlingError) => error !== this.error && this.#room.emit('error', error));
     }
   }
 
@@ -79,8 +117,8 @@ export class DeviceTrack extends Track {
   static #open(tracks: DeviceTrack[], exact = true): Promise<void> {
     const constraints: MediaStreamConstraints = {};
     for (const track of tracks) {
-      const { deviceId } = track.#constraints;
-      constraints[track.kind] = { ...track.#constraints, ...(exact && typeof deviceId === 'string' && { deviceId: { exact: deviceId } }) };
+      const id = track.#deviceId;
+      constraints[track.kind] = { ...DEFAULTS[track.kind], ...track.#option.constraints, deviceId: exact && typeof id === 'string' ? { exact: id } : id };
       track.#use(undefined); // phones open one camera at a time
     }
     const waiting = () => tracks.filter((track) => track.#request === request);
@@ -96,13 +134,22 @@ export class DeviceTrack extends Track {
         if (tracks.length > 1 && (track.kind === 'audio' || error.code !== 'device-denied')) {
           return DeviceTrack.#open([track]);
         }
-        return exact && track.#constraints.deviceId && error.code === 'device-missing' ? DeviceTrack.#open([track], false) : track.#fail(error);
+        return exact && track.#deviceId && error.code === 'device-missing' ? DeviceTrack.#open([track], false) : track.#fail(error);
       }));
     });
     for (const track of tracks) {
       track.#request = request;
     }
     return request;
+  }
+
+  #checkCanSend(): void {
+    if (this.#room.local.role === 'recvonly') {
+      throw viewerError(`the ${this.source}`);
+    }
+    if (this.#room.session?.isOffered(this.kind) === false) {
+      throw new StarlingError('not-permitted', `the auth webhook answered ${this.kind}: false, so the ${this.source} cannot be sent`);
+    }
   }
 
   async #throwFailure(request: Promise<void>): Promise<void> {

@@ -24,6 +24,8 @@ export function wrap(code: ErrorCode, context: string, cause: unknown): Starling
 
 export const notConnected = () => new StarlingError('not-connected', "the room is not connected (expected: the state 'connected')");
 
+export const viewerError = (what: string) => new StarlingError('not-permitted', `the role recvonly cannot send ${what} (expected: sendrecv or sendonly)`);
+
 export function deviceError(source: string, cause: unknown): StarlingError {
   if (!navigator.mediaDevices) {
     return new StarlingError('unsupported', `this page cannot use the ${source} (expected: https or a loopback address)`);

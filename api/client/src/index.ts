@@ -2,7 +2,7 @@ import * as e2ee from '../../src/main/pages/shared/e2ee.js';
 
 export { type ErrorCode, StarlingError } from './errors.js';
 export type { DeviceTrack } from './devices.js';
-export type { LocalParticipant, Participant, Permissions, Quality } from './participant.js';
+export type { LocalParticipant, Participant, Permissions, Quality, Role } from './participant.js';
 export { Room } from './room.js';
 export type { ScreenTrack } from './screen.js';
 export type { Kind, Source, Track } from './track.js';

@@ -1,5 +1,6 @@
-import Sora, { type ConnectionBase, type ConnectionOptions } from 'sora-js-sdk';
+import Sora, { type ConnectionBase, type ConnectionOptions, type JSONType } from 'sora-js-sdk';
 import { type Cause, Reconnector } from '../../src/main/pages/shared/reconnect.js';
+import { publicMetadata } from './credentials.js';
 import { type Audience, applyEncodings, canSimulcast } from './encodings.js';
 import { type ErrorCode, ignore, notConnected, StarlingError, wrap } from './errors.js';
 import { adapt } from './sdk.js';
@@ -14,6 +15,8 @@ const RPC_ERRORS: Record<number, ErrorCode> = { [-32000]: 'not-permitted', [-326
 export interface Offer {
   connection_id: string;
   client_id: string;
+  audio?: boolean;
+  video?: boolean;
   data_channels?: { label: string }[];
 }
 
@@ -49,6 +52,8 @@ function errorOf(cause: Cause): StarlingError {
 
 /** A series of SDK connections that send the owner's current tracks. */
 export class Link {
+  /** That of the last attempt. */
+  token: string | undefined;
   /** Shared with the session's other link. */
   readonly #options: RoomOptions;
   readonly #owner: LinkOwner;
@@ -67,7 +72,9 @@ export class Link {
     this.#reconnector = new Reconnector<ConnectionBase>({
       urls: options.url,
       nodesPath: options.nodesPath,
-      maxOfflineMs: options.maxOfflineMs ?? MAX_OFFLINE_MS,
+      get maxOfflineMs() {
+        return options.maxOfflineMs ?? MAX_OFFLINE_MS;
+      },
       ticket: options.ticket,
       create: (urls) => this.#create(urls),
       stream: () => new MediaStream(owner.tracks()),
@@ -140,16 +147,18 @@ export class Link {
       this.#onSwitched = resolve;
     });
     const { signal } = this.#attempt;
-    const { channel, token, clientId, name, metadata, spotlight } = this.#options;
+    const { channel, token, authMetadata, clientId, name, metadata, spotlight } = this.#options;
     const { screen, sdkOptions } = this.#owner;
     const accessToken = await (async () => (typeof token === 'function' ? token() : token))().catch((cause) => {
       throw wrap('token', 'the token function failed', cause);
     });
     signal.throwIfAborted();
-    const connection = Sora.connection(urls)[this.#role](channel, accessToken ? { access_token: accessToken } : null, {
+    this.token = accessToken;
+    const credentials = accessToken ? { ...authMetadata, access_token: accessToken } : authMetadata ?? null;
+    const connection = Sora.connection(urls)[this.#role](channel, credentials as JSONType, {
       clientId,
       bundleId: clientId,
-      signalingNotifyMetadata: { ...metadata, person: clientId, name: name || undefined, screen: screen || undefined },
+      signalingNotifyMetadata: { ...publicMetadata(metadata), person: clientId, name: name || undefined, screen: screen || undefined },
       // Migration needs both.
       dataChannelSignaling: true,
       ignoreDisconnectWebSocket: true,

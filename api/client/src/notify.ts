@@ -1,6 +1,6 @@
 // The notify events that this client reads (docs/signaling.md).
 
-import type { Permissions } from './participant.js';
+import type { Permissions, Role } from './participant.js';
 import type { Kind } from './track.js';
 
 /** Other clients can put any JSON here. */
@@ -9,10 +9,11 @@ type Metadata = { person?: unknown; screen?: unknown; starling_e2ee?: unknown } 
 export interface Description {
   connection_id: string;
   client_id?: string;
-  role?: string;
+  role?: Role;
   video?: boolean;
   metadata?: Metadata;
   authn_metadata?: Metadata;
+  authz_metadata?: unknown;
 }
 
 export interface Activity {

@@ -5,6 +5,8 @@ import { Track } from './track.js';
 /** `lost`: nothing arrives from the participant. */
 export type Quality = 'unknown' | 'good' | 'fair' | 'poor' | 'lost';
 
+export type Role = 'sendrecv' | 'sendonly' | 'recvonly';
+
 export interface Permissions {
   send_audio?: boolean;
   send_video?: boolean;
@@ -22,6 +24,9 @@ export class Participant {
   readonly clientId: string = '';
   /** Changes with each reconnection. */
   readonly connectionId: string = '';
+  /** How many of a remote participant's connections the server lists, including a screen share and one that seems replaced. */
+  readonly connectionCount: number = 1;
+  readonly role: Role = 'sendrecv';
   /** Empty if there is none. Never use it as HTML. */
   readonly name: string = '';
   readonly metadata: unknown;

@@ -1,3 +1,4 @@
+import { nameOf } from '../../src/main/pages/shared/names.js';
 import type { Activity, Description, Notify } from './notify.js';
 import { DEFAULT_PERMISSIONS, type Participant } from './participant.js';
 import type { Kind, Track } from './track.js';
@@ -11,6 +12,8 @@ export const ANNOUNCE_MS = 3000;
 const REPORT_MS = 5000;
 const FORGET_MS = 30_000;
 const LOST_MS = 3000;
+/** The server ends a connection that has been silent for this long. */
+const SERVER_TIMEOUT_MS = 60_000;
 /** About -40 dB: quiet speech is above it, and a room with noise suppression below. */
 const SPEECH_LEVEL = 0.01;
 const SPEECH_HOLD_MS = 700;
@@ -34,11 +37,16 @@ export class Peer {
   isSpeaker = false;
   isPaused = false;
   lastPacketMs = -Infinity;
+  /** Since when a later connection of its client seems to have replaced it. */
+  replacedMs: number | undefined;
   /** The participant's track that displays this connection. */
   videoTrack: Track | undefined;
   subscribed: { level: number; neededMs: number } | undefined;
   readonly #timestamps: ByKind<number> = {};
   #isLost = false;
+  #videoMs = -Infinity;
+  #lacksVideo = false;
+  #outlivesReplacement = false;
   #loudMs = -Infinity;
   #excusedMs = performance.now();
 
@@ -52,13 +60,17 @@ export class Peer {
     return typeof person === 'string' ? person : undefined;
   }
 
+  /** Connections with the same key are one participant. A client can copy another's ids, but not the name that the server gave it. */
   get clientKey(): string {
-    return JSON.stringify([this.description?.client_id ?? this.id, this.person]);
+    const { client_id: clientId = this.id, metadata, authz_metadata: authz } = this.description ?? {};
+    const name = authz ? nameOf({ authz_metadata: authz }) : '';
+    const key = JSON.stringify([clientId, this.person, ...(name ? [name] : [])]);
+    return this.#outlivesReplacement || (metadata?.screen === true && !this.isScreen) ? `${key}#${this.id}` : key;
   }
 
   get isScreen(): boolean {
     const { metadata, role, video } = this.description ?? {};
-    return metadata?.screen === true && role !== 'recvonly' && video !== false;
+    return metadata?.screen === true && role !== 'recvonly' && video !== false && !this.#lacksVideo;
   }
 
   get isEncrypted(): boolean {
@@ -91,6 +103,16 @@ export class Peer {
       focused: this.isFocused,
       permissions: this.permissions,
     };
+  }
+
+  /** Stops a connection from listening unseen behind another participant, as its screen share or as its earlier connection. */
+  checkClaims(nowMs: number): void {
+    // A filter or encryption can keep a real share's video from this client, which is harmless if that connection cannot listen.
+    if (!this.isMuted('video') && (this.media.video || this.unsupported.video || this.description?.role === 'sendonly')) {
+      this.#videoMs = nowMs;
+    }
+    this.#lacksVideo = nowMs - Math.max(this.#videoMs, this.announcedMs) > ANNOUNCE_MS;
+    this.#outlivesReplacement ||= nowMs - (this.replacedMs ?? nowMs) > SERVER_TIMEOUT_MS;
   }
 
   readPackets(receivers: Map<MediaStreamTrack | undefined, RTCRtpReceiver>, nowMs: number): void {
@@ -153,6 +175,7 @@ export class Peers {
   poll(pc: RTCPeerConnection, nowMs: number): void {
     const receivers = new Map(pc.getReceivers().map((receiver) => [receiver.track, receiver]));
     for (const peer of this.#peers.values()) {
+      peer.checkClaims(nowMs);
       peer.readPackets(receivers, nowMs);
       if (!peer.description && !peer.hasMedia && nowMs - peer.announcedMs > FORGET_MS) {
         this.#peers.delete(peer.id);

@@ -1,6 +1,7 @@
 'use client';
 
-import { createElement, type ReactElement, useCallback, useEffect, useMemo, useRef, useSyncExternalStore, type VideoHTMLAttributes } from 'react';
+import { createElement, type ReactElement, useCallback, useEffect, useInsertionEffect, useMemo, useRef, useSyncExternalStore, type VideoHTMLAttributes } from 'react';
+import { AutoJoin } from './autojoin.js';
 import { type Participant, Room, type RoomEvents, type RoomOptions, type Track } from './index.js';
 
 function useLatest<T>(value: T): { current: T } {
@@ -13,29 +14,31 @@ function useLatest<T>(value: T): { current: T } {
 
 /**
  * Returns a room that is joined while the component is mounted and `join` is true. A failure is in `room.error`.
- * Another `url`, `channel`, `role`, `clientId` or secret makes a new room.
+ * Another `url`, `channel`, `role`, `clientId` or secret makes a new room, in which the devices stay off and selected as they were.
  */
 export function useRoom(options: RoomOptions, join = true): Room {
-  const latest = useLatest(options);
+  const committed = useRef<Room | undefined>(undefined);
   const key = JSON.stringify([options.url, options.channel, options.role, options.clientId, options.encryption]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the options are a new object in each render
-  const room = useMemo(() => new Room(options), [key]);
+  const [room, autoJoin] = useMemo(() => {
+    const next = new Room(options);
+    next.takeOver(committed.current);
+    return [next, new AutoJoin(next, options)] as const;
+  }, [key]);
+  // The user can mute between a transition's render and its commit. This kind of effect runs before any of the application's.
+  useInsertionEffect(() => {
+    room.takeOver(committed.current);
+    committed.current = room;
+  }, [room]);
   useEffect(() => () => void room.leave(), [room]);
   useEffect(() => {
     if (!join) {
       return undefined;
     }
-    const token = () => {
-      const { token = '' } = latest.current;
-      return typeof token === 'function' ? token() : token;
-    };
-    // Deferred, because StrictMode runs the effect, its cleanup and the effect again.
-    const timer = setTimeout(() => room.join({ ...latest.current, token }).catch(() => {}));
-    return () => {
-      clearTimeout(timer);
-      void room.leave();
-    };
-  }, [room, join, latest]);
+    autoJoin.start();
+    return () => autoJoin.stop();
+  }, [autoJoin, join]);
+  useEffect(() => autoJoin.update(options));
   return room;
 }
 

@@ -1,7 +1,7 @@
 import type { ConnectionBase } from 'sora-js-sdk';
 import { DeviceTrack } from './devices.js';
 import { Emitter } from './emitter.js';
-import { notConnected, StarlingError } from './errors.js';
+import { notConnected, StarlingError, viewerError } from './errors.js';
 import { DEFAULT_PERMISSIONS, type LocalParticipant, Participant, type Permissions } from './participant.js';
 import { ScreenTrack } from './screen.js';
 import { Session } from './session.js';
@@ -47,12 +47,16 @@ export class Room extends Emitter<RoomEvents> {
   session: Session | undefined;
   #options: RoomOptions;
   #randomId: string | undefined;
+  /** The latest for each channel. They outlast every end of a call, because a guest's mute, ban and place in a locked channel depend on them. */
+  #tickets = new Map<string, string>();
+  #devicesStarted = false;
   #changePending = false;
 
   constructor(options: RoomOptions) {
     super();
     this.#options = options;
     this.local = Object.assign(new Participant('local'), {
+      role: options.role ?? 'sendrecv',
       camera: new DeviceTrack(this, 'camera', options.camera),
       microphone: new DeviceTrack(this, 'microphone', options.microphone),
       screen: new ScreenTrack(this),
@@ -71,15 +75,23 @@ export class Room extends Emitter<RoomEvents> {
 
   /** Opens the enabled devices before `join()`, for a preview. Failures are `error` events. */
   startDevices(): Promise<void> {
-    return DeviceTrack.start(this.#options.role === 'recvonly' ? [] : [this.local.microphone, this.local.camera]);
+    const { role, microphone, camera } = this.local;
+    if (role !== 'recvonly') {
+      this.#devicesStarted = true;
+      return DeviceTrack.start([microphone, camera]);
+    }
+    if (microphone.enabled || camera.enabled) {
+      this.emit('error', viewerError('a camera or microphone'));
+    }
+    return Promise.resolve();
   }
 
   /** Resolves when the client is connected. A device that fails does not prevent that. */
-  async join(options: Partial<Omit<RoomOptions, 'camera' | 'microphone'>> = {}): Promise<void> {
+  async join(options: Partial<RoomOptions> = {}): Promise<void> {
     if (this.session) {
       throw new StarlingError('invalid-call', `join() in the state '${this.state}' (expected: leave() first)`);
     }
-    this.#options = { ...this.#options, ...options };
+    this.setOptions(options);
     try {
       check(this.#options);
     } catch (error) {
@@ -87,7 +99,8 @@ export class Room extends Emitter<RoomEvents> {
       throw error;
     }
     this.#randomId ??= crypto.getRandomValues(new BigUint64Array(2)).reduce((id, part) => id + part.toString(36), '');
-    this.session = new Session(this, { ...this.#options, clientId: this.#options.clientId ?? this.#randomId });
+    const { channel, clientId, ticket } = this.#options;
+    this.session = new Session(this, { ...this.#options, clientId: clientId ?? this.#randomId, ticket: this.#tickets.get(channel) ?? ticket });
     this.set({ state: 'joining', error: undefined });
     await this.session.joined;
   }
@@ -147,15 +160,49 @@ export class Room extends Emitter<RoomEvents> {
     return this.#session().link.rpc(method, parameters);
   }
 
+  /** @internal Only `join()` may change those that make a new room in `useRoom`. */
+  setOptions(changes: Partial<RoomOptions>): void {
+    const { local, session } = this;
+    if (changes.ticket && changes.ticket !== this.#options.ticket) {
+      this.#tickets.delete(changes.channel ?? this.#options.channel);
+    }
+    this.#options = { ...this.#options, ...changes };
+    if (update(local, { role: this.#options.role ?? 'sendrecv' })) {
+      this.changed();
+      if (local.role === 'recvonly') {
+        this.#stopDevices();
+      }
+    }
+    for (const source of ['microphone', 'camera'] as const) {
+      local[source].setOption(this.#options[source], !!session || this.#devicesStarted);
+    }
+    session?.setOptions(changes);
+  }
+
+  /** @internal Continues with the user's devices and identity from the room that this one replaces. */
+  takeOver(previous: Room | undefined): void {
+    if (previous && previous !== this) {
+      this.#randomId = previous.#randomId;
+      this.#tickets = new Map(previous.#tickets);
+      this.local.microphone.takeOver(previous.local.microphone);
+      this.local.camera.takeOver(previous.local.camera);
+      this.set({ speaker: previous.speaker });
+      this.setOptions({});
+    }
+  }
+
+  /** @internal */
+  setTicket(channel: string, ticket: string): void {
+    this.#tickets.set(channel, ticket);
+    this.emit('ticket', ticket);
+  }
+
   /** @internal */
   async end(error: StarlingError | undefined): Promise<void> {
     const { session, local, state } = this;
     this.session = undefined;
     const closed = session?.close(error ?? new StarlingError('aborted', 'leave() was called during join()'));
-    for (const track of [local.camera, local.microphone, local.screen]) {
-      track.stop();
-      track.removeCreatedElements();
-    }
+    this.#stopDevices();
     update(local, { speaking: false, focused: false, quality: 'unknown', permissions: DEFAULT_PERMISSIONS });
     this.set({ state: 'idle', error: error ?? this.error, channelState: {}, locked: false, recording: false, canSend: false, audioBlocked: false });
     if (error && state !== 'joining') {
@@ -184,6 +231,14 @@ export class Room extends Emitter<RoomEvents> {
         this.#changePending = false;
         this.emit('change', undefined);
       });
+    }
+  }
+
+  #stopDevices(): void {
+    this.#devicesStarted = false;
+    for (const track of [this.local.camera, this.local.microphone, this.local.screen]) {
+      track.stop();
+      track.removeCreatedElements();
     }
   }
 

@@ -11,8 +11,8 @@ const OVERLAP_MS = 1000;
 const SILENT_MS = 700;
 
 /**
- * Omits connections that their client has replaced; the server notices their end only later. Anyone can claim to be that client on a node without
- * authentication, so a connection that still delivers packets stays, and its supposed successor waits until the overlap is over.
+ * Omits connections that their client has replaced; the server notices their end only later. Anyone can claim to be that client unless the server
+ * assigns the client id, so a connection that still delivers packets stays, and its supposed successor waits until the overlap is over.
  */
 function withoutReplaced(all: Peer[], nowMs: number): Peer[] {
   const peers = all.filter((peer, i) => peer.person === undefined || nowMs > peer.announcedMs + OVERLAP_MS + SILENT_MS
@@ -45,7 +45,8 @@ export class Roster {
     const clients = new Map<string, Peer[]>();
     for (const peer of peers) {
       peer.videoTrack = undefined;
-      clients.set(peer.clientKey, [...clients.get(peer.clientKey) ?? [], peer]);
+      const key = peer.clientKey;
+      clients.set(key, [...clients.get(key) ?? [], peer]);
     }
     const before = this.#participants;
     let changed = false;
@@ -53,6 +54,10 @@ export class Roster {
     for (const [key, connections] of clients) {
       const mains = withoutReplaced(connections.filter((peer) => !peer.isScreen), nowMs);
       const screens = withoutReplaced(connections.filter((peer) => peer.isScreen), nowMs);
+      const kept = new Set([...mains, ...screens]);
+      for (const peer of connections) {
+        peer.replacedMs = kept.has(peer) ? undefined : peer.replacedMs ?? nowMs;
+      }
       for (const [i, peer] of [...mains, ...screens.slice(mains.length)].entries()) {
         const id = i === 0 ? key : `${key}/${peer.id}`;
         const participant = before.get(id) ?? new Participant(id);
@@ -61,7 +66,8 @@ export class Roster {
         if (isNew) {
           this.#room.emit('participantJoined', participant);
         }
-        if ([this.#describe(participant, peer, nowMs), this.#assignTracks(participant, mains[i], screens[i])].includes(true)) {
+        const connectionCount = (mains[i] && screens[i] ? 2 : 1) + (i === 0 ? connections.length - kept.size : 0);
+        if ([this.#describe(participant, peer, connectionCount, nowMs), this.#assignTracks(participant, mains[i], screens[i])].includes(true)) {
           changed = true;
           this.#room.emit('participantChanged', participant);
         }
@@ -77,12 +83,14 @@ export class Roster {
     }
   }
 
-  #describe(participant: Participant, peer: Peer, nowMs: number): boolean {
+  #describe(participant: Participant, peer: Peer, connectionCount: number, nowMs: number): boolean {
     const { audio, video, message } = peer.undecryptable;
     return update(participant, {
       ...peer.status(nowMs),
       clientId: peer.description?.client_id ?? '',
       connectionId: peer.id,
+      connectionCount,
+      role: peer.description?.role ?? 'sendrecv',
       name: participant.connectionId === peer.id ? participant.name : displayName(peer),
       metadata: peer.description?.metadata,
       // Media that decrypts proves the key, whatever one message says.

@@ -1,4 +1,5 @@
-import { deviceError, notConnected, StarlingError } from './errors.js';
+import { admitsOnlyViewers } from './credentials.js';
+import { deviceError, notConnected, StarlingError, viewerError } from './errors.js';
 import type { Link } from './link.js';
 import type { Room } from './room.js';
 import { Track } from './track.js';
@@ -50,6 +51,10 @@ export class ScreenTrack extends Track {
     const { session } = this.#room;
     if (!session) {
       throw notConnected();
+    }
+    // The second connection has its own role, so a viewer can share unless its invitation forbids that.
+    if (this.#room.local.role === 'recvonly' && admitsOnlyViewers(session.link.token)) {
+      throw viewerError('a screen');
     }
     if (!navigator.mediaDevices?.getDisplayMedia) {
       throw new StarlingError('unsupported', 'this page cannot share a screen (expected: a desktop browser and https)');

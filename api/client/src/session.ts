@@ -6,6 +6,7 @@ import { ignore, StarlingError, wrap } from './errors.js';
 import { Link, type Offer } from './link.js';
 import { Messages } from './messages.js';
 import type { Notify } from './notify.js';
+import type { LocalParticipant } from './participant.js';
 import { ANNOUNCE_MS, Peer, Peers } from './peers.js';
 import { Playback } from './playback.js';
 import type { Room } from './room.js';
@@ -19,6 +20,10 @@ import { update } from './update.js';
 const TICK_MS = 200;
 /** Browsers offer more ICE candidates once a device is open, but an unanswered prompt must not block the join. */
 const DEVICE_WAIT_MS = 3000;
+/** Options that are read whenever they are needed. */
+const LIVE_OPTIONS = ['token', 'authMetadata', 'adaptive', 'maxOfflineMs'];
+/** Options that need a new join. Starting one unasked would never end for a value that differs in each render, such as a time. */
+const JOIN_OPTIONS = ['name', 'metadata', 'label', 'spotlight', 'nodesPath'];
 
 /** Owns everything that exists from one `join()` to its end, and applies the connection's events to the room. */
 export class Session {
@@ -36,6 +41,9 @@ export class Session {
   readonly #encryption: Promise<Encryption> | undefined;
   readonly #devicesReady: Promise<void>;
   readonly #ticker = setInterval(() => this.#tick(), TICK_MS);
+  readonly #refusedOptions = new Set<string>();
+  #offer: Offer | undefined;
+  #isLimited = false;
   #deviceTimer: number | undefined;
   #trackTimer: number | undefined;
   #join = { resolve: ignore, reject: ignore as (error: StarlingError) => void };
@@ -52,7 +60,7 @@ export class Session {
     });
     this.#devicesReady = new Promise((resolve) => {
       this.#deviceTimer = setTimeout(resolve, DEVICE_WAIT_MS);
-      void room.startDevices().then(resolve);
+      void (options.role === 'recvonly' ? Promise.resolve() : room.startDevices()).then(resolve);
     });
     this.#encryption = options.encryption ? Encryption.create(options.encryption.secret, { onStatus: (status) => this.#onEncryption(status) }) : undefined;
     this.#encryption?.catch(ignore);
@@ -92,6 +100,20 @@ export class Session {
     this.#encryption?.then((encryption) => encryption.close(), ignore);
   }
 
+  setOptions(changes: Partial<RoomOptions>): void {
+    for (const [name, value] of Object.entries(changes)) {
+      if (LIVE_OPTIONS.includes(name)) {
+        Object.assign(this.#options, { [name]: value });
+      } else if (JOIN_OPTIONS.includes(name) && !this.#refusedOptions.has(name)) {
+        // Once, because the error may cause another render.
+        this.#refusedOptions.add(name);
+        const error = new StarlingError('invalid-call', `the option ${name} cannot change during a call: leave and join again to apply it`);
+        console.warn(`starling-client: ${error.message}`);
+        this.#room.emit('error', error);
+      }
+    }
+  }
+
   share(stream: MediaStream, onEnded: (error: StarlingError) => void): Link {
     return new Link(this.#options, {
       ...this.#commonToLinks(),
@@ -108,6 +130,11 @@ export class Session {
       throw new StarlingError('not-permitted', 'this client lacks the permission send_messages: ask a moderator');
     }
     await this.link.request('send', (connection) => this.#messages.send(connection, content));
+  }
+
+  /** False if the auth webhook has removed this kind from the main connection. */
+  isOffered(kind: Kind): boolean {
+    return this.#offer?.[kind] !== false;
   }
 
   isRestricted(kind: Kind): boolean {
@@ -148,12 +175,16 @@ export class Session {
       },
       onTicket: (ticket: string) => {
         this.#options.ticket = ticket;
-        this.#room.emit('ticket', ticket);
+        this.#room.setTicket(this.#options.channel, ticket);
       },
     };
   }
 
-  #onOffer({ connection_id: connectionId, client_id: clientId, data_channels: channels }: Offer): void {
+  #onOffer(offer: Offer): void {
+    const { connection_id: connectionId, client_id: clientId, data_channels: channels } = offer;
+    const { role, camera, microphone } = this.#room.local;
+    this.#offer = offer;
+    this.#turnOff([camera, microphone].filter(({ kind }) => role !== 'recvonly' && !this.isOffered(kind)));
     this.#self = this.#peers.addOwn(connectionId);
     update(this.#room.local, { connectionId, clientId });
     // Events follow for whatever differs from these defaults.
@@ -181,13 +212,7 @@ export class Session {
     const room = this.#room;
     const allowed = [room.local.screen, room.local.camera, room.local.microphone].filter(({ kind }) => !this.isRestricted(kind));
     this.#peers.onNotify(event);
-    // The server already drops moderated media, but users rely on the device being off too.
-    for (const track of allowed.filter(({ kind }) => this.isRestricted(kind))) {
-      if (track.enabled) {
-        room.emit('moderated', track);
-      }
-      void track.setEnabled(false);
-    }
+    this.#turnOff(allowed.filter(({ kind }) => this.isRestricted(kind)));
     switch (event.event_type) {
       case 'connection.created':
         if (event.connection_id === this.#self.id) {
@@ -222,6 +247,16 @@ export class Session {
     }
     this.#sync();
     room.emit('notify', { ...event });
+  }
+
+  /** The server already drops this media, but users rely on the device being off too. */
+  #turnOff(tracks: LocalParticipant['camera' | 'screen'][]): void {
+    for (const track of tracks) {
+      if (track.enabled) {
+        this.#room.emit('moderated', track);
+      }
+      void track.setEnabled(false);
+    }
   }
 
   #onTrack({ id }: MediaStream, track: MediaStreamTrack, isAdded: boolean): void {
@@ -266,8 +301,9 @@ export class Session {
     if (role !== 'recvonly') {
       this.#declarations.declare('SetMuted', { audio: microphone.muted, video: camera.muted }, nowMs);
     }
-    if (role !== 'sendonly' && adaptive) {
-      this.#declarations.declare('LimitSubscription', subscriptionOf(this.#peers.all(), nowMs), nowMs);
+    this.#isLimited ||= role !== 'sendonly' && adaptive;
+    if (this.#isLimited) {
+      this.#declarations.declare('LimitSubscription', adaptive ? subscriptionOf(this.#peers.all(), nowMs) : {}, nowMs);
     }
   }
 

@@ -1,5 +1,5 @@
 import type { StarlingError } from './errors.js';
-import type { Participant } from './participant.js';
+import type { Participant, Role } from './participant.js';
 import type { Track } from './track.js';
 
 export interface RoomOptions {
@@ -8,14 +8,16 @@ export interface RoomOptions {
   channel: string;
   /** Sent as `metadata.access_token`. A function is called for each connection attempt. */
   token?: string | (() => string | Promise<string>);
+  /** Further fields of `metadata` in `connect`. The auth webhook gets them, and other participants do not. */
+  authMetadata?: Record<string, unknown>;
   /** The token's `name` overrides it. */
   name?: string;
   /** Random by default. The token's `sub` overrides it. */
   clientId?: string;
-  /** For the other participants. `name`, `person` and `screen` are reserved. */
+  /** For the other participants. `name`, `person` and `screen` are reserved, and `access_token` and `signaling_key` are removed. */
   metadata?: Record<string, unknown>;
   /** Default: `sendrecv`. */
-  role?: 'sendrecv' | 'sendonly' | 'recvonly';
+  role?: Role;
   /** `false` starts with the device off. */
   camera?: boolean | MediaTrackConstraints;
   microphone?: boolean | MediaTrackConstraints;
@@ -28,7 +30,7 @@ export interface RoomOptions {
   label?: string;
   /** After a longer outage or sleep, the room ends instead of going live again. Default: two minutes. */
   maxOfflineMs?: number;
-  /** From the event `ticket`, to keep an expired invitation across a reload. */
+  /** From the event `ticket`, to keep a guest's client id and an expired invitation across a reload. */
   ticket?: string;
   /** The list of nodes, relative to a signaling URL. Default: `nodes.json`. */
   nodesPath?: string;
@@ -51,7 +53,7 @@ export interface RoomEvents {
   stateChanged: RoomState;
   /** The call has ended after a successful `join()`, and not by `leave()`. */
   ended: StarlingError;
-  /** A device, the screen share or encryption has failed. The call continues. */
+  /** A device, the screen share or encryption has failed, or a changed option was refused. The call continues. */
   error: StarlingError;
   /** Also for those who were there first. */
   participantJoined: Participant;

@@ -4,3 +4,8 @@ export function update<T extends object>(target: T, fields: Partial<T>): boolean
   Object.assign(target, fields);
   return changed;
 }
+
+/** Compares options by content, and functions by identity. */
+export function isSame(a: unknown, b: unknown): boolean {
+  return a === b || (typeof a === 'object' && JSON.stringify(a) === JSON.stringify(b));
+}

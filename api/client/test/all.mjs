@@ -4,4 +4,5 @@ import './room.test.mjs';
 import './participants.test.mjs';
 import './devices.test.mjs';
 import './subscription.test.mjs';
+import './react.test.mjs';
 import './package.test.mjs';

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
+import { mock } from 'node:test';
 import { advance, delay, failure, world } from './browser.mjs';
-import { joined, never, newRoom, outcome, record, test } from './node.mjs';
+import { joined, never, newRoom, outcome, record, sent, test } from './node.mjs';
 
-const sent = () => world.node.senders.map(({ track }) => track.label);
 const muted = () => world.node.callsOf('SetMuted').at(-1);
 
 test('joins with a denied camera, and turns it on later', async () => {
@@ -62,4 +62,44 @@ test('shares a screen as the same client, does not receive it, and keeps its enc
   assert.deepEqual(world.node.senders[0].encodings.map(({ active }) => active), [true, false, false]);
   assert.deepEqual(main.callsOf('LimitSubscription').at(-1).senders, [{ connection_id: 'own3', video: false, audio: false }]);
   assert.deepEqual([world.connects[2].client_id, room.participants], [room.local.clientId, []]);
+});
+
+test('opens nothing for a viewer', async () => {
+  world.prompt = mock.fn();
+  const room = await joined({ role: 'recvonly', token: `header.${btoa('{"role": ["recvonly"]}')}.signature` });
+  const [{ camera, microphone, screen }, errors] = [room.local, record(room, 'error')];
+  for (const call of [camera, microphone, screen].map((track) => () => track.setEnabled(true)).concat(() => camera.setDevice('usb'))) {
+    assert.equal((await outcome(call()))?.code, 'not-permitted');
+  }
+  assert.ifError(await outcome(Promise.all([camera.setEnabled(false), room.startDevices()])));
+  assert.deepEqual([errors.map(({ code }) => code), world.prompt.mock.callCount()], [['not-permitted'], 0]);
+});
+
+test('lets a viewer share a screen if no invitation forbids it', async () => {
+  const room = await joined({ role: 'recvonly', token: 'opaque' });
+  assert.ifError(await outcome(room.local.screen.setEnabled(true)));
+  assert.deepEqual(world.connects.map(({ role }) => role), ['recvonly', 'sendonly']);
+});
+
+for (const options of [{ role: 'recvonly' }, { camera: false }]) {
+  test(`ends the camera's preview for join(${JSON.stringify(options)})`, async () => {
+    const room = newRoom();
+    await room.startDevices();
+    assert.ifError(await outcome(room.join(options)));
+    assert.equal(room.local.camera.mediaStreamTrack, undefined);
+  });
+}
+
+test('stays muted when join() repeats the options', async () => {
+  const options = { microphone: true, camera: { deviceId: 'usb' } };
+  const room = newRoom(options);
+  await Promise.all([room.local.microphone.setEnabled(false), room.local.camera.setEnabled(false)]);
+  assert.ifError(await outcome(room.join(structuredClone(options))));
+  assert.deepEqual(sent(), ['blank', 'blank']);
+});
+
+test('turns off a camera whose video the auth webhook has removed', async () => {
+  world.offer = { video: false };
+  const { camera, microphone } = (await joined()).local;
+  assert.deepEqual([(await outcome(camera.setEnabled(true)))?.code, camera.mediaStreamTrack, microphone.muted], ['not-permitted', undefined, false]);
 });

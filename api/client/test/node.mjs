@@ -34,11 +34,12 @@ class WebSocket extends Resource {
     if (message.type === 'connect') {
       const id = `own${world.connects.push(message)}`;
       const refusal = world.refuse?.(message);
-      const channels = [{ label: 'signaling' }, { label: 'notify' }, { label: 'rpc' }, ...(!world.noMessaging && message.data_channels) || []];
+      const channels = [{ label: 'signaling' }, { label: 'notify' }, { label: 'push' }, { label: 'rpc' }, ...(!world.noMessaging && message.data_channels) || []];
       world.sockets[id] = this;
       await delay(STEP_MS);
       refusal ? this.end(refusal) : this.reply({
         ...message, type: 'offer', connection_id: id, config: { id, channels }, data_channels: channels, mid: { video: 'video' }, encodings: RIDS.map((rid) => ({ rid })),
+        ...world.offer,
       });
     } else if (message.type === 'answer') {
       await delay(STEP_MS);
@@ -171,6 +172,7 @@ export function record(room, ...names) {
   return events;
 }
 
+export const sent = () => world.node.senders.map(({ track }) => track.label);
 export const shown = (element) => element.srcObject?.getTracks()[0].label;
 
 /** Each test also checks that leaving releases everything. */

@@ -150,3 +150,47 @@ test('omits large encodings in a crowd while a participant is on an older node',
   await world.node.add('unreported');
   assert.equal(active(), 3);
 });
+
+for (const [name, fields, prepare] of [
+  ['is a viewer', { role: 'recvonly' }],
+  ['has no video', { role: 'sendrecv', video: false }],
+  ['sends no track', { role: 'sendrecv' }],
+  ['declares its video muted', { role: 'sendrecv' }, () => {
+    world.node.addTracks('eve');
+    world.node.notify('activity.changed', { connections: [{ connection_id: 'eve', video_muted: true }] });
+  }],
+]) {
+  test(`lists a supposed screen share that ${name}`, async () => {
+    world.present = [{ ...describe('a1', 'ada'), role: 'recvonly' }];
+    const room = await joined();
+    prepare?.();
+    world.node.notify('connection.created', { ...describe('eve', 'ada', { screen: true }), ...fields });
+    await advance(3500);
+    assert.deepEqual(room.participants.map(({ connectionId, screen }) => [connectionId, screen.available]), [['a1', false], ['eve', false]]);
+    assert.deepEqual(room.participants.map(({ role }) => role), ['recvonly', fields.role]);
+  });
+}
+
+test('counts a connection that seems replaced, and lists it if the server keeps it', async () => {
+  world.present = [describe('a1', 'ada'), describe('a2', 'ada')];
+  const room = await joined();
+  const listed = () => room.participants.map(({ connectionId, connectionCount }) => [connectionId, connectionCount]);
+  const [ada] = room.participants;
+  await advance(59_000);
+  assert.deepEqual(listed(), [['a2', 2]]);
+  await advance(2000);
+  assert.deepEqual([listed(), ada.connectionId], [[['a1', 1], ['a2', 1]], 'a2']);
+});
+
+for (const key of ['name', 'display_name']) {
+  test(`groups only connections to which the server gave the same ${key}`, async () => {
+    const room = await joined();
+    for (const [id, name, screen] of [['a1', 'Ada'], ['e1', 'Eve', true], ['e2', 'Eve'], ['a2', 'Ada', true]]) {
+      const [own, given] = [{ person: 'tab', name: 'Ada', screen }, { [key]: name, issued: id }];
+      world.node.addTracks(id);
+      world.node.notify('connection.created', { ...describe(id, 'ada', { ...own, ...given }), authn_metadata: own, authz_metadata: given });
+    }
+    await advance(4000);
+    assert.deepEqual(room.participants.map(({ name, camera, screen }) => [name, shown(camera.attach()), shown(screen.attach())]), [['Ada', 'a1', 'a2'], ['Eve', 'e2', 'e1']]);
+  });
+}

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { mock } from 'node:test';
 import { StarlingError } from '../dist/index.js';
 import { advance, leaks, world } from './browser.mjs';
 import { joined, never, newRoom, outcome, record, test } from './node.mjs';
@@ -110,4 +111,30 @@ test('has fewer features on an older node without messaging', async () => {
   assert.equal((await outcome(room.send('hi'), 10_000)).code, 'unsupported');
   const [{ speaking, quality, camera }] = room.participants;
   assert.deepEqual([speaking, quality, camera.muted, room.canSend, world.node.calls.length], [true, 'unknown', false, false, 3]);
+});
+
+test('publishes no credentials from metadata, and sends authMetadata to the node alone', async () => {
+  const warn = mock.method(console, 'warn', () => {});
+  const room = await joined({ metadata: { access_token: 'secret', sora: { signaling_key: 'secret' }, seat: 1 }, authMetadata: { access_token: 'token', tenant: 7 } });
+  await outcome(room.local.screen.setEnabled(true));
+  warn.mock.restore();
+  assert.doesNotMatch(JSON.stringify([world.connects, warn.mock.calls.map((call) => call.arguments)]), /secret/);
+  assert.match(warn.mock.calls[0].arguments[0], /access_token.*authMetadata/);
+  const [{ metadata, signaling_notify_metadata: published }] = world.connects;
+  assert.deepEqual([metadata, published], [{ access_token: 'token', tenant: 7 }, { sora: {}, seat: 1, person: room.local.clientId }]);
+});
+
+test('joins with its latest ticket after any end', async () => {
+  const room = await joined({ ticket: 'stored' });
+  for (const reason of ['REMOVED', 'DISCONNECTED-API', 'leave']) {
+    world.node.push('push', { type: 'push', starling_session_token: reason });
+    await advance(0);
+    reason === 'leave' ? room.leave() : world.node.end(reason);
+    await advance(100);
+    world.refuse = () => 'CHANNEL-LOCKED';
+    assert.equal((await outcome(room.join({ ticket: 'stored' }))).code, 'refused');
+    world.refuse = undefined;
+    assert.ifError(await outcome(room.join()));
+  }
+  assert.equal(world.connects.map((connect) => connect.starling_resume.session_token).join(), 'stored,REMOVED,REMOVED,DISCONNECTED-API,DISCONNECTED-API,leave,leave');
 });

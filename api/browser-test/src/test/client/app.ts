@@ -2,6 +2,7 @@
 
 import { type Participant, Room, type RoomOptions } from 'starling-client';
 import type { useParticipants } from 'starling-client/react';
+import './hooks.js';
 
 async function start(options: RoomOptions): Promise<ReturnType<typeof useParticipants>> {
   const room = new Room({ ...options, token: async () => options.token as string });

@@ -86,6 +86,55 @@ class ClientTest {
     }
 
     @Test
+    void shouldKeepDevicesAndTokensPrivateInReact(Stage stage) throws Exception {
+        Path keys = Files.writeString(dir.resolve("keys"), "test HS256 ABCDEFGHIJKLMNOPQRSTUVWXYZ012345");
+        NodeProcess node = stage.node("client", HOST, "invitation_keys_file = " + keys + "\n");
+        String url = install(stage.pages());
+        Browser browser = stage.launch("react", "--use-fake-device-for-media-stream=device-count=2,fps=5");
+        Reader viewer = new Reader(browser.open(url));
+        viewer.page().call("(options) => render(options)",
+                options(node).put("channel", "room").put("role", "recvonly").put("token", token(node, "--role",
+                        "recvonly")));
+        Reader ada = new Reader(browser.open(url));
+        ObjectNode options = options(node).put("channel", "lobby");
+        options.putObject("metadata").put("access_token", "secret").put("seat", 1);
+
+        ada.page().call("(options) => render(options)", options);
+        ada.until("window.room?.error?.code === 'token'");
+        assertEquals(0, node.command("invite", "lobby").waitFor());
+        options.put("token", Files.readAllLines(node.directory().resolve("invite.log")).get(0));
+        ada.page().call("(options) => render(options)", options);
+        ada.until("room.state === 'connected'").page().call("""
+                async () => {
+                  const devices = await navigator.mediaDevices.enumerateDevices();
+                  await room.local.camera.setDevice(devices.find(({ label }) => label === 'fake_device_1').deviceId);
+                  await room.local.camera.setEnabled(false);
+                  await room.local.microphone.setEnabled(false);
+                  opened = 0;
+                }""");
+        ada.page().call("(options) => render(options)", options.put("channel", "room").put("token", token(node)));
+
+        viewer.until("room.participants[0]?.camera.available && room.participants[0].camera.muted"
+                + " && room.participants[0].microphone.muted");
+        assertTrue(ada.is("opened === 0"));
+        assertEquals("seat,person",
+                viewer.page().call("() => Object.keys(room.participants[0].metadata).join()").textValue());
+        assertTrue(ada.page().console().toString().contains("authMetadata"));
+        ada.page().call("() => room.local.camera.setEnabled(true)");
+        assertTrue(ada.is("room.local.camera.mediaStreamTrack.label === 'fake_device_1'"));
+        viewer.until("!room.participants[0].camera.muted");
+        assertEquals("not-permitted,not-permitted,not-permitted,0",
+                viewer.page()
+                        .call("""
+                                async () => {
+                                  const { camera, microphone, screen } = room.local;
+                                  const codes = [camera, microphone, screen].map((track) => track.setEnabled(true).catch(({ code }) => code));
+                                  return [...await Promise.all(codes), opened].join();
+                                }""")
+                        .textValue());
+    }
+
+    @Test
     void shouldReceiveOnlyWhatIsVisible(Stage stage) throws Exception {
         NodeProcess node = stage.node("client", HOST, "adapt_to_receivers = false\noverload_protection = false\n");
         Process senders = LoadProcess.start("client", List.of("--url=" + node.address().signalingUrl(), "--senders=25",
@@ -163,11 +212,15 @@ class ClientTest {
     }
 
     private static Reader start(Page page, NodeProcess node, String clientId) throws Exception {
-        String link = CallPageTest.invite(node, "--client-id", clientId, "--rights", "moderate");
-        ObjectNode options = options(node).put("channel", "room").put("token", link.replaceFirst(".*#token=", ""));
+        ObjectNode options = options(node).put("channel", "room").put("token",
+                token(node, "--client-id", clientId, "--rights", "moderate"));
         options.putObject("encryption").put("secret", "0123456789abcdef0123456789abcdef");
         page.call("async (options) => { await start(options); }", options);
         return new Reader(page);
+    }
+
+    private static String token(NodeProcess node, String... arguments) throws Exception {
+        return CallPageTest.invite(node, arguments).replaceFirst(".*#token=", "");
     }
 
     private static Reader plays(Reader reader) {
