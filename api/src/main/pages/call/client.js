@@ -1,6 +1,6 @@
 // The page's room of starling-client.
 
-import { HOME, room, ticket } from './room.js';
+import { HOME, ofTab, room, ticket } from './room.js';
 import { MAX_OFFLINE_MS } from './shared/endings.js';
 import { kept } from './shared/kept.js';
 import { Room } from './shared/starling-client.js';
@@ -24,5 +24,12 @@ export const client = new Room({
 export const devices = { audio: client.local.microphone, video: client.local.camera };
 export const nameOf = (participant) => participant?.name || t('Guest');
 
+// A device that the user or a host has turned off stays off after a reload. One that has failed is tried again.
+for (const [kind, device] of Object.entries(devices)) {
+  if (ofTab(kind) === 'off') {
+    device.setEnabled(false);
+  }
+  client.on('change', () => ofTab(kind, device.enabled || device.error ? 'on' : 'off'));
+}
 client.setSpeaker(kept('speaker') ?? '');
 client.on('ticket', ticket);

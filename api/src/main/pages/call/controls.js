@@ -1,11 +1,11 @@
 // The buttons, as things are now.
 
 import { client, devices } from './client.js';
-import { icon, label } from './icons.js';
+import { label } from './icons.js';
 import { toast } from './notices.js';
 import { link, room } from './room.js';
 import * as settings from './settings.js';
-import { byId, render } from './shared/dom.js';
+import { byId } from './shared/dom.js';
 import { confirmed } from './shared/question.js';
 import { t } from './shared/words.js';
 
@@ -18,8 +18,6 @@ const SWITCHES = {
 };
 
 const mayRecord = () => client.local.permissions.moderate && client.connection?.rpcMethods.includes('starling/StartRecording');
-/** A screen share with its own client id is listed as a participant. One that shows no screen must not listen uncounted. */
-const isPerson = (participant) => participant.metadata?.screen !== true || participant.screen.muted;
 
 export function show() {
   for (const [kind, [on, off]] of Object.entries(SWITCHES)) {
@@ -32,7 +30,6 @@ export function show() {
   byId('record').hidden = room.encrypted || !mayRecord();
   byId('encrypted').hidden = !room.encrypted;
   byId('recording').hidden = !client.recording;
-  render(byId('count'), [icon('people', t('People')), new Text(client.participants.filter(isPerson).length + 1)]);
 }
 
 async function invite() {

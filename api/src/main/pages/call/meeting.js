@@ -2,6 +2,7 @@
 
 import { client, nameOf } from './client.js';
 import { toast } from './notices.js';
+import { isShare } from './people.js';
 import { t } from './shared/words.js';
 import { ofError } from './trouble.js';
 
@@ -18,10 +19,6 @@ let hasList = false;
 
 /** The SDK's connection, for tests and the browser's console. */
 export const connection = () => client.connection;
-
-/** Whether it is another participant's screen share that has its own client id. */
-const isShare = ({ id, metadata }) => metadata?.screen === true
-  && client.participants.some((other) => other.id !== id && other.metadata?.person === metadata.person);
 
 function announce(participant, text) {
   if (hasList && client.state === 'connected' && client.participants.length < ANNOUNCED && !isShare(participant)) {

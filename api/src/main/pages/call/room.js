@@ -22,7 +22,7 @@ function claimsOf(token) {
 }
 
 /** What this tab keeps over a reload, if it may. @param value to be kept; undefined: what was kept */
-function ofTab(name, value) {
+export function ofTab(name, value) {
   try {
     if (value !== undefined) {
       sessionStorage.setItem(`starling_${name}`, value);

@@ -3,6 +3,7 @@ package starling.browser;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,6 +28,21 @@ class CallPageTest {
               while (all.length < 11) {
                 all.push(Sora.connection(url).sendonly(channel, null, { video: false, ...(!all.length && { clientId: person, signalingNotifyMetadata: { person } }) }));
                 await all.at(-1).connect(stream);
+              }
+            }""";
+
+    private static final String FALSE_SCREEN = """
+            async ({ url, channel, person, role, clientId }) => {
+              const { default: Sora } = await import('/devtools/vendor/sora.js');
+              const canvas = document.createElement('canvas');
+              canvas.getContext('2d');
+              const signalingNotifyMetadata = { name: role, screen: true, person };
+              const connection = Sora.connection(url)[role](channel, null, { clientId, signalingNotifyMetadata, dataChannelSignaling: true });
+              const switched = new Promise((resolve) => connection.on('switched', resolve));
+              await connection.connect(role === 'recvonly' ? undefined : canvas.captureStream());
+              await switched;
+              if (role === 'sendrecv') {
+                await connection.rpc('starling/SetMuted', { audio: true, video: true });
               }
             }""";
 
@@ -242,6 +258,41 @@ class CallPageTest {
                 "() => [document.getElementById('count').lastChild.data, ...told.filter((text) => text.includes('has joined'))]")
                 .toString());
         List.of(ada, grace).forEach(each -> each.reader().use("#leave"));
+    }
+
+    @Test
+    void shouldShowListenersWhoClaimToBeAScreenShare(Stage stage) throws Exception {
+        Browser browser = Guest.browser(stage, dir);
+        String channel = stage.channel();
+        Guest ada = Guest.at(browser, link(stage, 1, channel)).join("Ada");
+        Guest grace = Guest.at(browser, link(stage, 1, channel)).join("Grace").sees("Ada");
+        String person = ada.reader().page().call("() => sessionStorage.starling_person").textValue();
+        Page listeners = browser.open(stage.spread().node(1).address().devtoolsUrl());
+        ObjectNode options = Driver.parameters().put("url", stage.spread().signalingUrl(1)).put("channel", channel)
+                .put("person", person);
+
+        listeners.call(FALSE_SCREEN, options.put("role", "recvonly").put("clientId", "eve"));
+        grace.wasTold("recvonly has joined.");
+        listeners.call(FALSE_SCREEN, options.put("role", "sendrecv").put("clientId", person));
+
+        grace.wasTold("sendrecv has joined.").reader().reads("#count", "4").assertUsable().use("#count")
+                .reads("#people li", "recvonlyWatching and listening").reads("#people li", "sendrecv").assertUsable()
+                .page().press("Escape");
+        List.of(ada, grace).forEach(each -> each.reader().use("#leave").assertNoErrors());
+    }
+
+    @Test
+    void shouldKeepDevicesOffAfterAReload(Stage stage) throws Exception {
+        String link = link(stage, 1, stage.channel());
+        Reader ada = Guest.at(Guest.browser(stage, dir), link).join("Ada").reader();
+        ada.use("#audio").use("#video").reads("#video", "Start video");
+
+        // The page reloads itself after it has lost a module.
+        ada.page().visitLosing(link, "main.js", 1);
+
+        ada.until("!window.told && document.getElementById('audio')?.textContent");
+        assertEquals("Unmute,Start video",
+                ada.page().call("() => [audio.textContent, video.textContent].join()").textValue());
     }
 
     @Test
