@@ -8,7 +8,7 @@ import { t } from './shared/words.js';
 const dialog = byId('people');
 
 /** Whether it is another participant's screen share that has its own client id, and cannot listen. */
-export const isShare = ({ id, role, metadata }) => role === 'sendonly' && metadata?.screen === true
+export const isShare = ({ id, role, metadata, camera, microphone }) => role === 'sendonly' && metadata?.screen === true && !camera.available && !microphone.available
   && client.participants.some((other) => other.id !== id && other.metadata?.screen !== true && other.metadata?.person === metadata.person);
 
 function entry(title, { role, connectionCount: count }) {
