@@ -264,8 +264,11 @@ class CallPageTest {
     void shouldShowListenersWhoClaimToBeAScreenShare(Stage stage) throws Exception {
         Browser browser = Guest.browser(stage, dir);
         String channel = stage.channel();
-        Guest ada = Guest.at(browser, link(stage, 1, channel)).join("Ada");
-        Guest grace = Guest.at(browser, link(stage, 1, channel)).join("Grace").sees("Ada");
+        Guest ada = Guest.at(browser, link(stage, 1, channel));
+        Guest grace = Guest.at(browser, link(stage, 1, channel));
+        List.of(ada, grace).forEach(each -> each.reader().use("#video"));
+        ada.join("Ada");
+        grace.join("Grace").reader().reads("#count", "2");
         String person = ada.reader().page().call("() => sessionStorage.starling_person").textValue();
         Page listeners = browser.open(stage.spread().node(1).address().devtoolsUrl());
         ObjectNode options = Driver.parameters().put("url", stage.spread().signalingUrl(1)).put("channel", channel)
@@ -275,7 +278,7 @@ class CallPageTest {
         grace.wasTold("recvonly has joined.");
         listeners.call(FALSE_SCREEN, options.put("role", "sendrecv").put("clientId", person));
 
-        grace.wasTold("sendrecv has joined.").reader().reads("#count", "4").assertUsable().use("#count")
+        grace.wasTold("sendrecv has joined.").reader().reads("#count", "4").use("#count")
                 .reads("#people li", "recvonlyWatching and listening").reads("#people li", "sendrecv").assertUsable()
                 .page().press("Escape");
         List.of(ada, grace).forEach(each -> each.reader().use("#leave").assertNoErrors());
