@@ -1,5 +1,6 @@
 import { ignore } from './errors.js';
 import type { Room, RoomOptions, StarlingError } from './index.js';
+import { MAX_OFFLINE_MS } from './link.js';
 import { isSame } from './update.js';
 
 /** A failure renders the component, and credentials that differ in each render must not flood the node. */
@@ -27,6 +28,9 @@ export class AutoJoin {
   /** What the last connection attempt sent. Undefined while a join is scheduled. */
   #attempt: { credentials: string; hasToken: boolean } | undefined;
   #failure: StarlingError | undefined;
+  #failedMs = 0;
+  /** The room's count when the last join was scheduled. A higher one means that the application has left. */
+  #leaves = 0;
 
   constructor(room: Room, options: RoomOptions) {
     this.#room = room;
@@ -56,29 +60,34 @@ export class AutoJoin {
   }
 
   readonly #token = () => {
+    this.#attempt = { credentials: credentialsOf(this.#options), hasToken: false };
     const token = readToken(this.#options);
-    this.#attempt = { credentials: credentialsOf(this.#options), hasToken: !!token };
+    this.#attempt.hasToken = !!token;
     return token;
   };
 
   #joinWithNewCredentials(): void {
     const { state, error } = this.#room;
     const failure = error === this.#failure ? error : undefined;
-    if (!this.#isStarted || !this.#attempt || (state === 'idle' && !failure)) {
+    // The user may have walked away from an older refusal.
+    const isRecent = Date.now() - this.#failedMs <= (this.#options.maxOfflineMs ?? MAX_OFFLINE_MS);
+    if (!this.#isStarted || !this.#attempt || this.#room.leaves !== this.#leaves || (state === 'idle' && !failure)) {
       return;
     }
     if (!this.#attempt.hasToken && hasToken(this.#options)) {
       void this.#room.leave();
       this.#joinAfter(0);
-    } else if ((failure?.code === 'token' || failure?.code === 'refused') && this.#attempt.credentials !== credentialsOf(this.#options)) {
+    } else if ((failure?.code === 'token' || failure?.code === 'refused') && isRecent && this.#attempt.credentials !== credentialsOf(this.#options)) {
       this.#joinAfter(RETRY_MS);
     }
   }
 
   #joinAfter(delayMs: number): void {
     this.#attempt = undefined;
-    this.#timer = setTimeout(() => this.#room.join({ token: this.#token }).catch((error: StarlingError) => {
+    this.#leaves = this.#room.leaves;
+    this.#timer = setTimeout(() => this.#room.leaves === this.#leaves && this.#room.join({ token: this.#token }).catch((error: StarlingError) => {
       this.#failure = error;
+      this.#failedMs = Date.now();
       this.#joinWithNewCredentials();
     }), delayMs);
   }

@@ -69,9 +69,9 @@ export class DeviceTrack extends Track {
 
   /** @internal */
   takeOver(previous: DeviceTrack): void {
+    update<DeviceTrack>(this, { enabled: previous.enabled && this.#option.enabled, error: previous.error });
     this.#option = previous.#option;
     this.#deviceId = previous.#deviceId;
-    update<DeviceTrack>(this, { enabled: previous.enabled, error: previous.error });
   }
 
   /** @internal Applies what has changed in the room's option. New constraints never turn the device on. */

@@ -7,7 +7,7 @@ import { adapt } from './sdk.js';
 import type { RoomOptions } from './types.js';
 
 const VIDEO_KBPS = 2500;
-const MAX_OFFLINE_MS = 120_000;
+export const MAX_OFFLINE_MS = 120_000;
 const REQUEST_TIMEOUT_MS = 10_000;
 const MAX_SPOTLIGHT_SWITCHES = 2;
 const RPC_ERRORS: Record<number, ErrorCode> = { [-32000]: 'not-permitted', [-32601]: 'unsupported' };

@@ -63,7 +63,7 @@ export class Peer {
   /** Connections with the same key are one participant. A client can copy another's ids, but not the name that the server gave it. */
   get clientKey(): string {
     const { client_id: clientId = this.id, metadata, authz_metadata: authz } = this.description ?? {};
-    const name = authz ? nameOf({ authz_metadata: authz }) : '';
+    const name = authz && typeof authz === 'object' ? nameOf({ authz_metadata: authz }) : '';
     const key = JSON.stringify([clientId, this.person, ...(name ? [name] : [])]);
     return this.#outlivesReplacement || (metadata?.screen === true && !this.isScreen) ? `${key}#${this.id}` : key;
   }

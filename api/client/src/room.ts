@@ -45,6 +45,8 @@ export class Room extends Emitter<RoomEvents> {
   readonly speaker: string = '';
   /** @internal */
   session: Session | undefined;
+  /** @internal How often `leave()` was called. */
+  leaves = 0;
   #options: RoomOptions;
   #randomId: string | undefined;
   /** The latest for each channel. They outlast every end of a call, because a guest's mute, ban and place in a locked channel depend on them. */
@@ -92,6 +94,11 @@ export class Room extends Emitter<RoomEvents> {
       throw new StarlingError('invalid-call', `join() in the state '${this.state}' (expected: leave() first)`);
     }
     this.setOptions(options);
+    for (const source of ['microphone', 'camera'] as const) {
+      if (options[source] === false) {
+        void this.local[source].setEnabled(false); // also if the option was false before, and the user has turned it on since
+      }
+    }
     try {
       check(this.#options);
     } catch (error) {
@@ -107,6 +114,7 @@ export class Room extends Emitter<RoomEvents> {
 
   /** Leaves and releases all devices. A pending `join()` rejects with `aborted`. The room can be joined again at once. */
   leave(): Promise<void> {
+    this.leaves++;
     return this.end(undefined);
   }
 

@@ -194,3 +194,13 @@ for (const key of ['name', 'display_name']) {
     assert.deepEqual(room.participants.map(({ name, camera, screen }) => [name, shown(camera.attach()), shown(screen.attach())]), [['Ada', 'a1', 'a2'], ['Eve', 'e2', 'e1']]);
   });
 }
+
+test('takes no text from the auth webhook for a name', async () => {
+  const room = await joined();
+  for (const [id, screen] of [['a1'], ['a2', true]]) {
+    world.node.addTracks(id);
+    world.node.notify('connection.created', { ...describe(id, 'ada', { screen }), authz_metadata: `issued for ${id}` });
+  }
+  await advance(4000);
+  assert.equal(room.participants.length, 1);
+});

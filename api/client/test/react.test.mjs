@@ -58,6 +58,38 @@ testHook('follows the options camera and microphone, whose constraints turn noth
   assert.deepEqual(sent(), ['blank', 'blank']);
 });
 
+testHook('starts a new room with the devices off whose option is false', async (render, page) => {
+  await render({ camera: false, microphone: false });
+  await outcome(Promise.all([page.room.local.microphone.setEnabled(true), page.room.local.camera.setEnabled(true)]));
+  await render({ camera: false, microphone: false, channel: 'other' });
+  assert.deepEqual([world.connects.length, sent()], [2, ['blank', 'blank']]);
+});
+
+testHook('turns a device off at each join that says so', async (render, page) => {
+  await render({ join: false });
+  for (let joins = 0; joins < 2; joins++) {
+    assert.ifError(await outcome(page.room.join({ microphone: false })));
+    assert.equal(page.room.local.microphone.enabled, false);
+    await outcome(page.room.local.microphone.setEnabled(true));
+    await outcome(page.room.leave());
+  }
+});
+
+for (const [name, token, meanwhile] of [
+  ['a renewed token after leave()', 'old', (room) => outcome(room.leave())],
+  ['a first token after leave()', undefined, (room) => outcome(room.leave())],
+  ['a token that is renewed much later', 'old', () => mock.method(Date, 'now', ((laterMs) => () => laterMs)(Date.now() + 121_000))],
+]) {
+  testHook(`does not repeat a refused join for ${name}`, async (render, page) => {
+    world.refuse = ({ metadata }) => metadata?.access_token !== 'new' && 'CHANNEL-LOCKED';
+    await render({ token });
+    await meanwhile(page.room);
+    await render({ token: 'new' }, 3000);
+    mock.restoreAll();
+    assert.deepEqual([page.room.state, world.connects.length], ['idle', 1]);
+  });
+}
+
 testHook('opens no device for an option that changes outside a call', async (render, page) => {
   world.prompt = mock.fn();
   await render({ join: false, camera: false });
@@ -71,6 +103,7 @@ for (const [name, before, after, afterMs, refuse] of [
   ['after 3 s', undefined, 'late', 3000, needsToken],
   ['during the first attempt', undefined, 'late', 15, needsToken],
   ['through a function', () => undefined, () => 'late', 3000, needsToken],
+  ['through a function that has thrown', () => undefined.token, () => 'late', 3000, needsToken],
   ['after the node has admitted a guest', undefined, 'late', 3000],
   ['in place of an expired one', 'old', 'late', 3000, ({ metadata }) => metadata.access_token === 'old' && 'INVITATION-EXPIRED'],
 ]) {

@@ -24,12 +24,12 @@ export const client = new Room({
 export const devices = { audio: client.local.microphone, video: client.local.camera };
 export const nameOf = (participant) => participant?.name || t('Guest');
 
-// A device that the user or a host has turned off stays off after a reload. One that has failed is tried again.
+// A device that the user or a host has turned off stays off after a reload. A failure changes nothing about that.
 for (const [kind, device] of Object.entries(devices)) {
   if (ofTab(kind) === 'off') {
     device.setEnabled(false);
   }
-  client.on('change', () => ofTab(kind, device.enabled || device.error ? 'on' : 'off'));
+  client.on('change', () => device.error || ofTab(kind, device.enabled ? 'on' : 'off'));
 }
 client.setSpeaker(kept('speaker') ?? '');
 client.on('ticket', ticket);

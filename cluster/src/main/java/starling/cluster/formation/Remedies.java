@@ -45,9 +45,11 @@ final class Remedies {
         return switch (error) {
             case INVALID_NODE_NAME -> onNewNode;
             case ALREADY_INITIALIZED -> contactRegistered
-                    ? contact + " is registered too. If it has lost its data_dir, purge it, then call"
-                            + " RegisterClusterNode on it" + command
-                    : onNewNode + ". On " + contact + ", run" + command;
+                    ? contact
+                            + " is registered too, so there is nothing to do. Only if it has lost its data_dir, purge it, then call RegisterClusterNode on it"
+                            + command
+                    : onNewNode + ". On " + contact + ", run" + command
+                            + ". If " + self + " is the new node, stop it and move its data_dir/ledger away first";
             case NOT_INITIALIZED -> "Name a member as the contact, or form a cluster first with InitCluster";
             case ALREADY_REGISTERED -> "Purge it, then repeat this call. On " + contact
                     + ", run: starling cluster purge " + self;
