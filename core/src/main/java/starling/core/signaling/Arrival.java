@@ -8,6 +8,8 @@ import starling.core.id.RegionName;
 import starling.core.json.Fields;
 import starling.core.member.ChannelCounts;
 import starling.core.member.CloseReason;
+import starling.core.member.FilterReader;
+import starling.core.member.ForwardingFilter;
 import starling.core.member.MediaTerms;
 import starling.core.member.Member;
 import starling.core.rights.Rights;
@@ -58,6 +60,9 @@ final class Arrival {
     /** Whether the node has ceased to serve between the placement and the offer. */
     private boolean interrupted;
     private boolean agent;
+    private boolean byOffer;
+    /** Whether the client has used the older field for a single filter. */
+    private boolean singleFilter;
     private Terms terms;
     private Member member;
     private long lifetimeEnd = Long.MAX_VALUE;
@@ -80,6 +85,7 @@ final class Arrival {
 
     /** The same for a client that speaks by its offer alone. */
     List<Effect> connectByOffer(Fields connect, long nowNanos) {
+        byOffer = true;
         return connect(connect, new ConnectReader(connect, settings).read(id).map(ConnectRequest::inAnySession),
                 nowNanos);
     }
@@ -96,6 +102,7 @@ final class Arrival {
             return List.of(Effect.Close.of(CloseReason.INVALID_CONNECT, connect.blamed().orElseThrow()));
         }
         request = valid.get();
+        singleFilter = !connect.has(FilterReader.MANY);
         enter(Step.PLACING, settings.limits().placed(), nowNanos);
         return List.of(new Effect.Find(request.channelId(), request.redirected()));
     }
@@ -139,6 +146,16 @@ final class Arrival {
         AuthQuestion question = AuthQuestion.of(request, id, counts, resume);
         if (agent) {
             question.fields().put("starling_agent", true);
+        }
+        if (byOffer) {
+            question.fields().put(request.role().sends() ? "whip" : "whep", true);
+        }
+        for (ForwardingFilter filter : request.filters().filters()) {
+            if (singleFilter) {
+                question.fields().set(FilterReader.ONE, filter.json());
+            } else {
+                question.fields().withArrayProperty(FilterReader.MANY).add(filter.json());
+            }
         }
         return List.of(new Effect.Authorize(question));
     }

@@ -13,6 +13,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import starling.core.id.ChannelId;
 import starling.core.json.Json;
 import starling.core.media.Codec;
@@ -48,6 +49,18 @@ class AuthorizationTest {
                 AuthAnswer.read("{\"allowed\":true" + items + "}").verdict());
         client.note(client.session.onOpened(Sdps.transport(), SESSION, client.now));
         return client;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\"forwarding_filter\":%s", "\"forwarding_filters\":[%s]"})
+    void shouldShowTheWebhookTheFiltersInTheFieldThatTheClientUsed(String field) {
+        String filters = field.formatted("{\"name\":\"a\",\"priority\":1,\"action\":\"block\","
+                + "\"rules\":[[{\"field\":\"kind\",\"operator\":\"is_in\",\"values\":[\"video\"]}]]}");
+        Conversation client = asked(
+                "{\"type\":\"connect\",\"role\":\"recvonly\",\"channel_id\":\"sora\"," + filters + "}");
+
+        assertEquals("{" + filters + "}", Json.write(client.only(Effect.Authorize.class).question().fields()
+                .retain("forwarding_filter", "forwarding_filters")));
     }
 
     @Test

@@ -71,6 +71,7 @@ class WhipSessionTest {
         JsonNode question = last(Effect.Authorize.class).question().fields();
         assertEquals("{\"access_token\":\"secret\"}", question.get("metadata").toString());
         assertEquals("sendonly", question.get("role").textValue());
+        assertEquals(List.of("true", ""), List.of(question.path("whip").asText(), question.path("whep").asText()));
         assertEquals("H264", question.get("video_codec_type").textValue());
         assertEquals(List.of(Codec.OPUS, Codec.H264),
                 last(Effect.Open.class).member().formats().stream().map(format -> format.codec()).toList());
