@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import starling.cluster.NodeControl;
@@ -86,8 +87,8 @@ public final class FakeControl implements NodeControl {
     }
 
     @Override
-    public boolean requestKeyFrame(ChannelId channel, ConnectionId connection) {
-        keyFrameRequests.add(channel + " " + connection);
+    public boolean requestKeyFrame(ChannelId channel, ConnectionId connection, OptionalInt encoding) {
+        keyFrameRequests.add(channel + " " + connection + (encoding.isPresent() ? " r" + encoding.getAsInt() : ""));
         return connection.equals(KNOWN) && channel.equals(FakeChannels.ROOM);
     }
 

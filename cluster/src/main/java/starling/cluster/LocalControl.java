@@ -3,6 +3,7 @@ package starling.cluster;
 import java.time.YearMonth;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import starling.cluster.drain.NodeDrain;
@@ -39,9 +40,9 @@ record LocalControl(ThisNode node, Supplier<NodeStatistics> count,
     }
 
     @Override
-    public boolean requestKeyFrame(ChannelId channel, ConnectionId connection) {
+    public boolean requestKeyFrame(ChannelId channel, ConnectionId connection, OptionalInt encoding) {
         boolean here = node.registry().channelOf(connection).filter(channel::equals).isPresent();
-        if (here && !node.media().requestKeyFrame(connection)) {
+        if (here && !node.media().requestKeyFrame(connection, encoding)) {
             throw new IllegalStateException("media loop does not keep up with its commands");
         }
         return here;

@@ -3,6 +3,7 @@ package starling.cluster;
 import java.time.YearMonth;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
 import starling.cluster.drain.NodeDrain;
 import starling.cluster.overview.NodeOverview;
@@ -32,7 +33,7 @@ public interface NodeControl {
      *
      * @return false: there is no such connection in this channel here
      */
-    boolean requestKeyFrame(ChannelId channel, ConnectionId connection);
+    boolean requestKeyFrame(ChannelId channel, ConnectionId connection, OptionalInt encoding);
 
     /** Sends what connections of this node send to other programs. */
     RtpForwardingPort forwarding();

@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
@@ -342,9 +343,9 @@ class ChannelOperationsTest {
         Connected one = connect(0, "key", "sendonly");
         ConnectionId id = new ConnectionId(one.id("connection_id"));
 
-        assertTrue(NODES.get(0).control().requestKeyFrame(new ChannelId("key"), id));
-        assertFalse(NODES.get(0).control().requestKeyFrame(new ChannelId("other"), id));
-        assertFalse(NODES.get(1).control().requestKeyFrame(new ChannelId("key"), id));
+        assertTrue(NODES.get(0).control().requestKeyFrame(new ChannelId("key"), id, OptionalInt.empty()));
+        assertFalse(NODES.get(0).control().requestKeyFrame(new ChannelId("other"), id, OptionalInt.empty()));
+        assertFalse(NODES.get(1).control().requestKeyFrame(new ChannelId("key"), id, OptionalInt.empty()));
         assertEquals(Optional.of("http://127.0.0.1:3000/"), get(NODES.get(1).channels().apiUrlOf(id)));
     }
 

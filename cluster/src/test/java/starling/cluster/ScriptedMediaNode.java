@@ -201,7 +201,7 @@ final class ScriptedMediaNode implements MediaNode {
     }
 
     @Override
-    public boolean requestKeyFrame(ConnectionId connection) {
+    public boolean requestKeyFrame(ConnectionId connection, OptionalInt encoding) {
         keyFrameRequests.add(connection);
         return true;
     }

@@ -1,6 +1,8 @@
 package starling.api.operation;
 
+import java.util.OptionalInt;
 import starling.cluster.ChannelOperations;
+import starling.core.media.Rid;
 import starling.media.features.filters.FilterRequest;
 import starling.media.features.filters.LocalFilters;
 import static starling.api.operation.Operation.changing;
@@ -86,12 +88,13 @@ record PictureCalls(Owner owner, ChannelOperations channels, NodeControl node) {
         });
     }
 
-    /** Asks a sender for a key frame of every encoding it sends; answers with the two ids. */
+    /** Asks a sender for a key frame of one encoding, or of all; answers with the two ids. */
     private CompletionStage<JsonNode> requestKeyFrame(ObjectNode parameters) {
         ChannelId channel = Ids.channel(parameters);
         ConnectionId connection = Ids.connection(parameters);
+        OptionalInt encoding = Rid.encoding(parameters.path(RID).asText());
         return owner.check(connection).thenApply(here -> {
-            if (!node.requestKeyFrame(channel, connection)) {
+            if (!node.requestKeyFrame(channel, connection, encoding)) {
                 throw Ids.noConnection(parameters);
             }
             return Ids.OF_CONNECTION.echo(parameters);

@@ -232,7 +232,8 @@ class ChannelOperationsTest {
         String body = "{'channel_id':'room','connection_id':'" + KNOWN + "'}";
 
         assertEquals("200 " + body, call("Sora_20241218.RequestKeyFrame", body));
-        assertEquals(List.of("room " + KNOWN), catalogue.control.keyFrameRequests);
+        call("Sora_20241218.RequestKeyFrame", body.replace("}", ",'rid':'r1'}"));
+        assertEquals(List.of("room " + KNOWN, "room " + KNOWN + " r1"), catalogue.control.keyFrameRequests);
     }
 
     private static final List<String> STATS_MEMBERS = List.of("timestamp", "channel_id", "group_id", "session_id",

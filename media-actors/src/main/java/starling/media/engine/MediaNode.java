@@ -161,8 +161,8 @@ public interface MediaNode extends AutoCloseable {
         return true;
     }
 
-    /** Asks what this client sends for a key frame, all encodings, every second until one comes, five times at most. */
-    boolean requestKeyFrame(ConnectionId connection);
+    /** Asks this client for a key frame of one encoding, or of all if that is empty, every second until one comes, five times at most. */
+    boolean requestKeyFrame(ConnectionId connection, OptionalInt encoding);
 
     /**
      * Has somebody take what the client sends, until {@link Tapping#close}, beside those who receive it; which counts as receiving.

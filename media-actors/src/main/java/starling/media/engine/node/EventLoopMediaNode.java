@@ -391,8 +391,8 @@ public final class EventLoopMediaNode implements MediaNode {
     }
 
     @Override
-    public boolean requestKeyFrame(ConnectionId connection) {
-        return homes.command(connection, (loop, session) -> session.requestKeyFrame(loop.tools().nowNanos()));
+    public boolean requestKeyFrame(ConnectionId connection, OptionalInt encoding) {
+        return homes.command(connection, (loop, session) -> session.requestKeyFrame(encoding, loop.tools().nowNanos()));
     }
 
     @Override

@@ -2,6 +2,7 @@ package starling.media.engine.session;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import starling.core.agent.AgentLink;
@@ -427,9 +428,9 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
     }
 
     /** An application wants a key frame of what this client sends; nothing is asked before its media is up. */
-    public void requestKeyFrame(long nowNanos) {
+    public void requestKeyFrame(OptionalInt encoding, long nowNanos) {
         if (media != null) {
-            media.requestKeyFrame(nowNanos);
+            media.requestKeyFrame(encoding, nowNanos);
             reschedule();
         }
     }

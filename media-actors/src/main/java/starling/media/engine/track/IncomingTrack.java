@@ -18,6 +18,7 @@ import starling.core.rtp.RtpExtensions;
 import starling.core.rtp.RtpHeader;
 import starling.core.stream.EncodingFlow;
 import starling.core.stream.EncodingRateMeter;
+import starling.core.stream.ReceiveStream;
 import starling.core.stream.SenderCap;
 import starling.core.stream.UntakenTrack;
 import starling.media.engine.LoopCounter;
@@ -309,9 +310,25 @@ final class IncomingTrack {
         }
     }
 
-    /** An application needs one of everything, whoever else has asked. */
-    void requestKeyFrames() {
-        askForKeyFrames((1 << encodings.length) - 1);
+    /** An application needs one of these encodings, whoever else has asked. Without simulcast, each bit means the only one. */
+    void requestKeyFrames(int wanted) {
+        if (own(wanted) != 0) {
+            askForKeyFrames(own(wanted));
+        }
+    }
+
+    /** How many have arrived in these encodings. */
+    long keyFrames(int wanted) {
+        long sum = 0;
+        for (int i = 0; i < encodings.length; i++) {
+            ReceiveStream stream = encodings[i].stream();
+            sum += stream == null || (own(wanted) >> i & 1) == 0 ? 0 : stream.counters().keyFrames();
+        }
+        return sum;
+    }
+
+    private int own(int wanted) {
+        return encodings.length == 1 ? 1 : wanted & ((1 << encodings.length) - 1);
     }
 
     /** @param wanted encodings, one bit for each */

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +65,8 @@ public final class SessionMedia implements IncomingTrack.Feedback {
     private boolean limitTold;
     private long capNanos = Long.MAX_VALUE;
     private final KeyFrameRequest keyFrameRequest = new KeyFrameRequest();
+    /** Of {@link #keyFrameRequest}, one bit for each. */
+    private int requestedEncodings;
     /** Our ids of header extensions by the client's; null: they are the same. */
     private byte @Nullable [] extensionIds;
     /** Whether RTP may be more than decrypted here: it gets those ids, or is shown before. */
@@ -304,7 +307,8 @@ public final class SessionMedia implements IncomingTrack.Feedback {
     }
 
     /** An application wants a key frame of what this client sends. */
-    public void requestKeyFrame(long nowNanos) {
+    public void requestKeyFrame(OptionalInt encoding, long nowNanos) {
+        requestedEncodings = encoding.isPresent() ? 1 << encoding.getAsInt() : -1;
         keyFrameRequest.start(keyFrames(), nowNanos);
         askForKeyFrame(nowNanos);
     }
@@ -315,13 +319,17 @@ public final class SessionMedia implements IncomingTrack.Feedback {
         }
         for (IncomingTrack in : incoming.all()) {
             if (in.isVideo()) {
-                in.requestKeyFrames();
+                in.requestKeyFrames(requestedEncodings);
             }
         }
     }
 
     private long keyFrames() {
-        return incoming.sum(stream -> stream.counters().keyFrames());
+        long sum = 0;
+        for (IncomingTrack in : incoming.all()) {
+            sum += in.keyFrames(requestedEncodings);
+        }
+        return sum;
     }
 
     /** Somebody will want this encoding of the client's video soon. */

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -169,7 +170,7 @@ public final class ScriptedMediaNode implements MediaNode {
     }
 
     @Override
-    public boolean requestKeyFrame(ConnectionId connection) {
+    public boolean requestKeyFrame(ConnectionId connection, OptionalInt encoding) {
         return accept("keyframe");
     }
 

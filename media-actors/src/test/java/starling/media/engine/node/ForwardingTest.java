@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -270,13 +271,13 @@ class ForwardingTest {
         node.run(6_000); // it is asked as its picture stands still
         long before = node.counters().get(LoopCounter.PLI_SENT);
 
-        sender.session().requestKeyFrame(node.nowNanos());
+        sender.session().requestKeyFrame(OptionalInt.empty(), node.nowNanos());
         node.turn();
         assertEquals(1, node.counters().get(LoopCounter.PLI_SENT) - before);
         node.run(10_000);
         assertEquals(5, node.counters().get(LoopCounter.PLI_SENT) - before);
 
-        sender.session().requestKeyFrame(node.nowNanos());
+        sender.session().requestKeyFrame(OptionalInt.of(1), node.nowNanos());
         node.turn();
         sender.sendMedia(vp8(2, true));
         node.run(5_000);

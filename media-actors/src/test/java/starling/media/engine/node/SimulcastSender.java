@@ -1,6 +1,7 @@
 package starling.media.engine.node;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import starling.core.buffer.PacketBuffer;
@@ -40,6 +41,8 @@ final class SimulcastSender {
     long allowedBps = Long.MAX_VALUE;
     /** How often it was asked. */
     int asked;
+    /** Encoding 0 has SSRC 10. */
+    final List<Long> askedSsrcs = new ArrayList<>();
     private final RtcpReader reader = new RtcpReader();
     /** By encoding: whether the next picture is one, and how many packets had its name. */
     private final boolean[] keyFrame = {true, true, true};
@@ -90,6 +93,9 @@ final class SimulcastSender {
             boolean wanted = false;
             while ((packet[1] & 0x7F) >= 64 && reader.next()) {
                 wanted |= reader.kind() == RtcpKind.PLI;
+                if (reader.kind() == RtcpKind.PLI) {
+                    askedSsrcs.add(reader.mediaSsrc());
+                }
                 allowedBps = reader.kind() == RtcpKind.REMB ? reader.rembBitrateBps() : allowedBps;
                 if (heedsLimits && reader.kind() == RtcpKind.REMB) {
                     sends = reader.rembBitrateBps() < LARGEST_BPS ? 0b011 : 0b111;

@@ -8,6 +8,7 @@ import static starling.media.engine.node.SimulcastSender.seen;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -85,6 +86,19 @@ class SimulcastTest extends SimulcastRoom {
         network.run(60_000);
 
         assertEquals(asked, node.counters().get(LoopCounter.PLI_SENT));
+    }
+
+    @Test
+    void shouldAskOnlyForTheEncodingThatAnApplicationNames() {
+        send(20);
+        sender.askedSsrcs.clear();
+
+        sender.client.session().requestKeyFrame(OptionalInt.of(1), node.nowNanos());
+        send(100);
+        sender.client.session().requestKeyFrame(OptionalInt.empty(), node.nowNanos());
+        send(100);
+
+        assertEquals(List.of(11L, 10L, 11L, 12L), sender.askedSsrcs);
     }
 
     @Test
