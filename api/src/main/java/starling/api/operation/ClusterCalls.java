@@ -37,7 +37,8 @@ record ClusterCalls(ClusterOperations cluster, NodeControl node) {
     private static final String MODE = "mode";
     private static final String SERIAL_CODE = "STARLING";
     private static final String TYPE = "Open Source";
-    private static final String NEVER = "9999-12";
+    /** sora_exporter converts it to nanoseconds since 1970, which overflow in 2262. */
+    private static final String NEVER = "2199-12";
     private static final DateTimeFormatter MICROSECONDS = DateTimeFormatter
             .ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 

@@ -315,7 +315,7 @@ class ChannelOperationsTest {
     /** The members and types that the open exporter reads. */
     @Test
     void shouldTellTheLimitInPlaceOfALicence() {
-        assertEquals("200 {'expired_at':'9999-12','max_connections':10,'product_name':'Starling',"
+        assertEquals("200 {'expired_at':'2199-12','max_connections':10,'product_name':'Starling',"
                 + "'serial_code':'STARLING','type':'Open Source'}", call("Sora_20171218.GetLicense", null));
     }
 

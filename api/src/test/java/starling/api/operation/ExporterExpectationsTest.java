@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.YearMonth;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -86,7 +87,10 @@ class ExporterExpectationsTest {
 
         assertWholeNumbers(license, List.of("max_connections"));
         assertTexts(license, List.of("expired_at", "product_name", "serial_code", "type"));
-        assertEquals("9999-12", YearMonth.parse(license.path("expired_at").textValue()).toString());
+        long expirySeconds = YearMonth.parse(license.path("expired_at").textValue()).plusMonths(1).atDay(1)
+                .atStartOfDay(ZoneOffset.UTC).toEpochSecond();
+        // It computes in nanoseconds, which may overflow.
+        assertEquals(2200, Instant.ofEpochSecond(0, expirySeconds * 1_000_000_000L).atZone(ZoneOffset.UTC).getYear());
     }
 
     @Test
