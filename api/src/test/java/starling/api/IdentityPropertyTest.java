@@ -160,7 +160,7 @@ class IdentityPropertyTest {
     }
 
     static IntStream seeds() {
-        return IntStream.rangeClosed(1, Integer.getInteger("identity.seeds", 12));
+        return IntStream.rangeClosed(1, Integer.getInteger("identity.seeds", 60));
     }
 
     @ParameterizedTest(name = "seed {0}")

@@ -131,6 +131,7 @@ class DemoTest {
     /** A stand-in for curl loses the result of InitCluster, and the first RegisterClusterNode as a whole. */
     @Test
     @Tag("trial")
+    @Tag("cluster")
     void shouldFindOutAnUnknownOutcome(@TempDir Path bin) throws Exception {
         claimPorts();
         Files.writeString(bin.resolve("curl"), """
