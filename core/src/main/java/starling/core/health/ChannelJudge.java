@@ -26,6 +26,9 @@ public final class ChannelJudge {
     private static final Set<Trouble> OF_BUSY_MACHINES = EnumSet.of(Trouble.UPLINK_THIN, Trouble.UPLINK_LOSS,
             Trouble.DOWNLINK_LOSS, Trouble.DOWNLINK_THIN);
 
+    /** The node knows these from its settings and the negotiation, so its overload cannot explain them. */
+    private static final Set<Trouble> NOT_MEASURED = EnumSet.of(Trouble.HELD_BACK, Trouble.CODEC_REFUSED);
+
     /** @param apart what keeps it from being said in one sentence with others of its kind */
     private record Cause(Trouble trouble, ConnectionId culprit, String apart) {
         Cause(Trouble trouble, ConnectionId culprit) {
@@ -89,7 +92,8 @@ public final class ChannelJudge {
         causes.forEach((cause, findings) -> {
             Participant culprit = participants.get(cause.culprit());
             if (culprit != null && !explained.contains(cause)
-                    && !isMostly(culprit.node(), busyNodes.getOrDefault(culprit.node(), List.of()).size())) {
+                    && (NOT_MEASURED.contains(cause.trouble())
+                            || !isMostly(culprit.node(), busyNodes.getOrDefault(culprit.node(), List.of()).size()))) {
                 all.add(of(cause.trouble(), culprit, findings));
             }
         });

@@ -83,6 +83,7 @@ public final class ConnectionJudge {
         }
         if (line.share(LATELY, stretch -> stretch.has(LineState.NODE_LATE)) >= MOSTLY_PERCENT) {
             find(Trouble.NODE_OVERLOADED, line.since(stretch -> stretch.has(LineState.NODE_LATE)), Map.of());
+            judgeWithheld(flows);
             return;
         }
         judgeMachine(flows);
@@ -98,6 +99,10 @@ public final class ConnectionJudge {
         if (!poor) {
             flows.flows().forEach(this::judgeOneWay);
         }
+        judgeWithheld(flows);
+    }
+
+    private void judgeWithheld(FlowHistory<TrackKey> flows) {
         witness.withheld().forEach((track, kept) -> {
             int since = new Flow(flows.flows().getOrDefault(track, List.of())).since(stretch -> stretch.kbps() == 0);
             find(kept.why() == Withheld.CODEC ? Trouble.CODEC_REFUSED : Trouble.HELD_BACK,

@@ -261,6 +261,17 @@ class DiagnosisTest {
     }
 
     @Test
+    void shouldReportBlockedTracksOnAnOverloadedNode() {
+        for (var one : List.of(ANNA, BEN, CEM)) {
+            call.line(one, also(LineState.NODE_LATE));
+        }
+        call.withheld(BEN, picture(ANNA), Withheld.FILTER).withheld(CEM, picture(ANNA), Withheld.CODEC);
+
+        assertEquals(List.of(Trouble.NODE_OVERLOADED, Trouble.CODEC_REFUSED, Trouble.HELD_BACK),
+                call.judge().stream().map(Diagnosis::trouble).toList());
+    }
+
+    @Test
     void shouldSayWhatIsHeldBackAndWhy() {
         call.withheld(BEN, picture(ANNA), Withheld.PAUSE).withheld(CEM, picture(ANNA), Withheld.CODEC);
         assertEquals(List.of("Cem's browser cannot play what Anna sends: it has refused the codec.",
