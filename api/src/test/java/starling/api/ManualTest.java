@@ -36,7 +36,7 @@ class ManualTest {
     private static final Set<String> FOREIGN = Set
             .of("""
                     service_accounts sfu_channel_id
-                    simulcast_encodings_file legacy_log_format legacy_log_extension legacy_auth_webhook_log erl_crash sora_exporter sora_up
+                    legacy_log_format legacy_log_extension legacy_auth_webhook_log erl_crash sora_exporter sora_up
                     legacy_event_webhook_connection_destroyed_reason max_retry total_up_trend total_history_not_ready
                     ListBucket PutObject GetObject ListMultipartUploadParts AbortMultipartUpload
                     class_histogram --now --location-trusted --network AudioWorklet stopVideoTrack proxy_protocol ip_local_reserved_ports

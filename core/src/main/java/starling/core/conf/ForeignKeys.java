@@ -22,8 +22,6 @@ final class ForeignKeys {
             row("(default_)?multistream", "true", "everybody in a channel may send"),
             row("data_channel_messaging_only", ANY,
                     "clients with data channels may always come without audio and video"),
-            row("(simulcast|spotlight)_encodings_file", "",
-                    "the answer of auth_webhook_url says it, docs/webhooks.md"),
             row("h26[45]_b_frame", ANY, "video is forwarded as it comes, with such frames or without"),
             row("e2ee", ANY, "end-to-end encryption has its own setting, e2ee_allowed"),
             row("archive_tmp_dir", ANY, "recordings are written below archive_dir from the beginning"),

@@ -226,6 +226,12 @@ final class SettingKeys {
             "Default limit on the simulcast encoding that a client receives. auto = the largest that fits its"
                     + " bandwidth; none = no video. With adapt_to_receivers = false, bandwidth is ignored and auto"
                     + " means r2.");
+    static final SettingKey<String> SIMULCAST_ENCODINGS_FILE = key("simulcast_encodings_file",
+            SettingTypes.optionalJsonFile(), "",
+            "The encodings of simulcast senders without spotlight, as a list like the auth webhook's"
+                    + " simulcast_encodings, which overrides it. Read at start. A bad file is ignored with a warning.");
+    static final SettingKey<String> SPOTLIGHT_ENCODINGS_FILE = key("spotlight_encodings_file",
+            SettingTypes.optionalJsonFile(), "", "The same as simulcast_encodings_file, for senders with spotlight.");
     static final SettingKey<Integer> DEFAULT_SPOTLIGHT_NUMBER = keyOfDefault("spotlight_number",
             SettingTypes.integer(1, 8), "1",
             "Number of focused senders in a spotlight session, unless its first client or a webhook sets one. Five"
@@ -671,7 +677,7 @@ final class SettingKeys {
 
     /** Whether the key's value is the path of a file that has to be there. */
     static boolean namesFile(String name) {
-        return exists(name) && name.endsWith("_file");
+        return exists(name) && name.endsWith("_file") && !name.endsWith("_encodings_file");
     }
 
     /** Whether the key's value must not be shown; unknown keys have no secrets. */

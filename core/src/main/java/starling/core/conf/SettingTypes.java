@@ -131,6 +131,11 @@ final class SettingTypes {
         return new Type<>(what, text(what)::parse, true, false);
     }
 
+    /** Any value fits, even an empty one: the reader of this file only warns. */
+    static SettingType<String> optionalJsonFile() {
+        return new Type<>("JSON file", Optional::of, true, false);
+    }
+
     /** Text that stands between quotation marks in a protocol. */
     static SettingType<String> quotable(String what, int maxLength) {
         return type(what + ", 1.." + maxLength + " printable ASCII characters without \" and \\", text -> {

@@ -37,10 +37,12 @@ public final class SettingVariables {
     /** Whether {@code STARLING_API_TOKEN} is set, but does not configure the node. */
     final boolean ignoresToken;
 
+    final ValueFiles files;
+
     /** @param fromFile such a value is treated as a secret, whatever its key */
     record Value(String key, String text, String variable, boolean fromFile) {}
 
-    /** Reads the file that a variable names. */
+    /** Reads the file that a variable or a setting names. */
     public interface ValueFiles {
         /** @throws IOException with the reason in a few words */
         String read(String path) throws IOException;
@@ -48,10 +50,11 @@ public final class SettingVariables {
 
     /** An empty variable counts as unset, because templates produce them for values that were left out. */
     public SettingVariables(Map<String, String> environment, ValueFiles files) {
+        this.files = files;
         new TreeMap<>(environment).forEach((name, value) -> {
             if (name.startsWith(PREFIX) && !value.isBlank() && !NO_SETTING.matcher(name).matches()
                     && !SERVICE_LINK.matcher(name + "=" + value).matches()) {
-                add(name, value.strip(), files);
+                add(name, value.strip());
             }
         });
         // Shells export the token for commands, perhaps that of another node. Alone it does not configure this one.
@@ -82,7 +85,7 @@ public final class SettingVariables {
         return PREFIX + key.toUpperCase(Locale.ROOT);
     }
 
-    private void add(String name, String value, ValueFiles files) {
+    private void add(String name, String value) {
         String spelling = name.substring(PREFIX.length()).toLowerCase(Locale.ROOT);
         boolean fromFile = spelling.endsWith(FILE) && !SettingKeys.exists(spelling);
         String key = SettingKeys.nameOf(fromFile ? spelling.substring(0, spelling.length() - FILE.length()) : spelling);

@@ -336,7 +336,9 @@ public final class SettingsReader {
                         Optional.empty()),
                 conf.get(SettingKeys.RTP_HDREXT_PLAYOUT_DELAY),
                 ScalabilityMode.valueOf(conf.get(SettingKeys.DEFAULT_SCALABILITY_MODE)),
-                conf.get(SettingKeys.SENDRECV_RECEIVES_ALL));
+                conf.get(SettingKeys.SENDRECV_RECEIVES_ALL),
+                EncodingsFiles.read(conf, SettingKeys.SIMULCAST_ENCODINGS_FILE),
+                EncodingsFiles.read(conf, SettingKeys.SPOTLIGHT_ENCODINGS_FILE));
         ConnectRules connect = new ConnectRules(conf.get(SettingKeys.SIGNALING_BUNDLE_ID),
                 conf.get(SettingKeys.SIGNALING_METADATA_MAX_BYTES), conf.get(SettingKeys.SIGNALING_VP9_PARAMS),
                 conf.get(SettingKeys.SIGNALING_AV1_PARAMS), conf.get(SettingKeys.SIGNALING_H264_PARAMS),

@@ -1,5 +1,6 @@
 package starling.core.conf;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,6 +26,7 @@ final class SoraConf {
     private final Set<SettingProblem> problems = new LinkedHashSet<>();
     private final Set<String> badKeys = new HashSet<>();
     private final List<SettingProblem> doubts = new ArrayList<>();
+    private final Set<SettingWarning> warnings = new LinkedHashSet<>();
     private final int lines;
     private final SettingVariables variables;
 
@@ -163,6 +165,17 @@ final class SoraConf {
         return new InvalidSettingException(problems());
     }
 
+    /** Remembers that the given value of a key is not used, although the node can start. */
+    void warn(String tag, SettingKey<?> key, String problem, String expectation) {
+        Entry entry = entries.getOrDefault(key.name(), new Entry(key.standard(), 0));
+        warnings.add(new SettingWarning(tag,
+                new SettingProblem(entry.line, shown(key.name(), entry) + ": " + problem, expectation).text()));
+    }
+
+    String readFile(String path) throws IOException {
+        return variables.files.read(path);
+    }
+
     /** Every mistake found so far, by line; those in no line at the end. */
     List<SettingProblem> problems() {
         List<SettingProblem> sorted = new ArrayList<>(problems);
@@ -179,7 +192,8 @@ final class SoraConf {
                         + " alone is only the token that commands send, so the API is open to all who reach api_port"
                         + " (expected: api_token in sora.conf, or " + SettingVariables.TOKEN + "_FILE)");
         return Stream
-                .concat(whole, Stream.of(open).filter(any -> variables.ignoresToken && !gives(SettingKeys.API_TOKEN)))
+                .concat(Stream.concat(whole, warnings.stream()),
+                        Stream.of(open).filter(any -> variables.ignoresToken && !gives(SettingKeys.API_TOKEN)))
                 .toList();
     }
 

@@ -71,11 +71,16 @@ public final class Json {
         if (answer.isEmpty()) {
             return problem + ": empty, or no UTF-8";
         }
+        return syntaxError(answer).map(place -> problem + ": " + place).orElse(problem);
+    }
+
+    /** The place where a text stops being JSON. An empty text has none. */
+    public static Optional<String> syntaxError(String text) {
         try {
-            MAPPER.readTree(answer);
-            return problem;
+            MAPPER.readTree(text);
+            return Optional.empty();
         } catch (JsonProcessingException e) {
-            return problem + ": " + ForeignJson.place(e);
+            return Optional.of(ForeignJson.place(e));
         }
     }
 

@@ -27,11 +27,12 @@ import starling.core.member.SpotlightSettings;
 public record ClientDefaults(int audioBitRate, Codec videoCodec, int videoBitRate, int videoStartBitRate,
         boolean dataChannelSignaling, boolean ignoreDisconnectWebSocket, int simulcastEncoding,
         boolean sharesVideoBitRate, SpotlightSettings spotlight, MediaOptions options, boolean playoutDelay,
-        ScalabilityMode scalabilityMode, boolean sendrecvReceivesAll) {
+        ScalabilityMode scalabilityMode, boolean sendrecvReceivesAll, Optional<SimulcastEncodings> simulcastEncodings,
+        Optional<SimulcastEncodings> spotlightEncodings) {
     /** The defaults of {@code sora.conf}. */
     public static final ClientDefaults STANDARD = new ClientDefaults(0, Codec.VP9, 500, 600, false, false,
             SimulcastTerms.STANDARD.wanted(), true, SpotlightSettings.STANDARD, MediaOptions.STANDARD, true,
-            ScalabilityMode.L1T1, false);
+            ScalabilityMode.L1T1, false, Optional.empty(), Optional.empty());
 
     /** Completes the terms of a session with what its first participant brings. */
     public SessionTerms sessionTerms(SessionTerms given, Optional<Member> first) {

@@ -32,8 +32,8 @@ public record SimulcastEncodings(JsonText json, List<OfferedEncoding> offered) {
         offered = List.copyOf(offered);
     }
 
-    /** Those in a webhook's answer. What no client could do is blamed here: in the client it would end the call. */
-    static Optional<SimulcastEncodings> read(Fields answer, String key) {
+    /** Those in a webhook's answer or a file. What no client could do is blamed here: in the client it would end the call. */
+    public static Optional<SimulcastEncodings> read(Fields answer, String key) {
         JsonText json = answer.json(key, MAX_BYTES);
         if (json.isNothing()) {
             return Optional.empty();

@@ -84,6 +84,9 @@ public record Terms(ConnectRequest request, Overrides overrides) {
         boolean spotlight = member.capabilities().spotlight();
         ScalabilityMode mode = scalabilityMode(member, settings);
         return overrides.spotlight().encodings().filter(encodings -> spotlight).or(overrides.simulcast()::encodings)
+                .or(() -> spotlight
+                        ? settings.defaults().spotlightEncodings()
+                        : settings.defaults().simulcastEncodings())
                 .map(given -> given.withDefault(mode))
                 .or(() -> Optional.of(SimulcastEncodings
                         .standard(!spotlight || isLargestWanted(settings.defaults().spotlight()), mode)));

@@ -26,7 +26,7 @@ class ForeignKeysTest {
             "stats_collector_url = http://a/ | MISSED", "turn = true | HARMLESS", "turn = false | MISSED",
             "data_channel_messaging_only = true | HARMLESS", "legacy_recording = false | HARMLESS",
             "legacy_recording = true | MISSED",
-            "spotlight_encodings_file = etc/spotlight.json | MISSED", "license_file = etc/license.json | HARMLESS",
+            "license_file = etc/license.json | HARMLESS",
             "demo = true | MISSED", "unheard_of = 1 | UNHEARD_OF"})
     void shouldTellWhetherAKeyOfTheOriginalIsMissed(String line, UnknownKey.Meaning expected) {
         assertEquals(expected, of(line).meaning());

@@ -543,7 +543,7 @@ class SettingsReaderTest {
 
         assertEquals(new ClientDefaults(64, Codec.AV1, 900, 600, true, true, 2, false,
                 new SpotlightSettings(3, 2, WantedEncodings.NONE, Duration.ofMillis(500)), MediaOptions.STANDARD, true,
-                ScalabilityMode.L1T1, false),
+                ScalabilityMode.L1T1, false, Optional.empty(), Optional.empty()),
                 loaded.settings().signaling().defaults());
         assertFalse(loaded.settings().signaling().closeMessage());
         assertTrue(loaded.settings().signaling().messaging());

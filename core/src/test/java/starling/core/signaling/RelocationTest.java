@@ -8,6 +8,7 @@ import static starling.core.signaling.Conversation.track;
 
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
@@ -145,7 +146,8 @@ class RelocationTest {
     void shouldOfferBothKindsToSendrecvByTheSettingOfItsFirstNode(boolean setting, String role, boolean audio,
             boolean video, int tracks) {
         ClientDefaults defaults = new ClientDefaults(0, Codec.VP9, 500, 600, false, false, 2, true,
-                SpotlightSettings.STANDARD, MediaOptions.STANDARD, true, ScalabilityMode.L1T1, setting);
+                SpotlightSettings.STANDARD, MediaOptions.STANDARD, true, ScalabilityMode.L1T1, setting,
+                Optional.empty(), Optional.empty());
         Conversation client = connected(
                 new SignalingSettings("2026.1.0", defaults, ConnectRules.STANDARD, true, false, true, true,
                         KeepAliveSettings.STANDARD, SignalingLimits.STANDARD),

@@ -6,9 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import starling.core.conf.InvalidSettingException;
+import starling.core.conf.SettingVariables;
+import starling.core.conf.SettingsReader;
 import starling.core.media.Codec;
 import starling.core.media.MediaOptions;
 import starling.core.member.ConnectRules;
@@ -93,7 +98,7 @@ class SimulcastEncodingsTest {
         ClientDefaults defaults = new ClientDefaults(0, Codec.VP9, 500, 600, false, false, 2, true,
                 new SpotlightSettings(1, SimulcastTerms.wanted(focused), SimulcastTerms.wanted(unfocused),
                         Duration.ZERO),
-                MediaOptions.STANDARD, true, ScalabilityMode.L1T1, false);
+                MediaOptions.STANDARD, true, ScalabilityMode.L1T1, false, Optional.empty(), Optional.empty());
         SignalingSettings settings = new SignalingSettings("1", defaults, ConnectRules.STANDARD, true, false, true,
                 true, KeepAliveSettings.STANDARD, SignalingLimits.STANDARD);
 
@@ -103,6 +108,28 @@ class SimulcastEncodingsTest {
         assertEquals("true true " + sent, String.join(" ", offer.path("encodings").findValuesAsText("active")));
         String line = "\r\na=simulcast:recv r0;r1;" + (sent ? "" : "~") + "r2\r\n";
         assertTrue(offer.get("sdp").textValue().contains(line), line);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"simulcast spotlight | simulcast | '' | 1",
+            "simulcast spotlight | spotlight | '' | 2",
+            "simulcast spotlight | simulcast | simulcast | 3", "simulcast spotlight | spotlight | spotlight | 3",
+            "simulcast spotlight | spotlight | simulcast | 3", "simulcast | spotlight | '' | 0",
+            "spotlight | simulcast | '' | 0"})
+    void shouldOfferTheEncodingsOfAFileUnlessTheWebhookHasOthers(String files, String asked, String answered,
+            int maxBitrate) throws InvalidSettingException {
+        String list = "[{\"rid\":\"r0\",\"maxBitrate\":%d},{\"rid\":\"r1\"}]";
+        String conf = files.replaceAll("(\\w+) ?", "$1_encodings_file = $1\n");
+        SettingVariables variables = new SettingVariables(Map.of(),
+                path -> list.formatted(path.equals("simulcast") ? 1 : 2));
+
+        ObjectNode offer = offered(
+                new Conversation(SettingsReader.read(conf, "1", path -> true, variables).settings().signaling()),
+                ",\"" + asked + "\":true",
+                answered.isEmpty() ? "\"audio\":true" : "\"" + answered + "_encodings\":" + list.formatted(3));
+
+        assertEquals(maxBitrate, offer.at("/encodings/0/maxBitrate").asInt());
+        assertEquals(maxBitrate != 0, offer.get("sdp").textValue().contains("\r\na=simulcast:recv r0;r1\r\n"));
     }
 
     @Test
