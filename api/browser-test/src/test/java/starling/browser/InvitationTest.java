@@ -26,9 +26,7 @@ class InvitationTest {
     @Test
     void shouldLetInWhoIsInvitedOnTheTermsOfHisToken(Stage stage, @TempDir Path dir) throws Exception {
         Path keys = dir.resolve("keys");
-        assertEquals(0, new ProcessBuilder(Directories.root().resolve("scripts/starling").toString(), "invite",
-                "--new-key", "--keys", keys.toString()).start().waitFor());
-        NodeProcess node = stage.node("invitation", "127.0.0.141", "invitation_keys_file = " + keys + "\n");
+        NodeProcess node = startNode(stage, keys);
         String adas = invite(node, "room", "--client-id", "ada", "--name", "Ada", "--rights", "send_video=false")
                 .get(0);
         String link = invite(node, "room", "--client-id", "grace").get(4);
@@ -71,8 +69,6 @@ class InvitationTest {
         node.operation("Starling_20261226.RemoveClient", "{\"channel_id\": \"other\", \"client_id\": \"eve\"}");
         viewer.reader().reads("#notice", "You were removed from the call");
 
-        assertGuestKeepsItsIdentity(stage, node);
-
         Path logs = node.directory().resolve("log");
         node.await("write the refusal",
                 () -> Files.readString(logs.resolve("auth_webhook_error.jsonl")).contains("INVITATION-EXPIRED"));
@@ -85,7 +81,11 @@ class InvitationTest {
     }
 
     /** With a link that has no {@code sub}, as {@code starling setup} prints it. */
-    private static void assertGuestKeepsItsIdentity(Stage stage, NodeProcess node) throws Exception {
+    @Test
+    @Tag("trial")
+    @Tag("pages")
+    void shouldKeepTheIdentityOfAGuest(Stage stage, @TempDir Path dir) throws Exception {
+        NodeProcess node = startNode(stage, dir.resolve("keys"));
         List<String> invitation = invite(node, "hall");
         String hall = "{\"channel_id\": \"hall\"";
         // Keeps the session, and with it the ban.
@@ -107,6 +107,12 @@ class InvitationTest {
                 .until("document.body.dataset.state !== 'connecting'");
         assertTrue(banned.is("document.body.dataset.view === 'over'"), "the banned guest is back");
         banned.reads("#notice", "You were removed from the call");
+    }
+
+    private static NodeProcess startNode(Stage stage, Path keys) throws Exception {
+        assertEquals(0, new ProcessBuilder(Directories.root().resolve("scripts/starling").toString(), "invite",
+                "--new-key", "--keys", keys.toString()).start().waitFor());
+        return stage.node("invitation", "127.0.0.141", "invitation_keys_file = " + keys + "\n");
     }
 
     /** The token; then a line for people and a link, for the call page and for the devtools. */

@@ -68,6 +68,8 @@ class PagesTest {
     }
 
     @Test
+    @Tag("trial")
+    @Tag("pages")
     void shouldLoadTheCallPageAgainIfAModuleWasLost(Stage stage) {
         shouldComeUpAlthoughAModuleWasLostTwice(false, "call/", "#audio", "ミュート", stage);
     }

@@ -19,7 +19,7 @@ class SpotlightTest {
 
     private static Participant join(Stage stage, String channel, int node) {
         return stage.participant().join(Participant.options("sendrecv", channel, stage.spread().signalingUrl(node))
-                .codec("VP8").bitRate(700).camera(640, 360, 10).spotlight());
+                .codec("VP8").bitRate(700).camera(640, 360, 5).spotlight());
     }
 
     /** Whether a single packet of somebody's sound has come: before that, statistics know of none. */

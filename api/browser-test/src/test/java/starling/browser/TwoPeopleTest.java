@@ -61,7 +61,8 @@ class TwoPeopleTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("trial")
+    @Tag("pages")
     void shouldSayOnTheDevtoolsPageWhatCannotBe(Stage stage) {
         String url = stage.cluster().node(1).address().devtoolsUrl() + "?connect=1&name=Ada&channel=lobby";
 
@@ -95,7 +96,8 @@ class TwoPeopleTest {
 
     /** In words: colours alone tell not everybody. */
     @Test
-    @Tag("slow")
+    @Tag("trial")
+    @Tag("pages")
     void shouldSayOnTheDevtoolsPageWhoHasTheFocus(Stage stage) {
         Page page = stage
                 .page(stage.cluster().node(1).address().devtoolsUrl() + "?connect=1&spotlight=true&fps=10&channel="

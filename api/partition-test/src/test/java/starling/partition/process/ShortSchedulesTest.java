@@ -32,12 +32,19 @@ class ShortSchedulesTest {
         assertFalse(output.contains(" 0 moves followed"), output);
     }
 
-    /** A temporary node crashes, and then a follower hangs. With this slack, time limits only catch hangs. */
+    /** A temporary node crashes. With this slack, time limits only catch hangs. */
     @Test
     @Tag("slow")
     @Tag("cluster")
     void shouldKeepTheInvariantsOfTheWholeSystem() throws IOException, InterruptedException {
-        assertKept("--nodes", "4", "--system", "--runs", "2", "--seed", "31", "--slack", "4");
+        assertKept("--nodes", "4", "--system", "--runs", "1", "--seed", "31", "--slack", "4");
+    }
+
+    @Test
+    @Tag("trial")
+    @Tag("cluster")
+    void shouldKeepTheInvariantsWhenAFollowerHangs() throws IOException, InterruptedException {
+        assertKept("--nodes", "4", "--system", "--runs", "1", "--seed", "32", "--slack", "4");
     }
 
     /** Returns what the program has said. */
