@@ -70,6 +70,18 @@ class CheckConfigMainTest {
     }
 
     @Test
+    void shouldOnlyWarnOfAMissingEncodingsFile() throws Exception {
+        Path good = Files.writeString(dir.resolve("good.json"), "\uFEFF[{\"rid\": \"r0\"}]\r\n");
+        Path file = Files.writeString(dir.resolve("a.conf"), "simulcast_encodings_file = " + good
+                + "\nspotlight_encodings_file = none.json\nlog_dir = " + dir + "\ndata_dir = " + dir);
+
+        assertEquals(CheckConfigMain.GOOD, check(file.toString()));
+        assertEquals(List.of("warning: line 2: spotlight_encodings_file = none.json: does not exist"),
+                printed(file).lines().filter(line -> line.contains("_encodings_file"))
+                        .map(line -> line.replaceFirst(";.*", "")).toList());
+    }
+
+    @Test
     void shouldListWhereValuesCameFromWithoutSecrets() throws Exception {
         Path file = Files.writeString(dir.resolve("a.conf"), "signaling_port = 5001\napi_port = wrong\n");
         environment = Map.of("STARLING_API_PORT", " 3001\n", "STARLING_SIGNALING_PORT", "",
