@@ -6,7 +6,7 @@ const { PORT, PASSWORD, SIGNALING_URL, API_URLS, API_TOKEN, INVITATION_SECRET, W
 const CHANNEL = 'lobby'
 const HOST = 'ada'
 const api = new StarlingApi({ urls: API_URLS.split(','), token: API_TOKEN })
-const tokens = new TokenSigner(INVITATION_SECRET)
+const tokens = new TokenSigner(INVITATION_SECRET, { strict: true })
 const webhooks = new WebhookVerifier(WEBHOOK_SECRET)
 
 // Stands in for your accounts and login sessions.

@@ -121,20 +121,20 @@ test('verifies webhooks and names the cause of a failure', () => {
   assert.throws(() => verifier.auth(body, signed(0)), { code: 'BadBody' })
 })
 
-test('refuses an empty sub or role, and warns once of other empty restrictions', (t) => {
+test('warns once of an empty restriction, or refuses it if strict', (t) => {
   const { mock } = t.mock.method(process, 'emitWarning', () => {})
-  const sign = (claims) => new TokenSigner(secret).sign({ channel_id: 'room', ...claims }, 60)
+  const sign = (claims, options) => new TokenSigner(secret, options).sign({ channel_id: 'room', ...claims }, 60)
   for (const value of [undefined, null, NaN]) {
-    for (const claim of ['sub', 'role']) {
-      assert.throws(() => sign({ [claim]: value }), { name: 'TypeError', message: RegExp(`^${claim}: ${value} `) })
+    for (const claim of ['sub', 'role', 'rights']) {
+      assert.throws(() => sign({ [claim]: value }, { strict: true }), { name: 'TypeError', message: RegExp(`^${claim}: ${value} `) })
     }
   }
-  sign({ rights: undefined, connection_lifetime: NaN })
+  sign({ sub: undefined, role: undefined, rights: undefined, connection_lifetime: NaN })
   sign({ rights: { send_video: null }, connection_lifetime: NaN })
   const token = sign({ name: undefined, plan: undefined, rights: { moderate: undefined, hidden: undefined, send_audio: false } })
   const { exp, ...claims } = JSON.parse(Buffer.from(token.split('.')[1], 'base64url'))
   assert.deepEqual(claims, { channel_id: 'room', rights: { send_audio: false } })
-  assert.deepEqual(mock.calls.map((call) => call.arguments[0].split(' (')[0]), ['rights: undefined', 'connection_lifetime: NaN', 'send_video: null'])
+  assert.deepEqual(mock.calls.map((call) => call.arguments[0].split(' (')[0]), ['sub: undefined', 'role: undefined', 'rights: undefined', 'connection_lifetime: NaN', 'send_video: null'])
 })
 
 test('has a CommonJS build, since Jest and Node.js 18 cannot require an ES module', async (t) => {
