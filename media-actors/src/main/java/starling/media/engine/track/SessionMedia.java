@@ -32,7 +32,6 @@ import starling.media.engine.MediaActivity;
 import starling.media.engine.MediaState;
 import starling.media.engine.ReceivedVideo;
 import starling.media.engine.loop.LoopTools;
-import starling.media.engine.route.KeyFrameRequest;
 import starling.media.engine.route.Source;
 import starling.media.engine.route.SourceTable;
 import starling.media.engine.speech.SpeechTable;
@@ -64,9 +63,8 @@ public final class SessionMedia implements IncomingTrack.Feedback {
     private final ReceiveLimit limit;
     private boolean limitTold;
     private long capNanos = Long.MAX_VALUE;
-    private final KeyFrameRequest keyFrameRequest = new KeyFrameRequest();
-    /** Of {@link #keyFrameRequest}, one bit for each. */
-    private int requestedEncodings;
+    /** Null until an application requests a key frame. */
+    private @Nullable ApiKeyFrames apiKeyFrames;
     /** Our ids of header extensions by the client's; null: they are the same. */
     private byte @Nullable [] extensionIds;
     /** Whether RTP may be more than decrypted here: it gets those ids, or is shown before. */
@@ -308,28 +306,10 @@ public final class SessionMedia implements IncomingTrack.Feedback {
 
     /** An application wants a key frame of what this client sends. */
     public void requestKeyFrame(OptionalInt encoding, long nowNanos) {
-        requestedEncodings = encoding.isPresent() ? 1 << encoding.getAsInt() : -1;
-        keyFrameRequest.start(keyFrames(), nowNanos);
-        askForKeyFrame(nowNanos);
-    }
-
-    private void askForKeyFrame(long nowNanos) {
-        if (keyFrameRequest.nextDeadlineNanos() > nowNanos || !keyFrameRequest.poll(keyFrames(), nowNanos)) {
-            return;
+        if (apiKeyFrames == null) {
+            apiKeyFrames = new ApiKeyFrames(incoming);
         }
-        for (IncomingTrack in : incoming.all()) {
-            if (in.isVideo()) {
-                in.requestKeyFrames(requestedEncodings);
-            }
-        }
-    }
-
-    private long keyFrames() {
-        long sum = 0;
-        for (IncomingTrack in : incoming.all()) {
-            sum += in.keyFrames(requestedEncodings);
-        }
-        return sum;
+        apiKeyFrames.request(encoding, nowNanos);
     }
 
     /** Somebody will want this encoding of the client's video soon. */
@@ -342,7 +322,9 @@ public final class SessionMedia implements IncomingTrack.Feedback {
 
     public void onTimer(long nowNanos) {
         rtcp.onTimer(nowNanos);
-        askForKeyFrame(nowNanos);
+        if (apiKeyFrames != null) {
+            apiKeyFrames.onTimer(nowNanos);
+        }
         if (outgoing.line() != null) {
             outgoing.line().onTimer(nowNanos);
         }
@@ -360,7 +342,8 @@ public final class SessionMedia implements IncomingTrack.Feedback {
     }
 
     public long nextDeadlineNanos() {
-        long deadline = Math.min(capNanos, Math.min(rtcp.nextDeadlineNanos(), keyFrameRequest.nextDeadlineNanos()));
+        long deadline = Math.min(capNanos, rtcp.nextDeadlineNanos());
+        deadline = apiKeyFrames == null ? deadline : Math.min(deadline, apiKeyFrames.nextDeadlineNanos());
         return outgoing.line() == null ? deadline : Math.min(deadline, outgoing.line().nextDeadlineNanos());
     }
 

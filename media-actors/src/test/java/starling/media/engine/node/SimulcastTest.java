@@ -102,6 +102,19 @@ class SimulcastTest extends SimulcastRoom {
     }
 
     @Test
+    void shouldRepeatAnApplicationsRequestAlthoughAnotherEncodingIsNamedLater() {
+        sender.deaf = true; // its next key frame is the hundredth
+        send(2);
+
+        sender.client.session().requestKeyFrame(OptionalInt.of(0), node.nowNanos());
+        send(2);
+        sender.client.session().requestKeyFrame(OptionalInt.of(2), node.nowNanos());
+        send(40);
+
+        assertEquals(List.of(10L, 12L, 10L, 12L), sender.askedSsrcs);
+    }
+
+    @Test
     void shouldSwitchAtAKeyFrameAndGoOn() {
         SimulatedClient receiver = receiver(other, 2);
         send(60);
