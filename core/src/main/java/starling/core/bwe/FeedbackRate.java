@@ -12,7 +12,8 @@ final class FeedbackRate {
 
     private static final long QUEUEING = 2_000_000;
     private static final long OUTAGE = 1_000_000;
-    private static final long SILENCE = 3_000_000;
+    /** An outage of up to 15 s leaves the rate as it is, so that the key frame after it is not paced at a fraction of the bandwidth. */
+    private static final long SILENCE = 16_000_000;
     private static final long FADE_INTERVAL = 1_000_000;
     private static final double FADE = 0.8;
     /** The smallest encoding flows in any case, or nothing would ever be measured again. */

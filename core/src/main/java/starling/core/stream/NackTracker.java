@@ -11,12 +11,19 @@ import starling.core.rtcp.RtcpWriter;
  * {@value #MAX_AGE_MILLIS} ms. If more than {@value #MAX_MISSING} packets are
  * missing, asking would only add to the congestion: all are given up and a key frame is wanted instead.
  *
+ * <p>A gap that spans over {@value #OUTAGE_MILLIS} ms is an outage: a key frame is wanted at once, and makes the missing packets
+ * unnecessary.
+ *
  * <p>Sorted arrays of a fixed size; nothing is allocated after construction. Not thread safe.
  */
 final class NackTracker {
     static final int MAX_MISSING = 512;
     static final int MAX_TRIES = 10;
     static final int MAX_AGE_MILLIS = 1_000;
+    /** A gap of one second is still repaired, also at a low frame rate. */
+    static final int OUTAGE_MILLIS = 1_250;
+    /** Fewer are ordinary loss beside a pause of the sender. */
+    static final int MIN_OUTAGE_PACKETS = 4;
     static final int REORDER_MILLIS = 5;
     static final int MAX_REORDER_MILLIS = 40;
 
@@ -45,6 +52,9 @@ final class NackTracker {
     private long nextDeadlineNanos = Long.MAX_VALUE;
     private long lastKeyFrame = -1;
     private boolean keyFrameWanted;
+    /** The first packet after the latest outage; -1 once a key frame has followed. */
+    private long outageEnd = -1;
+    private long outageNanos;
     private long asked;
     private long givenUp;
 
@@ -83,6 +93,35 @@ final class NackTracker {
         nextDeadlineNanos = Math.min(nextDeadlineNanos, due);
     }
 
+    /** The same, but it may be an outage: the packets on both sides of the gap are {@code spanNanos} apart. */
+    void onGap(long from, long to, long spanNanos, long nowNanos) {
+        onGap(from, to, nowNanos);
+        if (spanNanos > OUTAGE_MILLIS * MILLIS && to - from >= MIN_OUTAGE_PACKETS) {
+            outageEnd = to;
+            outageNanos = spanNanos;
+            keyFrameWanted = true;
+        }
+        if (keyFrameWanted) {
+            nextDeadlineNanos = Math.min(nextDeadlineNanos, nowNanos + patienceNanos);
+        }
+    }
+
+    /** Returns the length of an outage once, and otherwise 0. */
+    long pollOutageNanos() {
+        long nanos = outageNanos;
+        outageNanos = 0;
+        return nanos;
+    }
+
+    /** The packets that the outage has cost are requested from that time on, unless a key frame comes first. */
+    void postpone(long untilNanos) {
+        for (int i = 0; i < size && seqs[i] < outageEnd; i++) {
+            missingSince[i] = untilNanos;
+            dueAt[i] = untilNanos;
+            tries[i] = 0;
+        }
+    }
+
     /** A packet below the highest came; {@code retransmitted}: as RTX, so it answers one of our requests. */
     void onArrival(long seq, boolean retransmitted, long nowNanos) {
         int index = Arrays.binarySearch(seqs, 0, size, seq);
@@ -111,6 +150,11 @@ final class NackTracker {
     /** A key frame began at {@code seq}: giving up what is older needs no new one. */
     void onKeyFrame(long seq) {
         lastKeyFrame = Math.max(lastKeyFrame, seq);
+        if (outageEnd >= 0 && seq >= outageEnd) {
+            outageEnd = -1;
+            keyFrameWanted = false;
+            giveUpBefore(seq);
+        }
     }
 
     /** Writes one NACK packet with what is due, as far as it fits; 0 if nothing is. */
@@ -222,6 +266,17 @@ final class NackTracker {
             }
             move(i, kept++);
         }
+        size = kept;
+    }
+
+    private void giveUpBefore(long seq) {
+        int kept = 0;
+        for (int i = 0; i < size; i++) {
+            if (seqs[i] >= seq) {
+                move(i, kept++);
+            }
+        }
+        givenUp += size - kept;
         size = kept;
     }
 

@@ -52,6 +52,9 @@ public final class ReceiveStream {
     private final @Nullable FrameOrder frameOrder;
     private long firstSeq = -1;
 
+    /** When the packet with the highest number arrived, and its RTP timestamp; -1 if another node has received it. */
+    private long newestNanos;
+    private long newestTimestamp = -1;
     private long highestReceived;
     private long expectedBefore;
     private long receivedBefore;
@@ -74,6 +77,7 @@ public final class ReceiveStream {
     public ReceiveStream(ReceiveTrack track, ReceiveState state, long nowNanos) {
         this(track, state.ssrc());
         unwrapper.resume(state.highest());
+        newestNanos = nowNanos;
         Set<Long> missing = Set.copyOf(state.missing());
         for (long seq = Math.max(0, state.highest() - SequenceWindow.SIZE + 1); seq <= state.highest(); seq++) {
             if (!missing.contains(seq)) {
@@ -179,9 +183,12 @@ public final class ReceiveStream {
             return DUPLICATE;
         }
         if (seq > highest) {
-            if (track.feedback().nack() && highest >= 0 && seq - highest > 1) {
-                nacks.onGap(highest + 1, seq, nowNanos);
+            long timestamp = RtpHeader.timestamp(p.bytes, p.offset);
+            if (seq - highest > 1 && highest >= 0 && track.feedback().nack()) {
+                onGap(highest + 1, seq, timestamp, nowNanos);
             }
+            newestNanos = nowNanos;
+            newestTimestamp = timestamp;
         } else {
             nacks.onArrival(seq, retransmitted, nowNanos);
         }
@@ -205,6 +212,27 @@ public final class ReceiveStream {
             frameOrder.onFrame(seq, RtpHeader.timestamp(p.bytes, p.offset));
         }
         return seq;
+    }
+
+    /** Timestamps also show an outage whose first packets the network has queued and delivered late. */
+    private void onGap(long from, long to, long timestamp, long nowNanos) {
+        if (track.kind() == MediaKind.AUDIO) {
+            nacks.onGap(from, to, nowNanos);
+            return;
+        }
+        long ticks = newestTimestamp < 0 ? 0 : (int) (timestamp - newestTimestamp);
+        long spanNanos = Math.max(nowNanos - newestNanos, ticks * 1_000_000_000L / track.codec().clockRate());
+        nacks.onGap(from, to, spanNanos, nowNanos);
+    }
+
+    /** Returns the length of a long gap in the video once, and otherwise 0. Call it before {@link #pollNacks}. */
+    public long pollOutageNanos() {
+        return nacks.pollOutageNanos();
+    }
+
+    /** The packets that the outage has cost are requested from that time on, unless a key frame comes first. */
+    public void postponeNacks(long untilNanos) {
+        nacks.postpone(untilNanos);
     }
 
     /** Whether the sender has lately sent frames out of display order. */

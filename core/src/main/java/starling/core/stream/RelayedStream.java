@@ -11,6 +11,8 @@ public final class RelayedStream {
     private final NackTracker nacks = new NackTracker(true);
     private long expected = -1;
     private long recovered;
+    /** When the packet with the highest number arrived; {@link Long#MAX_VALUE} before the first. */
+    private long newestNanos = Long.MAX_VALUE;
 
     /**
      * A packet, or word that its number carries no media.
@@ -29,6 +31,7 @@ public final class RelayedStream {
         } else {
             expect(seq, nowNanos);
             expected = seq + 1;
+            newestNanos = nowNanos;
         }
         if (keyFrame) {
             nacks.onKeyFrame(seq);
@@ -56,8 +59,18 @@ public final class RelayedStream {
 
     private void expect(long seq, long nowNanos) {
         if (expected >= 0 && seq > expected) {
-            nacks.onGap(expected, seq, nowNanos);
+            nacks.onGap(expected, seq, newestNanos < nowNanos ? nowNanos - newestNanos : 0, nowNanos);
         }
+    }
+
+    /** See {@link ReceiveStream#pollOutageNanos}. */
+    public long pollOutageNanos() {
+        return nacks.pollOutageNanos();
+    }
+
+    /** See {@link ReceiveStream#postponeNacks}. */
+    public void postponeNacks(long untilNanos) {
+        nacks.postpone(untilNanos);
     }
 
     /**

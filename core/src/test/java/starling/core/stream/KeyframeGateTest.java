@@ -37,6 +37,31 @@ class KeyframeGateTest {
     }
 
     @Test
+    void shouldGiveUpAfterTenRequestsUntilSomebodyAsksAgain() {
+        gate.request(START);
+        int sent = 0;
+        for (long now = START; now < START + 60_000 * MILLIS; now += MILLIS) {
+            sent += gate.poll(now) ? 1 : 0;
+        }
+
+        assertEquals(10, sent);
+        assertEquals(Long.MAX_VALUE, gate.nextDeadlineNanos());
+        assertTrue(gate.request(START + 60_000 * MILLIS));
+    }
+
+    @Test
+    void shouldAskAtMostTwiceASecondHoweverOftenAnOutageIsReported() {
+        int sent = 0;
+        for (long now = START; now < START + 10_000 * MILLIS; now += MILLIS) {
+            gate.onOutage(now);
+            gate.request(now);
+            sent += gate.poll(now) ? 1 : 0;
+        }
+
+        assertEquals(20, sent);
+    }
+
+    @Test
     void shouldDoubleTheIntervalWhileNoKeyFrameComes() {
         gate.request(START);
         List<Long> sent = new ArrayList<>();

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import starling.core.buffer.PacketBuffer;
 import starling.core.media.Codec;
 import starling.core.rtcp.ReportBlock;
@@ -185,10 +187,33 @@ class ReceiveStreamTest {
         rtp(1, 0);
         rtp(1_002, 0);
 
+        assertEquals(5 * MILLIS, stream.nextNackDeadlineNanos(), "the timer that requests the key frame");
+        assertEquals(0, stream.pollNacks(b, 0, 1, 5 * MILLIS));
         assertEquals(Long.MAX_VALUE, stream.nextNackDeadlineNanos());
-        assertEquals(0, stream.pollNacks(b, 0, 1, 1_000 * MILLIS));
         assertTrue(stream.pollKeyFrameRequest());
         assertFalse(stream.pollKeyFrameRequest());
+    }
+
+    /** The frames are 33 ms apart. The last rows are a queue that delivered late, and a pause with three lost packets. */
+    @ParameterizedTest
+    @CsvSource({"30, 1000, false", "60, 2000, true", "10, 2000, true", "60, 1, true", "4, 9000, false"})
+    void shouldTellAnOutageFromLoss(int next, int millis, boolean outage) {
+        rtp(0, 0);
+
+        rtp(next, millis * MILLIS);
+
+        assertEquals(outage, stream.pollOutageNanos() > 0);
+        assertEquals(outage, stream.pollKeyFrameRequest());
+    }
+
+    @Test
+    void shouldAskForNothingIfAKeyFrameEndsTheOutage() {
+        rtp(0, 0);
+
+        stream.onRtp(Tracks.packet(Tracks.VIDEO_PT, Tracks.SSRC, 60, 180_000, true), 2_000 * MILLIS);
+
+        assertFalse(stream.pollKeyFrameRequest());
+        assertEquals(0, stream.pollNacks(b, 0, 1, 2_100 * MILLIS));
     }
 
     private long rtp(int seq, long nowNanos) {

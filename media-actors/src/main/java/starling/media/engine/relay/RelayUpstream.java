@@ -185,6 +185,10 @@ final class RelayUpstream implements Upstream, TreePosition.Output, TimerWheel.E
         heardNanos = source.heardNanos();
         RelayLink link = link();
         byte[] out = tools.scratch();
+        long outageNanos = stream.pollOutageNanos();
+        if (outageNanos > 0) {
+            stream.postponeNacks(source.onOutage(outageNanos, nowNanos));
+        }
         if (nowNanos >= subscribeNanos && !pollTree(nowNanos)) {
             subscribeNanos = nowNanos + repeatNanos;
             repeatNanos = Math.min(2 * repeatNanos, REPEAT_NANOS);

@@ -15,6 +15,10 @@ final class KeyFrameSupply implements TimerWheel.Expiry {
     private static final int RENEWALS = 6;
     /** Who has made one while the picture stood still does so again, and each costs every receiver. A shared screen pauses every few seconds. */
     private static final long KNOWN_NANOS = 30_000_000_000L;
+    /** How long NACKs wait for a key frame after an outage. It covers a lost PLI and its repetition. */
+    private static final long KEY_FRAME_WAIT_NANOS = 1_000_000_000L;
+    /** The same for a sender that may ignore PLIs, so that only retransmissions help. */
+    private static final long SHORT_KEY_FRAME_WAIT_NANOS = 300_000_000L;
 
     private final Source source;
     private final LoopTools tools;
@@ -23,6 +27,8 @@ final class KeyFrameSupply implements TimerWheel.Expiry {
     private final KeyframeGate gate = new KeyframeGate();
     private final TimerWheel.Timer timer = new TimerWheel.Timer(this);
     private boolean keeps;
+    /** When unanswered requests set {@link #keeps}. */
+    private long ignoredNanos = Long.MIN_VALUE;
     private int renewals;
     /** Whether the picture stood still a second ago. */
     private boolean stood;
@@ -54,6 +60,15 @@ final class KeyFrameSupply implements TimerWheel.Expiry {
         trying = false;
         gate.onKeyFrame(nowNanos);
         tools.timers().schedule(timer, gate.nextDeadlineNanos());
+    }
+
+    /** Requests during an outage were lost, and say nothing about the sender. See {@link Source#onOutage}. */
+    long onOutage(long outageNanos, long nowNanos) {
+        if (gate.onOutage(nowNanos) && ignoredNanos > nowNanos - outageNanos) {
+            keep(false);
+            renewals = 0;
+        }
+        return nowNanos + (keeps ? SHORT_KEY_FRAME_WAIT_NANOS : KEY_FRAME_WAIT_NANOS);
     }
 
     /** None is to come, and nobody waits for it in vain. */
@@ -106,6 +121,7 @@ final class KeyFrameSupply implements TimerWheel.Expiry {
         if (gate.poll(nowNanos)) {
             upstream.requestKeyFrame(nowNanos);
             if (gate.isIgnored() && source.highestSequence() >= 0) {
+                ignoredNanos = keeps ? ignoredNanos : nowNanos;
                 source.keepPictures();
                 onIgnored(upstream, nowNanos);
             }

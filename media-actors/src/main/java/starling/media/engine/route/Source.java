@@ -345,6 +345,15 @@ public final class Source {
         return true;
     }
 
+    /**
+     * Packets arrive again after an outage of that length. A {@link #requestKeyFrame} that follows is sent at once.
+     *
+     * @return until when NACKs for the lost packets are to wait for that key frame
+     */
+    public long onOutage(long outageNanos, long nowNanos) {
+        return keyFrames == null ? nowNanos : keyFrames.onOutage(outageNanos, nowNanos);
+    }
+
     boolean isSent() {
         return encodings().count() == 0 || encodings().isSent(encoding);
     }

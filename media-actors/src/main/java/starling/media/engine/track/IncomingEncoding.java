@@ -290,6 +290,18 @@ final class IncomingEncoding implements Upstream {
         }
     }
 
+    /**
+     * After an outage, a key frame has priority over retransmissions. libwebrtc has forgotten the oldest packets by then, and would send the
+     * others before any new frame. Requires a {@link #stream}.
+     */
+    void checkOutage(long nowNanos) {
+        long outageNanos = stream.pollOutageNanos();
+        if (outageNanos > 0) {
+            stream.postponeNacks(source.onOutage(outageNanos, nowNanos));
+            track.onOutage(nowNanos);
+        }
+    }
+
     /** A sender report about the present stream. */
     void onSenderReport(long ntp, long rtp, long nowNanos) {
         stream.onSenderReport(ntp, nowNanos);

@@ -302,6 +302,12 @@ final class IncomingTrack {
         }
     }
 
+    void onOutage(long nowNanos) {
+        if (keyFrames != null) {
+            keyFrames.onOutage(flow.sent(), nowNanos);
+        }
+    }
+
     /** Nobody waits for one of that encoding any longer. */
     void onKeyFrameGivenUp(int encoding, long nowNanos) {
         pulse.onKeyFrameGivenUp();

@@ -272,6 +272,7 @@ final class SessionRtcp {
         if (in.stream() == null) {
             return;
         }
+        in.checkOutage(nowNanos);
         while (nowNanos >= in.stream().nextNackDeadlineNanos()) {
             int length = in.stream().pollNacks(tools.scratch(), PacketBuffer.HEADROOM, ownSsrc, nowNanos);
             if (length > 0) {

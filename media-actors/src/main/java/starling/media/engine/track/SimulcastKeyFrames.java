@@ -30,6 +30,13 @@ final class SimulcastKeyFrames implements TimerWheel.Expiry {
         onTimer(nowNanos);
     }
 
+    /** An outage hits all encodings: the next request names them together, before each has noticed its own gap. */
+    void onOutage(SentEncodings encodings, long nowNanos) {
+        if (gate.onOutage(nowNanos)) {
+            wanted |= encodings.sent();
+        }
+    }
+
     /** One begins, or nobody waits for it any longer. */
     void onNotWanted(int encoding, long nowNanos) {
         keep(~(1 << encoding), nowNanos);

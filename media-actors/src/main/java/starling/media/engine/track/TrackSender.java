@@ -342,9 +342,11 @@ final class TrackSender {
     /** After an outage, a key frame replaces all pending repairs. A browser would wait up to 3 s before its PLI. */
     private void onUnrepairable(long nowNanos) {
         if (line != null && source != null && nowNanos >= nextOutageKeyFrameNanos
-                && !source.keepsPictures() && line.estimator().isAfterOutage(nowNanos)
+                && line.estimator().isAfterOutage(nowNanos)
                 && !source.isStill() && source.requestKeyFrame(nowNanos)) {
-            staleUpTo = source.highestSequence();
+            if (!source.keepsPictures()) { // else the key frame may never come
+                staleUpTo = source.highestSequence();
+            }
             nextOutageKeyFrameNanos = nowNanos + OUTAGE_KEY_FRAME_NANOS;
         }
     }

@@ -67,6 +67,8 @@ final class SimulatedClient implements IcePath {
     int lost;
     /** Whether it leaves checks unanswered. */
     boolean ignoresChecks;
+    /** Whether all datagrams from and to it are lost. */
+    boolean offline;
     /** Whether the end of its session throws. */
     boolean failsToEnd;
     /** Where it is now. */
@@ -355,10 +357,15 @@ final class SimulatedClient implements IcePath {
 
     /** A datagram as it goes over the wire; the array must stay as it is. */
     void toNode(byte[] datagram) {
-        node.fromClient(address, datagram);
+        if (!offline) {
+            node.fromClient(address, datagram);
+        }
     }
 
     void onDatagram(byte[] datagram) {
+        if (offline) {
+            return;
+        }
         if (owner != null && (datagram[0] & 0xFF) >= 4) {
             owner.onDatagram(datagram);
         } else if (line == null) {

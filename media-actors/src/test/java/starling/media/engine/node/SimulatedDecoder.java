@@ -60,7 +60,10 @@ final class SimulatedDecoder {
             sequence = rtx ? ByteBuffer.wrap(packet).getChar(RtpHeader.payloadOffset(packet, 0)) : sequence;
             if (sequence > decodedSequence
                     && buffer.put(sequence, new Part(Stamp.read(packet), packet.length)) == null) {
-                decode(millis);
+                Stamp stamp = Stamp.read(packet);
+                if (isDecodable(sequence - stamp.index(), stamp)) {
+                    decode(millis);
+                }
                 return;
             }
         }
@@ -98,13 +101,16 @@ final class SimulatedDecoder {
         }
     }
 
+    private boolean isDecodable(long firstSequence, Stamp stamp) {
+        return (stamp.reference() < 0 || (stamp.encoding() == encoding && references.get(stamp.reference())))
+                && buffer.subMap(firstSequence, firstSequence + stamp.count()).values().stream()
+                        .filter(other -> other.stamp().frame() == stamp.frame()).count() == stamp.count();
+    }
+
     private void decode(int millis) {
         buffer.tailMap(decodedSequence, false).forEach((first, part) -> {
             Stamp stamp = part.stamp();
-            boolean decodable = stamp.reference() < 0
-                    || (stamp.encoding() == encoding && references.get(stamp.reference()));
-            if (stamp.index() == 0 && decodable && buffer.subMap(first, first + stamp.count()).values().stream()
-                    .filter(other -> other.stamp().frame() == stamp.frame()).count() == stamp.count()) {
+            if (stamp.index() == 0 && isDecodable(first, stamp)) {
                 encoding = stamp.encoding();
                 references.set(stamp.frame());
                 decoded.add(new Decoded(millis, stamp.reference() < 0 ? 0 : stamp.count() * part.bytes()));

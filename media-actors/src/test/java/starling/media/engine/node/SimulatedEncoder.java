@@ -2,7 +2,9 @@ package starling.media.engine.node;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import starling.core.media.Codec;
 import starling.core.media.HeaderExtension;
 import starling.core.rtcp.RtcpKind;
@@ -17,6 +19,7 @@ import starling.core.rtp.RtpHeader;
 final class SimulatedEncoder {
     static final int FRAME_MILLIS = 40;
     static final int AUDIO_MILLIS = 20;
+    static final long FIRST_SSRC = 10;
     private static final int PACKET_BYTES = 1_150;
     private static final int MIN_PACKET_BYTES = 64;
     private static final int KEY_FRAME_PERCENT = 500;
@@ -46,6 +49,9 @@ final class SimulatedEncoder {
     int keyFrames;
     /** Like a screen that does not change, it then sends only requested key frames. */
     boolean still;
+    boolean ignoresPli;
+    /** Null: video leaves at once, and is never retransmitted. */
+    private @Nullable SimulatedPacer pacer;
     private final RtcpReader reader = new RtcpReader();
     private final int[] maxKbps;
     private final int[] sequences = new int[3];
@@ -71,6 +77,11 @@ final class SimulatedEncoder {
         return maxKbps[maxKbps.length - 1];
     }
 
+    SimulatedPacer pace() {
+        pacer = new SimulatedPacer(client, Arrays.stream(maxKbps).sum());
+        return pacer;
+    }
+
     void onTime(int millis) {
         if (millis % AUDIO_MILLIS == 0) {
             client.sendMedia(Tracks.packet(Codec.OPUS, millis / AUDIO_MILLIS, false, Tracks.SSRC,
@@ -80,21 +91,38 @@ final class SimulatedEncoder {
             if (!still || keyFrameDue) {
                 encode();
             }
-            readFeedback(); // takes effect a frame later, as if it had crossed a network
+            readFeedback(millis); // takes effect a frame later, as if it had crossed a network
+        }
+        if (pacer != null) {
+            pacer.onTime(millis);
         }
     }
 
-    private void readFeedback() {
+    private void readFeedback(int millis) {
         for (byte[] packet : client.media) {
             reader.reset(packet, 0, packet.length);
             while (reader.next()) {
-                keyFrameDue |= reader.kind() == RtcpKind.PLI;
+                keyFrameDue |= reader.kind() == RtcpKind.PLI && !ignoresPli;
+                if (reader.kind() == RtcpKind.NACK && pacer != null) {
+                    readNack(pacer, millis);
+                }
                 if (reader.kind() == RtcpKind.REMB) {
                     allowedKbps = Math.max(MIN_KBPS[0], reader.rembBitrateBps() / 1_000 - audioKbps * 3 / 2);
                 }
             }
         }
         client.media.clear();
+    }
+
+    private void readNack(SimulatedPacer history, int millis) {
+        for (int i = 0; i < reader.nackCount(); i++) {
+            int sequence = reader.nackSequence(i);
+            for (int mask = reader.nackBitmask(i) << 1 | 1; mask != 0; mask >>>= 1, sequence++) {
+                if ((mask & 1) != 0) {
+                    history.onNack(reader.mediaSsrc(), sequence & 0xFFFF, millis);
+                }
+            }
+        }
     }
 
     private void encode() {
@@ -124,7 +152,7 @@ final class SimulatedEncoder {
         int encoding = stamp.encoding();
         byte[] packet = new byte[bytes];
         RtpHeader.writeFixed(packet, 0, Tracks.VIDEO_PT, stamp.index() == stamp.count() - 1,
-                sequences[encoding]++ & 0xFFFF, 90L * FRAME_MILLIS * frame, 10L + encoding);
+                sequences[encoding]++ & 0xFFFF, 90L * FRAME_MILLIS * frame, FIRST_SSRC + encoding);
         int at = new RtpExtensionWriter().begin(packet, 0)
                 .add(HeaderExtension.RTP_STREAM_ID.id(), new byte[]{'r', (byte) ('0' + encoding)}, 0, 2).finish();
         ByteBuffer payload = ByteBuffer.wrap(packet).position(at);
@@ -135,6 +163,10 @@ final class SimulatedEncoder {
                 .order(ByteOrder.LITTLE_ENDIAN).putShort((short) WIDTHS[encoding])
                 .putShort((short) (WIDTHS[encoding] * 9 / 16));
         stamp.write(packet);
-        client.sendMedia(packet);
+        if (pacer == null) {
+            client.sendMedia(packet);
+        } else {
+            pacer.add(packet);
+        }
     }
 }

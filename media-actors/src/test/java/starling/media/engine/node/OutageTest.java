@@ -1,0 +1,162 @@
+package starling.media.engine.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import starling.media.engine.LoopCounter;
+
+/** A client or a relay link loses all packets for a while, in both directions. The sender has a {@link SimulatedPacer}. */
+class OutageTest {
+    private static final int DOWNLINK_KBPS = 5_000;
+    /** The goal is 1 s. A real client needs the rest for its uplink's RTT and its jitter buffer. */
+    private static final int MAX_FREEZE_MILLIS = 700;
+    private static final int WATCH_MILLIS = 3_000;
+
+    private enum Call {
+        SINGLE, SIMULCAST, TWO_VIEWERS, RELAYED
+    }
+
+    private final SimulatedRelayNetwork network = new SimulatedRelayNetwork();
+    private final List<SimulatedViewer> viewers = new ArrayList<>();
+    private SimulatedNode node;
+    private SimulatedEncoder sender;
+    private SimulatedPacer pacer;
+    private SimulatedViewer viewer;
+    private int now;
+
+    @AfterEach
+    void close() throws IOException {
+        network.close();
+    }
+
+    private void start(Call call) throws IOException {
+        node = network.node(1, false);
+        SimulatedNode viewersNode = call == Call.RELAYED ? network.node(2, false) : node;
+        network.introduce();
+        network.delay((from, to) -> 10);
+        sender = call == Call.SIMULCAST
+                ? new SimulatedEncoder(node, 32, true, 150, 500, 1_200)
+                : new SimulatedEncoder(node, 32, false, 1_200);
+        pacer = sender.pace();
+        for (int i = 0; i < (call == Call.TWO_VIEWERS ? 2 : 1); i++) {
+            viewers.add(new SimulatedViewer(viewersNode, List.of(sender), DOWNLINK_KBPS));
+        }
+        viewer = viewers.get(0);
+        run(3_000);
+        sender.keyFrames = 0;
+    }
+
+    private void run(int millis) {
+        for (int i = 0; i < millis; i++) {
+            network.run(1);
+            now++;
+            sender.onTime(now);
+            viewers.forEach(each -> each.onTime(now));
+        }
+    }
+
+    private void disconnect(SimulatedClient client, int millis) {
+        client.offline = true;
+        run(millis);
+        client.offline = false;
+    }
+
+    private void assertVideoReturns() {
+        run(WATCH_MILLIS);
+        int freeze = viewer.decoders.get(0).longestFreezeMillis(now - WATCH_MILLIS, now);
+        assertTrue(freeze <= MAX_FREEZE_MILLIS, "frozen for " + freeze + " ms");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SINGLE, 1500", "SINGLE, 3200", "SIMULCAST, 7000", "RELAYED, 4000"})
+    void shouldReplaceASendersLongGapWithOneKeyFrame(Call call, int millis) throws IOException {
+        start(call);
+
+        disconnect(sender.client, millis);
+
+        assertVideoReturns();
+        assertEquals(1, sender.keyFrames);
+        assertEquals(0, pacer.retransmissions);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SINGLE, true, 500", "SINGLE, true, 1000", "SINGLE, false, 500", "RELAYED, true, 500"})
+    void shouldRepairAShortGapWithoutAKeyFrame(Call call, boolean atSender, int millis) throws IOException {
+        start(call);
+
+        disconnect(atSender ? sender.client : viewer.client, millis);
+
+        assertVideoReturns();
+        assertEquals(0, sender.keyFrames);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SINGLE, 2000", "SIMULCAST, 8000", "TWO_VIEWERS, 14000"})
+    void shouldResumeAfterAViewersOutage(Call call, int millis) throws IOException {
+        start(call);
+
+        disconnect(viewer.client, millis);
+
+        assertVideoReturns();
+        int kbps = viewer.decoders.get(0).kbps(now - 1_000, now);
+        assertTrue(kbps >= sender.fullKbps() * 9 / 10, kbps + " kbit/s");
+        assertTrue(sender.keyFrames <= 2, sender.keyFrames + " key frames (expected: the node's, and one for a PLI)");
+    }
+
+    @Test
+    void shouldResumeAfterAnOutageBetweenNodes() throws IOException {
+        start(Call.RELAYED);
+
+        network.lose(datagram -> true);
+        run(1_400);
+        network.lose(datagram -> false);
+
+        assertVideoReturns();
+    }
+
+    /** Such a sender is asked for a key frame whenever half of its store is full. */
+    @Test
+    void shouldNotTakeAnOutageForAStillScreenThatIgnoresRequests() throws IOException {
+        start(Call.SINGLE);
+        disconnect(sender.client, 4_000);
+
+        run(8_000);
+
+        assertEquals(1, sender.keyFrames);
+    }
+
+    @Test
+    void shouldRepairTheGapOfASenderThatIgnoresRequests() throws IOException {
+        start(Call.SINGLE);
+        sender.ignoresPli = true;
+        disconnect(sender.client, 1_500);
+
+        run(6_000);
+
+        assertTrue(viewer.decoders.get(0).frames(now - 1_000, now) >= 24);
+        assertEquals(0, sender.keyFrames);
+    }
+
+    @Test
+    void shouldStopAskingASenderThatIgnoresRequests() throws IOException {
+        node = network.node(1, false);
+        sender = new SimulatedEncoder(node, 8, false, 30);
+        sender.ignoresPli = true;
+        run(200);
+        disconnect(sender.client, 1_500);
+        run(35_000);
+        long asked = node.counters().get(LoopCounter.PLI_SENT);
+
+        run(4_000);
+
+        assertTrue(asked > 0 && asked <= 15, asked + " requests");
+        assertEquals(asked, node.counters().get(LoopCounter.PLI_SENT));
+    }
+}
