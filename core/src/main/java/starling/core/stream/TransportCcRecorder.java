@@ -26,6 +26,7 @@ public final class TransportCcRecorder {
     private static final int MASK = CAPACITY - 1;
     private static final long NOT_RECEIVED = Long.MIN_VALUE;
 
+    private final boolean omitsOutages;
     private final SeqUnwrapper unwrapper = new SeqUnwrapper(65_536);
     private final TransportCcWriter writer = new TransportCcWriter();
     /** Empty before the first packet, as most clients only receive. */
@@ -38,6 +39,19 @@ public final class TransportCcRecorder {
     private int feedbackCount;
     private long deadlineNanos = Long.MAX_VALUE;
 
+    /** Reports every loss, as a browser does. */
+    public TransportCcRecorder() {
+        this(false);
+    }
+
+    /**
+     * @param omitsOutages whether the packets lost in an outage stay unreported. libwebrtc retransmits video that is reported as lost,
+     *        without a NACK and before the key frame that replaces it.
+     */
+    public TransportCcRecorder(boolean omitsOutages) {
+        this.omitsOutages = omitsOutages;
+    }
+
     /** A packet with that transport-wide sequence number arrived. */
     public void onPacket(int seq16, long arrivalNanos) {
         long seq = unwrapper.unwrap(seq16);
@@ -49,6 +63,10 @@ public final class TransportCcRecorder {
             highest = seq - 1;
         }
         if (seq > highest) {
+            if (seq - highest > NackTracker.MIN_OUTAGE_PACKETS && omitsOutages && next > highest
+                    && arrivalNanos - arrivals[slot(highest)] > NackTracker.OUTAGE_MILLIS * 1_000_000L) {
+                next = seq;
+            }
             advance(seq);
         } else if (seq <= highest - CAPACITY || arrivals[slot(seq)] != NOT_RECEIVED || !isOpen(seq)) {
             return;

@@ -13,6 +13,7 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import starling.core.rtcp.RtcpReader;
 import starling.core.rtcp.TransportCcReader;
@@ -20,7 +21,7 @@ import starling.core.rtcp.TransportCcReader;
 class TransportCcRecorderTest {
     private static final long MILLIS = 1_000_000L;
 
-    private final TransportCcRecorder recorder = new TransportCcRecorder();
+    private TransportCcRecorder recorder = new TransportCcRecorder();
     private final byte[] b = new byte[2000];
     private final List<String> reported = new ArrayList<>();
     private int expectedCount;
@@ -46,6 +47,20 @@ class TransportCcRecorderTest {
         report(110 * MILLIS);
 
         assertEquals(List.of("65535@0", "0-", "1@240"), reported);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, 1000, 10", "10, 2000, 1", "4, 2000, 4"})
+    void shouldOmitOnlyTheLossOfAnOutage(int next, int millis, int statuses) {
+        recorder = new TransportCcRecorder(true);
+        recorder.onPacket(0, 0);
+        report(50 * MILLIS);
+        reported.clear();
+
+        recorder.onPacket(next, millis * MILLIS);
+        report((millis + 50) * MILLIS);
+
+        assertEquals(statuses, reported.size());
     }
 
     @Test

@@ -38,7 +38,7 @@ final class SessionRtcp {
     private final LoopTools tools;
     private final NetworkWatch watch;
     private final RtcpReader reader = new RtcpReader();
-    private final TransportCcRecorder transportCc = new TransportCcRecorder();
+    private final TransportCcRecorder transportCc = new TransportCcRecorder(true);
     private RembFeedback remb;
     private final long ownSsrc;
     /** Of its feedback and reports, see {@link #takesEntry}. */

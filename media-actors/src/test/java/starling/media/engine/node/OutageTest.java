@@ -86,6 +86,20 @@ class OutageTest {
         assertEquals(0, pacer.retransmissions);
     }
 
+    /** libwebrtc drops frames while it gets no feedback, so the first report after an outage often covers only audio. */
+    @Test
+    void shouldNotProvokeRetransmissionsByItsFeedback() throws IOException {
+        start(Call.SINGLE);
+        disconnect(sender.client, 3_300);
+        sender.still = true;
+        disconnect(sender.client, 200);
+        run(80);
+        sender.still = false;
+
+        assertVideoReturns();
+        assertEquals(0, pacer.retransmissions);
+    }
+
     @ParameterizedTest
     @CsvSource({"SINGLE, true, 500", "SINGLE, true, 1000", "SINGLE, false, 500", "RELAYED, true, 500"})
     void shouldRepairAShortGapWithoutAKeyFrame(Call call, boolean atSender, int millis) throws IOException {

@@ -84,8 +84,13 @@ final class SimulatedEncoder {
 
     void onTime(int millis) {
         if (millis % AUDIO_MILLIS == 0) {
-            client.sendMedia(Tracks.packet(Codec.OPUS, millis / AUDIO_MILLIS, false, Tracks.SSRC,
-                    RtpHeader.FIXED_SIZE + audioKbps * AUDIO_MILLIS / 8));
+            byte[] audio = Tracks.packet(Codec.OPUS, millis / AUDIO_MILLIS, false, Tracks.SSRC,
+                    RtpHeader.FIXED_SIZE + audioKbps * AUDIO_MILLIS / 8);
+            if (pacer == null) {
+                client.sendMedia(audio);
+            } else {
+                pacer.sendNow(audio);
+            }
         }
         if (millis % FRAME_MILLIS == 0) {
             if (!still || keyFrameDue) {
@@ -105,6 +110,8 @@ final class SimulatedEncoder {
                 keyFrameDue |= reader.kind() == RtcpKind.PLI && !ignoresPli;
                 if (reader.kind() == RtcpKind.NACK && pacer != null) {
                     readNack(pacer, millis);
+                } else if (reader.kind() == RtcpKind.TRANSPORT_CC && pacer != null) {
+                    pacer.onFeedback(reader, millis);
                 }
                 if (reader.kind() == RtcpKind.REMB) {
                     allowedKbps = Math.max(MIN_KBPS[0], reader.rembBitrateBps() / 1_000 - audioKbps * 3 / 2);
