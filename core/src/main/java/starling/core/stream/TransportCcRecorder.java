@@ -63,8 +63,7 @@ public final class TransportCcRecorder {
             highest = seq - 1;
         }
         if (seq > highest) {
-            if (seq - highest > NackTracker.MIN_OUTAGE_PACKETS && omitsOutages && next > highest
-                    && arrivalNanos - arrivals[slot(highest)] > NackTracker.OUTAGE_MILLIS * 1_000_000L) {
+            if (seq - highest > NackTracker.MIN_OUTAGE_PACKETS && omitsOutages && endsOutage(seq, arrivalNanos)) {
                 next = seq;
             }
             advance(seq);
@@ -104,6 +103,12 @@ public final class TransportCcRecorder {
     /** When there is something to report; {@link Long#MAX_VALUE} = nothing arrived since the last report. */
     public long nextDeadlineNanos() {
         return deadlineNanos;
+    }
+
+    /** Whether everything before the gap is reported, and the gap is one that {@link NackTracker} leaves to a key frame. */
+    private boolean endsOutage(long seq, long arrivalNanos) {
+        return next > highest && (seq - highest - 1 > NackTracker.MAX_MISSING
+                || arrivalNanos - arrivals[slot(highest)] > NackTracker.OUTAGE_MILLIS * 1_000_000L);
     }
 
     /** Whether a number below the highest can still be reported; one below {@code next} goes to the late ones. */

@@ -50,7 +50,7 @@ class TransportCcRecorderTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"10, 1000, 10", "10, 2000, 1", "4, 2000, 4"})
+    @CsvSource({"10, 1000, 10", "10, 2000, 1", "4, 2000, 4", "600, 800, 1"})
     void shouldOmitOnlyTheLossOfAnOutage(int next, int millis, int statuses) {
         recorder = new TransportCcRecorder(true);
         recorder.onPacket(0, 0);

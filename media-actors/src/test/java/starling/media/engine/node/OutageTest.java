@@ -7,12 +7,15 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import starling.core.srtp.PacketTransform;
 import starling.media.engine.LoopCounter;
 
 /** A client or a relay link loses all packets for a while, in both directions. The sender has a {@link SimulatedPacer}. */
+@Tag("slow")
 class OutageTest {
     private static final int DOWNLINK_KBPS = 5_000;
     /** The goal is 1 s. A real client needs the rest for its uplink's RTT and its jitter buffer. */
@@ -37,8 +40,10 @@ class OutageTest {
     }
 
     private void start(Call call) throws IOException {
-        node = network.node(1, false);
-        SimulatedNode viewersNode = call == Call.RELAYED ? network.node(2, false) : node;
+        node = network.node(1, false, false);
+        SimulatedNode viewersNode = call == Call.RELAYED ? network.node(2, false, false) : node;
+        node.cipher(PacketTransform.NONE);
+        viewersNode.cipher(PacketTransform.NONE);
         network.introduce();
         network.delay((from, to) -> 10);
         sender = call == Call.SIMULCAST
