@@ -186,6 +186,11 @@ public final class BandwidthEstimator {
         return measured.isAfterOutage(micros(nowNanos));
     }
 
+    /** True once when feedback has ended an outage that is too long for retransmissions. */
+    public boolean pollLongOutage() {
+        return measured.pollLongOutage();
+    }
+
     /** The probe for which packets are to be sent now; 0 = none. */
     public int probe() {
         return probeBytes > 0 ? probing : 0;

@@ -12,6 +12,8 @@ final class FeedbackRate {
 
     private static final long QUEUEING = 2_000_000;
     private static final long OUTAGE = 1_000_000;
+    /** No store keeps moving video for longer. */
+    private static final long LONG_OUTAGE = 4_000_000;
     /** An outage of up to 15 s leaves the rate as it is, so that the key frame after it is not paced at a fraction of the bandwidth. */
     private static final long SILENCE = 16_000_000;
     private static final long FADE_INTERVAL = 1_000_000;
@@ -38,6 +40,7 @@ final class FeedbackRate {
     private long reported;
     private long reportedAt;
     private long outageEnded = Long.MIN_VALUE / 2;
+    private boolean longOutageEnded;
     private long newestSent;
     private long silenceCheck;
 
@@ -81,11 +84,17 @@ final class FeedbackRate {
     }
 
     boolean isAfterOutage(long now) {
-        return now - outageEnded < OUTAGE || isUnreported(now); // a NACK may come before the first report
+        return now - outageEnded < OUTAGE || isUnreported(OUTAGE, now); // a NACK may come before the first report
     }
 
-    private boolean isUnreported(long now) {
-        return started && now - reportedAt >= OUTAGE && sent.leftBy(reported + 1, now - OUTAGE, now);
+    boolean pollLongOutage() {
+        boolean ended = longOutageEnded;
+        longOutageEnded = false;
+        return ended;
+    }
+
+    private boolean isUnreported(long micros, long now) {
+        return started && now - reportedAt >= micros && sent.leftBy(reported + 1, now - micros, now);
     }
 
     void onRoundTrip(long micros) {
@@ -107,7 +116,8 @@ final class FeedbackRate {
         if (!report.reset(b, off, length, now)) {
             return;
         }
-        if (isUnreported(now)) {
+        if (isUnreported(OUTAGE, now)) {
+            longOutageEnded = isUnreported(LONG_OUTAGE, now);
             outageEnded = now;
             acked.skip();
         }

@@ -30,6 +30,10 @@ import starling.core.srtp.SrtpSendContext;
 public final class SendStream {
     /** How long a video receiver without a key frame gets nothing; afterwards it gets what there is. */
     public static final long MAX_WAIT_FOR_KEY_FRAME_NANOS = 3_000_000_000L;
+    /** After an outage, libwebrtc plays all older audio that it gets, and then stays that far behind. Lip sync delays the video, too. */
+    private static final int MAX_AUDIO_AGE_MILLIS = 500;
+    /** A longer run of lost packets is an outage. */
+    private static final int LONGEST_BURST = 16;
 
     private final boolean video;
     private final long ssrc;
@@ -45,6 +49,8 @@ public final class SendStream {
      * under one index break the cipher.
      */
     private long ownFrom;
+    /** The source's number at the end of the latest outage, on either leg. */
+    private long outageEnd = -1;
     private int rtxSequence;
     /** Whether the latest {@link #onNack} was the first for its packet. */
     private boolean firstRequest;
@@ -163,10 +169,13 @@ public final class SendStream {
      * @param in a packet of the source in forward form, with its number and time of arrival; stays as it is
      * @param edits the {@link PacketEdits} that layer selection asks for
      * @return bytes written at {@code outOff}, never more than {@code in.length}; 0 if the packet cannot be sent (it is
-     *         from before the first one sent, or was left out)
+     *         from before the first one sent, was left out, or is stale audio)
      */
     public int rewrite(PacketBuffer in, int edits, byte[] out, int outOff) {
         boolean first = !sequence.started();
+        if (in.sequence - sequence.highest() > LONGEST_BURST + 1 && !first) {
+            outageEnd = in.sequence;
+        }
         long outgoing = sequence.map(in.sequence);
         if (outgoing < ownFrom) {
             return 0;
@@ -177,6 +186,9 @@ public final class SendStream {
         int length = copy(in, edits, outgoing, out, outOff);
         boolean late = sequence.isLate(in.sequence);
         if (late) {
+            if (isStaleAudio(in, out, outOff)) {
+                return 0;
+            }
             limit.onLateSent((int) outgoing & 0xFFFF, in.arrivalNanos);
         } else {
             frameEnded = RtpHeader.marker(out, outOff);
@@ -242,6 +254,7 @@ public final class SendStream {
     /** The source was replaced: another SSRC, another numbering. Video waits for a key frame again. */
     public void onSourceChanged() {
         sequence.restart(0);
+        outageEnd = -1;
         timeline.onSourceChanged();
         waited = false;
     }
@@ -281,6 +294,11 @@ public final class SendStream {
     /** The source's number of an outgoing one (its low 16 bits); -1 if it was not sent or is forgotten. */
     public long sourceSequence(int outgoingSeq) {
         return sequence.source(outgoingSeq & 0xFFFF);
+    }
+
+    /** The receiver misses a long run of packets. */
+    public void onOutage() {
+        outageEnd = sequence.highest();
     }
 
     /**
@@ -329,7 +347,7 @@ public final class SendStream {
     /**
      * Writes a stored packet once more, byte for byte as {@link #rewrite} did, for a receiver without RTX.
      *
-     * @return bytes written; 0 if the packet is not of this stream
+     * @return bytes written; 0 if the packet is not of this stream, or is stale audio
      */
     public int rewriteAgain(PacketBuffer stored, int edits, byte[] out, int outOff) {
         long outgoing = sequence.started() ? sequence.map(stored.sequence) : -1;
@@ -337,6 +355,9 @@ public final class SendStream {
             return 0;
         }
         int length = copy(stored, edits, outgoing, out, outOff);
+        if (isStaleAudio(stored, out, outOff)) {
+            return 0;
+        }
         counters.repaired += firstRequest && !video ? 1 : 0;
         return length;
     }
@@ -377,6 +398,11 @@ public final class SendStream {
 
     public SendCounters counters() {
         return counters;
+    }
+
+    private boolean isStaleAudio(PacketBuffer in, byte[] out, int outOff) {
+        int age = (int) (timeline.last() - RtpHeader.timestamp(out, outOff));
+        return !video && in.sequence <= outageEnd && age > track.codec().clockRate() / 1_000 * MAX_AUDIO_AGE_MILLIS;
     }
 
     private int copy(PacketBuffer in, int edits, long outgoing, byte[] out, int outOff) {

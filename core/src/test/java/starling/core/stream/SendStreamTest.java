@@ -12,6 +12,7 @@ import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import starling.core.buffer.PacketBuffer;
 import starling.core.layer.PacketEdits;
@@ -396,6 +397,20 @@ class SendStreamTest {
         stream.rewriteAgain(Tracks.packet(77, Tracks.SSRC, 1_002, 3_000, true), PacketEdits.NONE, out, OFF);
 
         assertEquals(sent, RtpHeader.timestamp(out, OFF));
+    }
+
+    /** The late packet is 20 ms into the stream. */
+    @ParameterizedTest
+    @CsvSource({"OPUS, 1100, 520, true", "OPUS, 1100, 540, false", "OPUS, 1010, 540, true", "VP8, 1100, 3000, true"})
+    void shouldNeitherForwardNorRetransmitStaleAudioOfAnOutage(Codec codec, int newest, int newestMillis, boolean sent) {
+        SendStream track = new SendStream(Tracks.send(codec), 100, 200);
+        long perMilli = codec.clockRate() / 1_000;
+        track.rewrite(Tracks.packet(77, Tracks.SSRC, 1_000, 0, true), out, OFF);
+        track.rewrite(Tracks.packet(77, Tracks.SSRC, newest, newestMillis * perMilli, false), out, OFF);
+        PacketBuffer late = Tracks.packet(77, Tracks.SSRC, 1_001, 20 * perMilli, false);
+
+        assertEquals(sent, track.rewrite(late, out, OFF) > 0);
+        assertEquals(sent, track.rewriteAgain(late, PacketEdits.NONE, out, OFF) > 0);
     }
 
     private int send(long seq, long timestamp, long arrivalNanos) {

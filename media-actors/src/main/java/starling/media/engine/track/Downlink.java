@@ -155,6 +155,14 @@ final class Downlink {
 
     /** The receiver has reported. */
     void onReport(long nowNanos) {
+        if (estimator.pollLongOutage()) {
+            // No NACK may come: libwebrtc answers a large gap with one PLI, which it drops while its ICE is not yet writable.
+            for (OutgoingTrack track : tracks.all()) {
+                if (track.isVideo()) {
+                    track.sender().onUnrepairable(nowNanos);
+                }
+            }
+        }
         long target = estimator.targetBps();
         VideoSuspension suspension = estimator.suspension();
         if ((suspended && !suspension.isActive()) || keyFramesBlocked != suspension.blocksKeyFrames()) {

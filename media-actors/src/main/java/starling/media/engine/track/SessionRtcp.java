@@ -194,6 +194,9 @@ final class SessionRtcp {
         long rttNanos = out.isVideo() ? 0 : outgoing.queuedRttNanos(nowNanos);
         for (int i = 0; i < reader.nackCount() && takesEntry(nowNanos); i++) {
             int sequence = reader.nackSequence(i);
+            if (reader.nackBitmask(i) == 0xFFFF) {
+                out.stream().onOutage();
+            }
             out.sender().onNack(sequence, rttNanos, nowNanos);
             for (int mask = reader.nackBitmask(i), next = 1; mask != 0; mask >>>= 1, next++) {
                 if ((mask & 1) != 0) {

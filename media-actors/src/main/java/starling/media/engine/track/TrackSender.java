@@ -340,7 +340,7 @@ final class TrackSender {
     }
 
     /** After an outage, a key frame replaces all pending repairs. A browser would wait up to 3 s before its PLI. */
-    private void onUnrepairable(long nowNanos) {
+    void onUnrepairable(long nowNanos) {
         if (line != null && source != null && nowNanos >= nextOutageKeyFrameNanos
                 && line.estimator().isAfterOutage(nowNanos)
                 && !source.isStill() && source.requestKeyFrame(nowNanos)) {

@@ -129,6 +129,31 @@ class OutageTest {
         assertTrue(sender.keyFrames <= 2, sender.keyFrames + " key frames (expected: the node's, and one for a PLI)");
     }
 
+    /** libwebrtc answers a large gap with one PLI and no NACK. That PLI is dropped if ICE is not yet writable again. */
+    @Test
+    void shouldResumeForAViewerThatAsksForNothing() throws IOException {
+        start(Call.SINGLE);
+        viewer.decoders.get(0).sendsPli = false;
+        viewer.decoders.get(0).sendsVideoNack = false;
+
+        disconnect(viewer.client, 6_000);
+
+        assertVideoReturns();
+        assertEquals(1, sender.keyFrames);
+    }
+
+    /** The viewer asks for the last 30 packets, which are 600 ms. */
+    @Test
+    void shouldNotRetransmitStaleAudioToAViewer() throws IOException {
+        start(Call.SINGLE);
+        disconnect(viewer.client, 2_000);
+
+        run(1_000);
+
+        int repaired = viewer.decoders.get(0).repairedAudioPackets;
+        assertTrue(repaired > 0 && repaired <= 25, repaired + " packets of 20 ms");
+    }
+
     @Test
     void shouldResumeAfterAnOutageBetweenNodes() throws IOException {
         start(Call.RELAYED);

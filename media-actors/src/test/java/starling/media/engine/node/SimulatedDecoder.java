@@ -31,6 +31,8 @@ final class SimulatedDecoder {
     /** Packets with one byte of padding, which the node sends during a suspension. */
     int keepAlives;
     boolean sendsPli = true;
+    /** libwebrtc forgets a gap of over 1,000 packets. */
+    boolean sendsVideoNack = true;
     private final SimulatedClient client;
     private final long audioSsrc;
     private final long videoSsrc;
@@ -80,7 +82,7 @@ final class SimulatedDecoder {
     }
 
     void onTime(int millis) {
-        if (millis % NACK_MILLIS == 0 && decodedSequence >= 0 && !buffer.isEmpty()) {
+        if (sendsVideoNack && millis % NACK_MILLIS == 0 && decodedSequence >= 0 && !buffer.isEmpty()) {
             sendNack(videoSsrc,
                     LongStream.range(decodedSequence + 1, buffer.lastKey()).filter(s -> !buffer.containsKey(s))
                             .toArray());
