@@ -402,7 +402,8 @@ class SendStreamTest {
     /** The late packet is 20 ms into the stream. */
     @ParameterizedTest
     @CsvSource({"OPUS, 1100, 520, true", "OPUS, 1100, 540, false", "OPUS, 1010, 540, true", "VP8, 1100, 3000, true"})
-    void shouldNeitherForwardNorRetransmitStaleAudioOfAnOutage(Codec codec, int newest, int newestMillis, boolean sent) {
+    void shouldNeitherForwardNorRetransmitStaleAudioOfAnOutage(Codec codec, int newest, int newestMillis,
+            boolean sent) {
         SendStream track = new SendStream(Tracks.send(codec), 100, 200);
         long perMilli = codec.clockRate() / 1_000;
         track.rewrite(Tracks.packet(77, Tracks.SSRC, 1_000, 0, true), out, OFF);
