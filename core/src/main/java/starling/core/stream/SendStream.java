@@ -30,7 +30,7 @@ import starling.core.srtp.SrtpSendContext;
 public final class SendStream {
     /** How long a video receiver without a key frame gets nothing; afterwards it gets what there is. */
     public static final long MAX_WAIT_FOR_KEY_FRAME_NANOS = 3_000_000_000L;
-    /** After an outage, libwebrtc plays all older audio that it gets, and then stays that far behind. Lip sync delays the video, too. */
+    /** After an outage, some receivers play all older audio that they get, and stay that far behind. Lip sync delays the video, too. */
     private static final int MAX_AUDIO_AGE_MILLIS = 500;
     /** A longer run of lost packets is an outage. */
     private static final int LONGEST_BURST = 16;
