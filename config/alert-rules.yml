@@ -91,7 +91,7 @@ groups:
           severity: warning
         annotations:
           summary: "Recordings of {{ $labels.instance }} have gaps"
-          description: "The disk of archive_dir is too slow (RECORDING-BEHIND in sora.jsonl), or the node has too little memory (RECORDING-MEMORY). See docs/recording.md, Memory."
+          description: "The disk of archive_dir is too slow (RECORDING-BEHIND in sora.jsonl), the node has too little memory (RECORDING-MEMORY), or a part began without a key frame (RECORDING-SPLIT). See docs/recording.md."
       - alert: StarlingUploadFails
         expr: increase(starling_upload_failures_total[10m]) > 0
         for: 30m

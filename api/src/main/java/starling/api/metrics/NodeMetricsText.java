@@ -179,7 +179,8 @@ public final class NodeMetricsText {
         text.single(PREFIX + "recording_lost_packets_total",
                 "Packets missing in recordings because the disk was too slow.", counts.lostPackets());
         text.single(PREFIX + "recording_lost_pictures_total",
-                "Frames missing in recordings because the frame buffers were full.", counts.lostPictures());
+                "Frames missing in recordings because the frame buffers were full, or a part of a split recording had no key frame yet.",
+                counts.lostPictures());
     }
 
     private static void uploads(PrometheusText text, UploadCounts counts) {

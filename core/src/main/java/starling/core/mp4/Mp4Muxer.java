@@ -112,7 +112,11 @@ public final class Mp4Muxer implements Muxer {
     }
 
     @Override
-    public long soundEndMs() {
+    public long endAt(long timeMs) throws IOException {
+        if (!hasAudio) {
+            return Math.max(timeMs, pictureMs + 1);
+        }
+        audio.fillUntil(timeMs, pictureMs);
         return audio.endMs();
     }
 

@@ -39,6 +39,11 @@ public abstract class AudioTimeline {
         }
     }
 
+    /** Fills until {@code timeMs}, and far enough that the track ends after the video frame at {@code videoMs}. */
+    public final void fillUntil(long timeMs, long videoMs) throws IOException {
+        fillUntil(Math.max(timeMs, videoMs + 1 + MAX_EARLY_TICKS / TICKS_PER_MS));
+    }
+
     /** Rounded up. */
     public final long endMs() {
         return (endTicks() + TICKS_PER_MS - 1) / TICKS_PER_MS;

@@ -28,14 +28,39 @@ public interface Muxer {
      */
     void write(MediaKind kind, long timeMs, boolean keyFrame, byte[] b, int off, int len) throws IOException;
 
-    /** Up to here the file is filled with sound, and a file that continues it begins no earlier. */
-    long soundEndMs();
+    /**
+     * Prepares the file for another one that continues it: fills the audio with silence until about that time. No frames may follow.
+     *
+     * @return the file's exact duration, for {@link #finish}. It includes every frame, and the next file begins there
+     */
+    long endAt(long timeMs) throws IOException;
+
+    /** Whether {@link #endVideoAt} would come close to this time. The file must have video. */
+    default boolean canEndVideoAt(long timeMs) {
+        return true;
+    }
+
+    /**
+     * Makes the video track last until that time, as far as possible, for programs that join tracks end to end. Call it after
+     * {@link #endAt}, if the file has video.
+     *
+     * @param durationMs the file's duration
+     * @return where such a program takes the track to end
+     */
+    default long endVideoAt(long timeMs, long durationMs) {
+        return durationMs;
+    }
 
     /**
      * Writes what is held in memory. The muxer does so by itself after two seconds of frames at most; the caller has to when none have come for
      * that long. Audio that comes afterwards and is older than the written video may be dropped.
      */
     void flush() throws IOException;
+
+    /** Like {@link #flush}, but may keep the last video frame and what follows it, so that {@link #endVideoAt} can still shift it. */
+    default void flushBeforeLastVideoFrame() throws IOException {
+        flush();
+    }
 
     /** Memory that is taken at present, by frames that are held and for those that will be. */
     int heldBytes();

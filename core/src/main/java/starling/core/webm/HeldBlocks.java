@@ -69,6 +69,24 @@ final class HeldBlocks {
         System.arraycopy(frame, off, b, head + BLOCK_HEAD, len);
     }
 
+    /** The track's last block, or -1 if none is held. */
+    int last(int track) {
+        int block = count - 1;
+        while (block >= 0 && track(block) != track) {
+            block--;
+        }
+        return block;
+    }
+
+    /** Gives a block that is not a B-frame another time, and its place in the order. */
+    void move(int block, long timeMs) {
+        int track = track(block);
+        boolean keyFrame = isKeyFrame(block);
+        byte[] frame = Arrays.copyOfRange(b, head(block) + BLOCK_HEAD, begin(block + 1));
+        remove(block, 1);
+        insert(track, timeMs, 0, keyFrame, frame, 0, frame.length);
+    }
+
     /** How many blocks, {@code limit} at most, make the next cluster. */
     int clusterBlocks(int limit) {
         int blocks = 1;
@@ -102,11 +120,16 @@ final class HeldBlocks {
     }
 
     void remove(int blocks) {
-        int removed = bytes(blocks);
-        System.arraycopy(b, CLUSTER_HEAD + removed, b, CLUSTER_HEAD, end - CLUSTER_HEAD - removed);
+        remove(0, blocks);
+    }
+
+    private void remove(int first, int blocks) {
+        int from = begin(first);
+        int removed = begin(first + blocks) - from;
+        System.arraycopy(b, from + removed, b, from, end - from - removed);
         end -= removed;
         count -= blocks;
-        for (int i = 0; i < count; i++) {
+        for (int i = first; i < count; i++) {
             begins[i] = begins[i + blocks] - removed;
             times[i] = times[i + blocks];
         }

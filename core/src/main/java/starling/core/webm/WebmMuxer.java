@@ -22,6 +22,8 @@ import starling.core.recording.VideoTrack;
 public final class WebmMuxer implements Muxer {
     private static final int HELD_MS = 2_000;
     private static final int TRACKS_APART_MS = 1_000;
+    /** One frame of Hisui's output. */
+    private static final int VIDEO_END_TOLERANCE_MS = 40;
     /** A second at 64 Mbit/s; beyond it the tracks' order matters less than memory. */
     private static final int MAX_HELD_BYTES = 8 << 20;
 
@@ -31,6 +33,7 @@ public final class WebmMuxer implements Muxer {
     private final FileHeader header;
     private final HeldBlocks held = new HeldBlocks();
     private final Cues cues = new Cues();
+    private final LastVideoFrame lastVideo = new LastVideoFrame();
     /** By track number. */
     private final long[] lastMs = {0, -1, -1};
     private final AudioTimeline audio = new AudioTimeline() {
@@ -86,6 +89,7 @@ public final class WebmMuxer implements Muxer {
         long turnMs = nextTurnMs(TrackEntries.VIDEO, timeMs);
         boolean bFrame = !keyFrame && timeMs < newestVideoMs;
         newestVideoMs = Math.max(newestVideoMs, timeMs);
+        lastVideo.add(turnMs, bFrame);
         held.insert(TrackEntries.VIDEO, turnMs, bFrame ? (int) Math.max(timeMs - turnMs, Short.MIN_VALUE) : 0, keyFrame,
                 b, off, len);
         writeDueClusters();
@@ -111,8 +115,39 @@ public final class WebmMuxer implements Muxer {
     }
 
     @Override
-    public long soundEndMs() {
+    public long endAt(long timeMs) throws IOException {
+        if (!tracks.has(MediaKind.AUDIO)) {
+            return Math.max(timeMs, lastMs[TrackEntries.VIDEO] + 1);
+        }
+        audio.fillUntil(timeMs, lastMs[TrackEntries.VIDEO]);
         return audio.endMs();
+    }
+
+    @Override
+    public boolean canEndVideoAt(long timeMs) {
+        return lastVideo.isReordered()
+                || Math.abs(lastVideo.trackEndMs(bestLastVideoMs(timeMs, timeMs)) - timeMs) <= VIDEO_END_TOLERANCE_MS;
+    }
+
+    @Override
+    public long endVideoAt(long timeMs, long durationMs) {
+        if (lastVideo.isReordered()) {
+            return timeMs;
+        }
+        long bestMs = bestLastVideoMs(timeMs, durationMs);
+        if (bestMs != lastMs[TrackEntries.VIDEO]) {
+            held.move(held.last(TrackEntries.VIDEO), bestMs);
+            lastMs[TrackEntries.VIDEO] = bestMs;
+            newestVideoMs = bestMs;
+        }
+        return lastVideo.trackEndMs(bestMs);
+    }
+
+    /** A frame that is already written keeps its time. */
+    private long bestLastVideoMs(long trackEndMs, long durationMs) {
+        return held.last(TrackEntries.VIDEO) < 0
+                ? lastMs[TrackEntries.VIDEO]
+                : lastVideo.bestTimeMs(trackEndMs, writtenMs, durationMs - 1);
     }
 
     @Override
@@ -122,6 +157,18 @@ public final class WebmMuxer implements Muxer {
         }
         while (held.count() > 0) {
             writeCluster(held.count());
+        }
+    }
+
+    @Override
+    public void flushBeforeLastVideoFrame() throws IOException {
+        if (held.last(TrackEntries.VIDEO) < 0) {
+            flush();
+            return;
+        }
+        fillWithSilence(newestVideoMs);
+        while (held.last(TrackEntries.VIDEO) > 0) {
+            writeCluster(held.last(TrackEntries.VIDEO));
         }
     }
 

@@ -1,7 +1,9 @@
 package starling.media.feature;
 
+import java.util.Optional;
 import starling.core.id.ConnectionId;
 import starling.core.member.Member;
+import starling.media.channel.FeatureState;
 import starling.media.move.ChannelTies;
 
 /** What a feature does when a participant migrates. */
@@ -10,6 +12,11 @@ public interface MigrationEvents {
     /** Adds the feature's state to what a participant takes along. {@link #stayed}, {@link #departed} or its end follows. */
     default Snapshot export(Snapshot snapshot) {
         return snapshot;
+    }
+
+    /** Returns state about this very moment: the participant's media is about to freeze for a migration. A standby's copy never has it. */
+    default Optional<FeatureState> freezing(ConnectionId id) {
+        return Optional.empty();
     }
 
     /** The migration was given up. */

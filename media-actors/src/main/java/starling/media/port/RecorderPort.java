@@ -1,7 +1,9 @@
 package starling.media.port;
 
+import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 import starling.core.id.ConnectionId;
 import starling.core.id.RecordingId;
 import starling.core.member.Member;
@@ -35,11 +37,24 @@ public interface RecorderPort {
      */
     void begin(Recording recording, Member member, int moves);
 
+    /**
+     * The same for a member that has migrated here.
+     *
+     * @param handover where its files on the previous node end; null if that node has not said so
+     */
+    default void resume(Recording recording, Member member, int moves, @Nullable Instant handover) {
+        begin(recording, member, moves);
+    }
+
     /** A member is gone; nothing happens if it is not recorded. */
     void end(ConnectionId connection);
 
-    /** The same, but it goes on on another node: the others are told of its files, as this one may be gone when the report is written. */
-    default void movedAway(ConnectionId connection) {
+    /**
+     * The same, but it goes on on another node: the others are told of its files, as this one may be gone when the report is written.
+     *
+     * @param handover where its files on that node begin; null if it was taken over without a migration
+     */
+    default void movedAway(ConnectionId connection, @Nullable Instant handover) {
         end(connection);
     }
 

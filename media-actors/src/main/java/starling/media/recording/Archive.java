@@ -3,6 +3,7 @@ package starling.media.recording;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.StandardOpenOption;
+import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,8 +18,6 @@ final class Archive {
     private static final long SECOND = 1_000_000_000;
     /** So often a key frame is asked for: players can begin there. */
     private static final long KEY_FRAMES_NANOS = 20 * SECOND;
-    /** So long a file goes on after its time, until a key frame comes with which the next one can begin. */
-    private static final long SPLIT_WAIT_NANOS = 2 * SECOND;
 
     private final RecordingPlace place;
     private final RecordingTerms terms;
@@ -28,6 +27,8 @@ final class Archive {
     private final Stay stay;
     private final TappedFrames frames;
     private final Losses lostPictures;
+    private final Losses splitLosses;
+    private final SplitSchedule schedule;
     private final FrameMemory memory;
     private final Executor finishing;
     private final ArchiveEnding ending;
@@ -38,19 +39,20 @@ final class Archive {
     private MediaWriter whole;
     private MediaWriter part;
     private int parts;
-    /** When the present part's time is over. */
-    private long partEndNanos;
-    /** Whether the sender was asked for the key frame that this part lacks, or the next one. */
-    private boolean partAsked;
+    /** See {@link MediaWriter#endAt}. */
+    private long videoShortMs;
+    /** Frames that an unsplit file would have, and no part has. */
+    private long framesLostToSplits;
     private boolean failed;
 
     /**
      * Begins the files.
      *
      * @param begun their metadata
+     * @param beginNanos their time 0
      */
     Archive(NodeRecording recording, RecordingClock clock, ObjectNode begun, TappedFrames frames,
-            RecordingMemory memory, Executor finishing, ArchiveEnding ending, long nowNanos) {
+            RecordingMemory memory, Executor finishing, ArchiveEnding ending, long beginNanos, long nowNanos) {
         this.place = recording.place;
         this.terms = recording.recording.order().terms();
         this.clock = clock;
@@ -64,7 +66,8 @@ final class Archive {
         this.ending = ending;
         this.writtenNanos = nowNanos;
         this.keyFrameNanos = nowNanos;
-        long beginNanos = clock.secondOf(nowNanos);
+        this.splitLosses = memory.splits;
+        this.schedule = new SplitSchedule(frames.video != null, terms.splitSeconds(), beginNanos);
         attempt(() -> {
             String name = stay.wholeName();
             place.note(name, begun);
@@ -72,7 +75,10 @@ final class Archive {
                 whole = writer(name, begun.deepCopy(), beginNanos, terms.expireSeconds());
             }
             if (terms.splitSeconds() > 0) {
-                beginPart(beginNanos, beginNanos);
+                // After a migration the previous node's last part may lie within this second. Hisui would drop it if this one
+                // had the same offset. Beside an unsplit file it has to drop it.
+                long nextSecond = clock.secondOf(beginNanos + SECOND - 1);
+                beginPart(beginNanos, terms.splitOnly() ? nextSecond : beginNanos, beginNanos);
             }
         });
     }
@@ -107,17 +113,18 @@ final class Archive {
 
     /**
      * @param beginNanos its time 0: where the one before has ended, as programs put them together end to end
+     * @param offsetNanos the time that its offset in seconds is taken from
      * @param firstNanos when there is something again
      */
-    private void beginPart(long beginNanos, long firstNanos) throws IOException {
+    private void beginPart(long beginNanos, long offsetNanos, long firstNanos) throws IOException {
         parts++;
-        partEndNanos = firstNanos + terms.splitSeconds() * SECOND;
-        partAsked = false;
+        long dueNanos = schedule.begin(Math.max(offsetNanos, firstNanos));
         String name = stay.partName(parts);
         ObjectNode json = ArchiveMetadata.moment(begun.deepCopy(), "start", clock.begin(), clock.instant(beginNanos))
+                .put("start_time_offset", (offsetNanos - clock.beginNanos()) / SECOND)
                 .put("split_index", Stay.index(parts));
         place.note(name, json);
-        part = writer(name, json, beginNanos, (int) ((partEndNanos - beginNanos) / SECOND));
+        part = writer(name, json, beginNanos, (int) ((dueNanos - beginNanos) / SECOND));
     }
 
     void onPacket(MediaKind kind, PacketBuffer packet) {
@@ -146,6 +153,7 @@ final class Archive {
             }
             if (part != null) {
                 part.flush(nowNanos);
+                wantsKeyFrame |= schedule.pollKeyFrameRequest(nowNanos, part);
             }
             wantsKeyFrame |= frames.pollKeyFrameRequest(nowNanos) || nowNanos - keyFrameNanos >= KEY_FRAMES_NANOS;
         });
@@ -205,21 +213,19 @@ final class Archive {
     }
 
     private void writePart(Frame frame) throws IOException {
-        long overNanos = frame.timeNanos() - partEndNanos;
-        boolean begins = frames.video == null || frame.kind() == MediaKind.VIDEO && frame.isKeyFrame();
-        if (overNanos >= (begins ? 0 : SPLIT_WAIT_NANOS) && !part.isEmpty()) {
+        if (schedule.splitsAt(frame, part)) {
+            boolean atKeyFrame = frame.kind() == MediaKind.VIDEO;
+            videoShortMs = part.endAt(atKeyFrame ? frame.timeNanos() : part.endNanos(), videoShortMs);
             part.trim();
-            EndedFile ended = part.end(frames.stats());
+            EndedFile ended = part.end(frames.stats(framesLostToSplits));
             long endNanos = part.endNanos();
             part = null;
             finishing.execute(() -> ending.part(ended));
-            beginPart(endNanos, frame.timeNanos());
-            overNanos = -1;
+            beginPart(endNanos, endNanos, frame.timeNanos());
         }
-        part.write(frame);
-        if (!partAsked && (overNanos >= 0 || part.lacksPictures())) {
-            partAsked = true;
-            wantsKeyFrame = true;
+        if (!part.write(frame) && parts > 1) { // the first part leaves out what an unsplit file does
+            framesLostToSplits++;
+            splitLosses.count(1);
         }
     }
 
@@ -227,16 +233,23 @@ final class Archive {
      * Nothing more comes.
      *
      * @param moved whether that is because the connection goes on on another node
+     * @param handoverNanos where that node's files begin, if that is known
      */
-    void end(long nowNanos, boolean moved) {
+    void end(long nowNanos, boolean moved, OptionalLong handoverNanos) {
         attempt(() -> {
             frames.finish();
             writeFrames(nowNanos);
+            if (handoverNanos.isPresent() && whole != null) {
+                whole.handOverAt(handoverNanos.getAsLong(), 0);
+            }
+            if (handoverNanos.isPresent() && part != null) {
+                part.handOverAt(handoverNanos.getAsLong(), videoShortMs);
+            }
             trim();
         });
         memory.close();
-        EndedFile endedPart = part == null ? null : part.end(frames.stats());
-        EndedFile endedWhole = whole == null ? null : whole.end(frames.stats());
+        EndedFile endedPart = part == null ? null : part.end(frames.stats(framesLostToSplits));
+        EndedFile endedWhole = whole == null ? null : whole.end(frames.stats(0));
         boolean complete = !failed;
         ArchiveEnding last = ending; // what waits must not hold all of this archive
         finishing.execute(() -> last.over(endedPart, endedWhole, complete, moved));

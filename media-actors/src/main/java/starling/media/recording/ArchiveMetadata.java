@@ -89,6 +89,9 @@ final class ArchiveMetadata {
             Path metadata) {
         Instant stop = moment(begun, "start", begin).plusMillis(file.durationMs());
         ObjectNode json = moment(begun.deepCopy(), "stop", begin, stop);
+        if (json.path("stop_time_offset").asLong() < json.path("start_time_offset").asLong()) {
+            json.set("stop_time_offset", json.get("start_time_offset")); // the start was rounded up after a migration
+        }
         return file(json.put("format", format.text()).put("size", file.sizeBytes()), media)
                 .put("metadata_file_path", metadata.toString())
                 .put("metadata_filename", metadata.getFileName().toString());

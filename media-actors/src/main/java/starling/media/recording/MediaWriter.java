@@ -18,7 +18,8 @@ import starling.core.webm.WebmMuxer;
 /** Writes one media file: all that a connection sends, or what it sends for a while. */
 final class MediaWriter implements EndedFile {
     private static final long MILLI = 1_000_000;
-    private static final long FLUSH_NANOS = 2_000 * MILLI;
+    private static final long RECENT_NANOS = 250 * MILLI;
+    private static final long FLUSH_NANOS = 2_000 * MILLI - RECENT_NANOS;
 
     private final String name;
     private final ObjectNode begun;
@@ -34,6 +35,10 @@ final class MediaWriter implements EndedFile {
     private long firstVideoNanos;
     private long lastNanos;
     private long flushedNanos;
+    private boolean wroteVideo;
+    private long videoWrittenNanos;
+    /** Limits the duration in the metadata. Hisui drops a file that begins in an earlier second than the one before it ends. */
+    private long maxStatedMs = Long.MAX_VALUE;
 
     /**
      * @param begun its metadata so far
@@ -49,6 +54,7 @@ final class MediaWriter implements EndedFile {
         this.beginNanos = beginNanos;
         this.lastNanos = beginNanos;
         this.flushedNanos = beginNanos;
+        this.videoWrittenNanos = beginNanos;
         this.video = source.video;
         this.sendsAudio = source.hasAudio();
         this.file = file;
@@ -59,27 +65,29 @@ final class MediaWriter implements EndedFile {
         };
     }
 
-    /** Leaves out video before the first key frame, and the frames of an open GOP that are shown before it. */
-    void write(Frame frame) throws IOException {
+    /** Returns false for frames that it leaves out: video before the first key frame, and the leading frames of an open GOP. */
+    boolean write(Frame frame) throws IOException {
         if (frame.kind() == MediaKind.VIDEO && !hasVideo) {
             lacksPictures = !frame.isKeyFrame();
             if (lacksPictures) {
-                return;
+                return false;
             }
             muxer.addVideo(VideoTrack.of(video, frame.width(), frame.height(), frame.bytes(), frame.offset(),
                     frame.length()));
             hasVideo = true;
             firstVideoNanos = frame.presentationNanos();
         } else if (frame.kind() == MediaKind.VIDEO && frame.presentationNanos() < firstVideoNanos) {
-            return;
+            return false;
         }
         if (sendsAudio && !hasAudio) {
             muxer.addAudio(); // also if the sender begins muted: silence cannot be inserted before written video
             hasAudio = true;
         }
         lastNanos = Math.max(lastNanos, frame.timeNanos());
-        long millis = Math.max(0, (frame.presentationNanos() - beginNanos) / MILLI);
-        muxer.write(frame.kind(), millis, frame.isKeyFrame(), frame.bytes(), frame.offset(), frame.length());
+        muxer.write(frame.kind(), millis(frame.presentationNanos()), frame.isKeyFrame(), frame.bytes(), frame.offset(),
+                frame.length());
+        wroteVideo |= frame.kind() == MediaKind.VIDEO;
+        return true;
     }
 
     boolean isEmpty() {
@@ -91,11 +99,19 @@ final class MediaWriter implements EndedFile {
         return lacksPictures;
     }
 
-    /** From time to time, also when nothing comes: a process that dies loses no more than this. */
+    /** From time to time, also when nothing comes, so that a crash loses little. A recent video frame is kept for {@link #endAt}. */
     void flush(long nowNanos) throws IOException {
+        if (wroteVideo) {
+            wroteVideo = false;
+            videoWrittenNanos = nowNanos;
+        }
         if (nowNanos - flushedNanos >= FLUSH_NANOS) {
             flushedNanos = nowNanos;
-            muxer.flush();
+            if (nowNanos - videoWrittenNanos < RECENT_NANOS) {
+                muxer.flushBeforeLastVideoFrame();
+            } else {
+                muxer.flush();
+            }
         }
     }
 
@@ -110,9 +126,39 @@ final class MediaWriter implements EndedFile {
         muxer.trim();
     }
 
-    /** When its last frame was captured or, if that is later, its audio is over. */
+    /** When its last frame was captured or, after {@link #endAt}, when the file ends. */
     long endNanos() {
-        return Math.max(lastNanos, beginNanos + muxer.soundEndMs() * MILLI);
+        return lastNanos;
+    }
+
+    /** Whether the file has video that can last until then. */
+    boolean canEndVideoAt(long nanos) {
+        return hasVideo && muxer.canEndVideoAt(millis(nanos));
+    }
+
+    /**
+     * Ends both tracks together, at about that time, because another file continues this one.
+     *
+     * @param videoShortMs how much shorter than their files the video tracks of the earlier parts are, in total
+     * @return the same including this file
+     */
+    long endAt(long nanos, long videoShortMs) throws IOException {
+        long durationMs = muxer.endAt(millis(nanos));
+        lastNanos = beginNanos + durationMs * MILLI;
+        long wantedMs = durationMs + videoShortMs;
+        return hasVideo ? wantedMs - muxer.endVideoAt(wantedMs, durationMs) : videoShortMs;
+    }
+
+    /** Ends the file where the next node's first file begins. See {@link #endAt}. */
+    void handOverAt(long nanos, long videoShortMs) throws IOException {
+        if (!isEmpty()) {
+            endAt(nanos, videoShortMs);
+            maxStatedMs = millis(nanos);
+        }
+    }
+
+    private long millis(long nanos) {
+        return Math.max(0, (nanos - beginNanos) / MILLI);
     }
 
     /** Nothing more comes: from now on it belongs to the thread that finishes files. */
@@ -139,6 +185,7 @@ final class MediaWriter implements EndedFile {
 
     @Override
     public Optional<FinishedFile> finish(Path target) throws IOException {
-        return file.finish(() -> muxer.finish((lastNanos - beginNanos) / MILLI), target);
+        return file.finish(() -> muxer.finish(millis(lastNanos)), target)
+                .map(finished -> new FinishedFile(finished.sizeBytes(), Math.min(finished.durationMs(), maxStatedMs)));
     }
 }

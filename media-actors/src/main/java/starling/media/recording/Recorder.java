@@ -23,6 +23,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import starling.core.buffer.PacketBuffer;
@@ -161,7 +162,12 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
 
     @Override
     public void begin(Recording recording, Member member, int moves) {
-        order(() -> beginHere(recording, member, moves));
+        resume(recording, member, moves, null);
+    }
+
+    @Override
+    public void resume(Recording recording, Member member, int moves, @Nullable Instant handover) {
+        order(() -> beginHere(recording, member, moves, handover));
     }
 
     @Override
@@ -170,9 +176,9 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
     }
 
     @Override
-    public void movedAway(ConnectionId connection) {
+    public void movedAway(ConnectionId connection, @Nullable Instant handover) {
         order(() -> tapsOf(connection).forEach(tap -> {
-            NodeRecording files = endHere(tap, true).files();
+            NodeRecording files = endHere(tap, true, handover).files();
             finishing.execute(() -> notices.tell(files.recording.order().id(), files.afterMove()));
         }));
     }
@@ -307,7 +313,7 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
         }
     }
 
-    private void beginHere(Recording recording, Member member, int moves) {
+    private void beginHere(Recording recording, Member member, int moves, @Nullable Instant handover) {
         ConnectionId connection = member.connectionId();
         if (byTap.values().stream().anyMatch(each -> each.isOf(recording, connection))) {
             return;
@@ -321,15 +327,16 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
         }
         long nowNanos = clocks.nanos();
         Here part = part(recording);
-        ObjectNode begun = ArchiveMetadata.begun(recording, member, moves, label,
-                part.clock().instant(part.clock().secondOf(nowNanos)));
+        long beginNanos = part.clock().handoverNanos(handover, nowNanos).orElse(part.clock().secondOf(nowNanos));
+        ObjectNode begun = ArchiveMetadata.begun(recording, member, moves, label, part.clock().instant(beginNanos));
         ArchiveEnding ending = new ArchiveEnding(part.files(), news, begun, member);
         if (begun.has(ArchiveMetadata.WARNING)) {
             ArchiveMetadata.about(LOG.atWarn(), begun).log("ARCHIVE-WITHOUT-VIDEO | connection_id={}: {}", connection,
                     begun.get(ArchiveMetadata.WARNING).asText());
         }
         TappedFrames frames = new TappedFrames(member, recording.order().terms().format(), lostHere);
-        Archive archive = new Archive(part.files(), part.clock(), begun, frames, memory, finishing, ending, nowNanos);
+        Archive archive = new Archive(part.files(), part.clock(), begun, frames, memory, finishing, ending, beginNanos,
+                nowNanos);
         byTap.put(tap, new Recorded(connection, part, archive, tapping.get()));
         unfinished.incrementAndGet();
         news.tell(recording.channel(), "archive.started", begun, member);
@@ -353,14 +360,15 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
     }
 
     private void endHere(int tap) {
-        endHere(tap, false);
+        endHere(tap, false, null);
     }
 
-    private Here endHere(int tap, boolean moved) {
+    private Here endHere(int tap, boolean moved, @Nullable Instant handover) {
         Recorded ended = byTap.remove(tap);
         ended.tapping().close();
         try {
-            ended.archive().end(clocks.nanos(), moved);
+            long nowNanos = clocks.nanos();
+            ended.archive().end(nowNanos, moved, ended.part().clock().handoverNanos(handover, nowNanos));
         } finally {
             finishing.execute(unfinished::decrementAndGet);
         }

@@ -19,6 +19,9 @@ final class RecordingMemory {
     final Losses pictures = new Losses(
             "RECORDING-MEMORY | {} pictures are missing in recordings: they were so large that"
                     + " the memory for such was used up; raise -Xmx in STARLING_JAVA_OPTS if they should be there");
+    final Losses splits = new Losses(
+            "RECORDING-SPLIT | {} frames are missing in split recordings, because a part can begin only with a key"
+                    + " frame; the sender must answer key frame requests and use closed GOPs, or record without split_only");
 
     RecordingMemory(TapPages pages, long frameBytes) {
         this.pages = pages;
@@ -30,7 +33,8 @@ final class RecordingMemory {
     }
 
     RecordingCounts counts(int unfinished, int stranded) {
-        return new RecordingCounts(pages.heldBytes() + frames.held(), packets.sum(), pictures.sum(), unfinished,
+        return new RecordingCounts(pages.heldBytes() + frames.held(), packets.sum(), pictures.sum() + splits.sum(),
+                unfinished,
                 stranded);
     }
 
@@ -38,5 +42,6 @@ final class RecordingMemory {
     void tell(long nowNanos) {
         packets.tell(nowNanos);
         pictures.tell(nowNanos);
+        splits.tell(nowNanos);
     }
 }

@@ -122,9 +122,13 @@ final class TappedFrames {
         return more;
     }
 
-    /** What the files' metadata tell. Bytes are all that came, headers included. */
-    ObjectNode stats() {
+    /**
+     * What the files' metadata tell. Bytes are all that came, headers included.
+     *
+     * @param leftOut frames that were polled, but not written
+     */
+    ObjectNode stats(long leftOut) {
         return JsonNodeFactory.instance.objectNode().put("total_received_bytes", bytes)
-                .put("total_unrecorded_packets", lost.get()).put("total_unrecorded_pictures", lostPictures);
+                .put("total_unrecorded_packets", lost.get()).put("total_unrecorded_pictures", lostPictures + leftOut);
     }
 }

@@ -1,5 +1,6 @@
 package starling.media.actor;
 
+import java.time.Instant;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -7,6 +8,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import starling.core.id.ConnectionId;
 import starling.core.id.RecordingId;
 import starling.core.member.Member;
@@ -21,6 +23,8 @@ public final class ScriptedRecorder implements RecorderPort {
 
     /** Whether another node writes the report if this one dies, as it was said last. */
     public volatile boolean shared;
+    /** Of the last member that began or moved away. */
+    public volatile @Nullable Instant handover;
     public final Set<ConnectionId> continuable = ConcurrentHashMap.newKeySet();
 
     /** The next thing that was wanted. */
@@ -43,7 +47,14 @@ public final class ScriptedRecorder implements RecorderPort {
     }
 
     @Override
-    public void movedAway(ConnectionId connection) {
+    public void resume(Recording recording, Member member, int moves, @Nullable Instant handover) {
+        this.handover = handover;
+        begin(recording, member, moves);
+    }
+
+    @Override
+    public void movedAway(ConnectionId connection, @Nullable Instant handover) {
+        this.handover = handover;
         wanted.add("moved " + connection);
     }
 

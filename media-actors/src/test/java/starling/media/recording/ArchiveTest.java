@@ -260,17 +260,15 @@ class ArchiveTest {
     }
 
     @Test
-    void shouldWaitTwoSecondsForTheKeyFrameThatSplits() throws IOException {
+    void shouldWaitForTheKeyFrameThatSplitsAndRequestItSeldom() throws IOException {
         TestSender sender = record(4, true, Codec.OPUS, Codec.VP8);
         node.pass(1_000);
         sender.makesKeyFrames = false;
-        node.pass(4_900);
-        assertEquals(List.of("archive.started"), node.types());
         int requests = sender.keyFrameRequests;
 
-        node.pass(300);
-        assertEquals(6_000, media("split-archive-" + sender.id() + "_0001").lastMs(AUDIO), 40);
-        assertEquals(requests + 1, sender.keyFrameRequests, "the new file needs one, too");
+        node.pass(100_000);
+        assertEquals(List.of("archive.started"), node.types());
+        assertEquals(requests + 5, sender.keyFrameRequests, "one to split, and one every 20 s");
         sender.makesKeyFrames = true;
         sender.requestKeyFrame();
         node.pass(2_000);
@@ -278,6 +276,45 @@ class ArchiveTest {
 
         RecordedMedia second = media("split-archive-" + sender.id() + "_0002");
         assertTrue(second.blocks().stream().filter(block -> block.track() == VIDEO).findFirst().get().keyFrame());
+        assertEquals(1_030, media("split-archive-" + sender.id() + "_0001").times(VIDEO).length
+                + second.times(VIDEO).length);
+    }
+
+    @Test
+    void shouldSplitOnTimeWhileAudioPauses() throws IOException {
+        TestSender sender = record(5, true, Codec.OPUS, Codec.VP8);
+        node.pass(1_000);
+        sender.hasAudio = false;
+        node.pass(20_000);
+
+        close();
+
+        for (int i = 1; i <= 3; i++) {
+            assertEquals(52, media(new Stay(sender.id(), 0).partName(i)).times(VIDEO).length, 1);
+        }
+    }
+
+    @Test
+    void shouldSplitAgainAfterAMinuteWithoutVideoAndCountFramesBeforeAKeyFrame() throws IOException {
+        TestSender sender = record(4, false, Codec.OPUS, Codec.VP8);
+        node.pass(1_000);
+        sender.hasVideo = false;
+        sender.makesKeyFrames = false;
+        node.pass(72_000);
+        assertEquals("0003", node.event("split-archive.available").path("split_index").asText());
+
+        sender.hasVideo = true;
+        node.pass(700);
+        sender.makesKeyFrames = true;
+        sender.requestKeyFrame();
+        node.pass(1_000);
+        close();
+
+        assertEquals(27, whole(sender).times(VIDEO).length);
+        assertEquals(10, media("split-archive-" + sender.id() + "_0005").times(VIDEO).length);
+        assertEquals(7, node.recorder.counts().lostPictures());
+        assertEquals(7, node.event("split-archive.end").at("/stats/total_unrecorded_pictures").asInt());
+        assertEquals(0, node.event("archive.available").at("/stats/total_unrecorded_pictures").asInt());
     }
 
     @Test

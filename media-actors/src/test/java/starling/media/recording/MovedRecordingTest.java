@@ -67,7 +67,7 @@ class MovedRecordingTest {
     }
 
     private void move(TestRecorder from, TestRecorder to) {
-        from.recorder.movedAway(sender.member.connectionId());
+        from.recorder.movedAway(sender.member.connectionId(), null);
         from.turn();
         from.leaves(sender);
         to.recorder.begin(recording, to.arrives(sender).member, ++moves);
@@ -210,7 +210,7 @@ class MovedRecordingTest {
         record(0);
         CompletableFuture<Boolean> answer = new CompletableFuture<>();
         first.recorder.handOverTo((id, page) -> answer);
-        first.recorder.movedAway(sender.member.connectionId());
+        first.recorder.movedAway(sender.member.connectionId(), null);
 
         CompletableFuture<Boolean> done = first.recorder.handedOver().toCompletableFuture();
         first.turn();

@@ -10,8 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/** What was sent into a media file, without the silence in gaps. That the file is as readers want it {@code core}'s tests show. */
-record RecordedMedia(List<Block> blocks) {
+/**
+ * What was sent into a media file, without the silence in gaps. That the file is as readers want it {@code core}'s tests show.
+ *
+ * @param audioMs the length of the audio track, with the silence
+ * @param videoMs the length of the video track, as Hisui reads it
+ */
+record RecordedMedia(List<Block> blocks, long audioMs, long videoMs) {
     static final int VIDEO = 1;
     static final int AUDIO = 2;
     private static final int HEADER_BYTES = 1024;
@@ -22,10 +27,11 @@ record RecordedMedia(List<Block> blocks) {
 
     static RecordedMedia read(Path file) throws IOException {
         if (file.toString().endsWith(".mp4")) {
-            return new RecordedMedia(RecordedMp4.blocks(Files.readAllBytes(file)));
+            return RecordedMp4.read(Files.readAllBytes(file));
         }
         ByteBuffer in = ByteBuffer.wrap(Files.readAllBytes(file)).position(HEADER_BYTES);
         List<Block> blocks = new ArrayList<>();
+        long audioMs = 0;
         int id = in.getInt();
         while (id == CLUSTER) {
             int end = (in.getInt() & 0x0FFF_FFFF) + in.position();
@@ -40,12 +46,20 @@ record RecordedMedia(List<Block> blocks) {
                 if (!in.slice(in.position(), block.bytes).equals(ByteBuffer.wrap(RecordedMp4.SILENCE))) {
                     blocks.add(block);
                 }
+                audioMs += track == AUDIO ? TestSender.STEP_MS : 0;
                 in.position(next);
             }
             id = in.getInt();
         }
         assertEquals(CUES, id, "the file is not finished");
-        return new RecordedMedia(blocks);
+        return new RecordedMedia(blocks, audioMs, webmVideoMs(blocks));
+    }
+
+    /** Hisui gives the last frame the distance between the two before it. */
+    private static long webmVideoMs(List<Block> blocks) {
+        long[] times = blocks.stream().filter(block -> block.track == VIDEO).mapToLong(Block::timeMs).toArray();
+        int last = times.length - 1;
+        return last < 0 ? 0 : times[last] + (last < 2 ? 0 : times[last - 1] - times[last - 2]);
     }
 
     private static int length(ByteBuffer in) {

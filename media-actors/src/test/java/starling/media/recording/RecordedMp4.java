@@ -14,18 +14,21 @@ final class RecordedMp4 {
 
     private RecordedMp4() {}
 
-    static List<RecordedMedia.Block> blocks(byte[] file) {
+    static RecordedMedia read(byte[] file) {
         ByteBuffer moov = boxes(ByteBuffer.wrap(file), "moov").get(0);
         assertTrue(boxes(moov, "mvex").isEmpty(), "the file is not finished");
         List<RecordedMedia.Block> blocks = new ArrayList<>();
+        long[] lengthsMs = new long[RecordedMedia.AUDIO + 1];
         for (ByteBuffer trak : boxes(moov, "trak")) {
-            read(file, box(trak, "tkhd").getInt(20), box(trak, "mdia", "mdhd").getInt(20),
+            int track = box(trak, "tkhd").getInt(20);
+            lengthsMs[track] = read(file, track, box(trak, "mdia", "mdhd").getInt(20),
                     box(trak, "mdia", "minf", "stbl"), blocks);
         }
-        return blocks;
+        return new RecordedMedia(blocks, lengthsMs[RecordedMedia.AUDIO], lengthsMs[RecordedMedia.VIDEO]);
     }
 
-    private static void read(byte[] file, int track, int rate, ByteBuffer stbl, List<RecordedMedia.Block> blocks) {
+    /** Returns the track's length in milliseconds. */
+    private static long read(byte[] file, int track, int rate, ByteBuffer stbl, List<RecordedMedia.Block> blocks) {
         ByteBuffer sizes = box(stbl, "stsz").position(12);
         ByteBuffer durations = box(stbl, "stts").position(8);
         ByteBuffer runs = box(stbl, "stsc").position(8);
@@ -49,6 +52,7 @@ final class RecordedMp4 {
                 at += size;
             }
         }
+        return ticks * 1_000 / rate;
     }
 
     /** The next number of a table, if it is this one. */

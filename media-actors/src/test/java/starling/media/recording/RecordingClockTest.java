@@ -3,6 +3,7 @@ package starling.media.recording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.time.Instant;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,6 +17,15 @@ class RecordingClockTest {
         RecordingClock clock = RecordingClock.of(BEGIN, BEGIN.plusMillis(2_500), -1_000_000_000);
 
         assertEquals(-3_500_000_000L + second * 1_000_000, clock.secondOf(-3_500_000_000L + millis * 1_000_000));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"60040, true", "52000, true", "61000, false", "40000, false"})
+    void shouldTrustOnlyAHandoverThatIsNear(long millis, boolean trusted) {
+        RecordingClock clock = RecordingClock.of(BEGIN, BEGIN, 0);
+
+        assertEquals(trusted ? OptionalLong.of(millis * 1_000_000) : OptionalLong.empty(),
+                clock.handoverNanos(BEGIN.plusMillis(millis), 60_000_000_000L));
     }
 
     @Test

@@ -74,6 +74,6 @@ class TappedFramesTest {
     void shouldTakeNoSoundOfWhoSendsNone() {
         sender.send(MediaKind.AUDIO, false, new byte[10], nanos);
 
-        assertEquals(72, frames.stats().path("total_received_bytes").asInt());
+        assertEquals(72, frames.stats(0).path("total_received_bytes").asInt());
     }
 }

@@ -3,6 +3,9 @@ package starling.media.recording;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import starling.core.buffer.PacketBuffer;
 import starling.core.id.BundleId;
@@ -29,7 +32,6 @@ import starling.media.engine.Tapping;
 /** Somebody who sends 50 packets of sound and 10 pictures a second, each in one packet, and a report of each a second. */
 final class TestSender implements Tapping {
     static final int STEP_MS = 20;
-    private static final int PICTURE_STEPS = 5;
     private static final int REPORT_STEPS = 50;
     private static final int KEY_FRAME_BYTES = 60;
 
@@ -39,6 +41,14 @@ final class TestSender implements Tapping {
     boolean makesKeyFrames = true;
     /** Whether packets say that they are the last of their picture. */
     boolean endsPictures = true;
+    int frameSteps = 5;
+    /** The distance of the key frames that nobody has requested, in frames. */
+    int keyFrameDistance = Integer.MAX_VALUE;
+    /** How long before it is sent the next video frame was captured. */
+    IntSupplier captureDelayMs = () -> 0;
+    Supplier<byte[]> audio = () -> new byte[]{(byte) 0xFC, (byte) this.steps, (byte) (this.steps >> 8)};
+    /** The RTP payload of a key frame, or of another one. */
+    Function<Boolean, byte[]> video = TestSender::emptyFrame;
     int keyFrameRequests;
     boolean closed;
     /** Null as long as nobody listens. */
@@ -49,6 +59,7 @@ final class TestSender implements Tapping {
     private int generation = 4;
     private boolean keyFrameDue = true;
     private long steps;
+    private int framesSinceKeyFrame;
 
     TestSender(Random random, String channel, Codec... codecs) {
         ConnectionId id = ConnectionId.random(random, 1);
@@ -81,7 +92,7 @@ final class TestSender implements Tapping {
         if (hasAudio) {
             sendSound(nowNanos);
         }
-        if (hasVideo && steps % PICTURE_STEPS == 0) {
+        if (hasVideo && steps % frameSteps == 0) {
             sendPicture(nowNanos);
         }
     }
@@ -99,19 +110,28 @@ final class TestSender implements Tapping {
     }
 
     private void sendSound(long nowNanos) {
-        send(MediaKind.AUDIO, false, new byte[]{(byte) 0xFC, (byte) steps, (byte) (steps >> 8)}, nowNanos);
+        send(MediaKind.AUDIO, false, audio.get(), nowNanos);
     }
 
     private void sendPicture(long nowNanos) {
+        boolean keyFrame = keyFrameDue || ++framesSinceKeyFrame >= keyFrameDistance;
+        int delayMs = captureDelayMs.getAsInt();
+        skip(-delayMs);
+        send(MediaKind.VIDEO, keyFrame, video.apply(keyFrame), nowNanos);
+        skip(delayMs);
+        keyFrameDue = false;
+        framesSinceKeyFrame = keyFrame ? 0 : framesSinceKeyFrame;
+    }
+
+    private static byte[] emptyFrame(boolean keyFrame) {
         byte[] payload = new byte[KEY_FRAME_BYTES];
         payload[0] = 0x10;
-        payload[1] = (byte) (keyFrameDue ? 0 : 1);
-        if (keyFrameDue) {
+        payload[1] = (byte) (keyFrame ? 0 : 1);
+        if (keyFrame) {
             byte[] sizes = {(byte) 0x9D, 0x01, 0x2A, 64, 0, 48, 0}; // 64x48
             System.arraycopy(sizes, 0, payload, 4, sizes.length);
         }
-        send(MediaKind.VIDEO, keyFrameDue, payload, nowNanos);
-        keyFrameDue = false;
+        return payload;
     }
 
     void send(MediaKind kind, boolean keyFrame, byte[] payload, long nowNanos) {

@@ -16,6 +16,7 @@ import starling.core.media.TransportKind;
 import starling.core.member.Member;
 import starling.media.actor.command.MemberMove;
 import starling.media.actor.elsewhere.Onward;
+import starling.media.channel.FeatureState;
 import starling.media.channel.NodeLife;
 import starling.media.feature.MigrationEvents;
 import starling.media.move.Belonging;
@@ -71,27 +72,26 @@ final class GoingMembers {
         bearer = bearer.filter(described::containsKey).or(() -> Optional.of(id));
         entry.actor
                 .tell(describe(entry, branch.tally().share(bearer.equals(Optional.of(id))), session.reports().past(now),
-                        branch.node().events().luggage(id)));
+                        branch.node().events().luggage(id), parts.features().freezing(id)));
     }
 
     /** Describes a participant that stays, for its standby. */
     MemberMove.Described copy(ChannelMembers.Entry entry) {
         MemberMove.Described copy = describe(entry, branch.tally().share(false), Optional.empty(),
-                branch.node().events().checkpointState(entry.id()));
+                branch.node().events().checkpointState(entry.id()), List.of());
         parts.features().each(part -> part.stayed(entry.id()));
         return copy;
     }
 
     private MemberMove.Described describe(ChannelMembers.Entry entry, ChannelTies.Share share,
-            Optional<SessionPast> past, Map<String, String> luggage) {
+            Optional<SessionPast> past, Map<String, String> luggage, List<FeatureState> states) {
         ConnectionId id = entry.id();
         onward.watch(id);
         ChannelTies ties = new ChannelTies(entry.counted,
                 session.reports().createdAt(id).map(Instant::toString).orElse(""),
                 entry.tracks().stream().map(track -> track.source().connection()).distinct().toList(),
                 ChannelTies.NONE.withheld(), share, parts.hearing().remote().forgotten(), past,
-                ChannelTies.NONE.moderation(),
-                List.of());
+                ChannelTies.NONE.moderation(), states);
         MigrationEvents.Snapshot snapshot = parts.features().export(entry.member, ties);
         return new MemberMove.Described(snapshot.member(),
                 new Belonging(branch.node().cluster().nodeName(), entry.moves() + 1, session.session(),

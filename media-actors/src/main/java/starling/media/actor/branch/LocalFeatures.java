@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import starling.core.id.ChannelId;
+import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
 import starling.core.member.Member;
 import starling.core.member.RecordingOrder;
@@ -75,6 +76,10 @@ final class LocalFeatures implements LocalChannel {
 
     Optional<ConnectionCommand> refusal(Member member, Identity identity) {
         return parts.values().stream().flatMap(part -> part.refusal(member, identity).stream()).findFirst();
+    }
+
+    List<FeatureState> freezing(ConnectionId id) {
+        return parts.values().stream().flatMap(part -> part.freezing(id).stream()).toList();
     }
 
     MigrationEvents.Snapshot export(Member member, ChannelTies ties) {

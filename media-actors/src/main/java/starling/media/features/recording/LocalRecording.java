@@ -2,8 +2,13 @@ package starling.media.features.recording;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import starling.core.id.ConnectionId;
@@ -16,6 +21,7 @@ import starling.core.member.RecordingOrder;
 import starling.core.member.SessionTerms;
 import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.ConnectionCommand;
+import starling.media.channel.FeatureState;
 import starling.media.channel.HubNews;
 import starling.media.channel.NodeLife;
 import starling.media.channel.RecordedElsewhere;
@@ -28,6 +34,7 @@ import starling.media.feature.Participant;
 import starling.media.feature.Participants;
 import starling.media.feature.Replica;
 import starling.media.feature.StateKey;
+import starling.media.move.ChannelTies;
 import starling.media.port.ChannelReport;
 import starling.media.port.NodeContext;
 
@@ -41,6 +48,9 @@ public final class LocalRecording implements LocalPart {
 
     private static final Logger LOG = LoggerFactory.getLogger(LocalRecording.class);
 
+    /** Migration state: the instant at which the old node's files end and the new node's begin. */
+    private static final String HANDOVER = "recording-handover";
+
     private final LocalChannel channel;
     private final NodeContext node;
     private final Participants participants;
@@ -49,6 +59,10 @@ public final class LocalRecording implements LocalPart {
     /** The last order received, even if it has expired. */
     private Optional<RecordingId> latest = Optional.empty();
     private boolean otherNodes;
+    /** Of the participants that have begun to migrate away. */
+    private final Map<ConnectionId, Instant> leaving = new HashMap<>();
+    /** Of the participant that is between {@link #imported} and {@link #arrived}. */
+    private @Nullable Instant arriving;
 
     private LocalRecording(LocalChannel channel) {
         this.channel = channel;
@@ -136,11 +150,33 @@ public final class LocalRecording implements LocalPart {
     @Override
     public void connected(Participant.Local participant) {
         running.ifPresent(recording -> notify(participant, "recording.started", recording.order()));
-        arrived(participant);
+        record(participant, null);
+    }
+
+    @Override
+    public Optional<FeatureState> freezing(ConnectionId id) {
+        return running.map(recording -> {
+            Instant handover = recording.handoverAfter(node.clocks().instant());
+            leaving.put(id, handover);
+            return new FeatureState(HANDOVER, 0, handover.toString());
+        });
+    }
+
+    @Override
+    public void imported(Participant.Local participant, ChannelTies ties) {
+        try {
+            arriving = ties.state(HANDOVER).map(handover -> Instant.parse(handover.text())).orElse(null);
+        } catch (DateTimeParseException e) {
+            arriving = null; // the files begin at a whole second, as after a takeover
+        }
     }
 
     @Override
     public void arrived(Participant.Local participant) {
+        record(participant, arriving);
+    }
+
+    private void record(Participant.Local participant, @Nullable Instant handover) {
         Member member = participant.member();
         if (running.isPresent() && node.settings().signaling().standby()) {
             node.recorder().mayContinue(running.get(), member.connectionId(), participant.moves());
@@ -153,7 +189,7 @@ public final class LocalRecording implements LocalPart {
                         channel.id(), member.connectionId());
                 return;
             }
-            node.recorder().begin(running.get(), member, participant.moves());
+            node.recorder().resume(running.get(), member, participant.moves(), handover);
             markShared();
         }
     }
@@ -171,13 +207,15 @@ public final class LocalRecording implements LocalPart {
 
     @Override
     public void left(ConnectionId id) {
+        leaving.remove(id);
         running.ifPresent(recording -> node.recorder().end(id));
         running.ifPresent(recording -> node.recorder().left(recording, id));
     }
 
     @Override
     public void departed(ConnectionId id) {
-        running.ifPresent(recording -> node.recorder().movedAway(id));
+        Instant handover = leaving.remove(id);
+        running.ifPresent(recording -> node.recorder().movedAway(id, handover));
         running.ifPresent(recording -> node.recorder().left(recording, id));
     }
 

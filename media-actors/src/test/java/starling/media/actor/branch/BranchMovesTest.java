@@ -1,5 +1,6 @@
 package starling.media.actor.branch;
 
+import starling.media.channel.FeatureState;
 import starling.media.features.filters.FilterRequest;
 import starling.media.features.filters.LocalFilters;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -326,6 +327,27 @@ class BranchMovesTest {
             assertEquals(call, fixture.recorder.next());
         }
         assertEquals(0, events("recording.started", toAlice));
+    }
+
+    @Test
+    void shouldEndAndBeginRecordedFilesAtTheSameHandover() {
+        hears(new HubNews.Recording(life, 1,
+                new RecordingOrder(RecordingId.random(fixture.random), session, Instant.EPOCH,
+                        new RecordingTerms(0, 0, false, JsonText.NONE)).text()));
+
+        arrive(List.of(), ChannelTies.NONE.with(new FeatureState("recording-handover", 0, "1970-01-01T00:00:00.020Z")));
+        assertEquals(Instant.ofEpochMilli(20), fixture.recorder.handover);
+
+        CompletableFuture<BranchCommand.Copied> copy = new CompletableFuture<>();
+        branch.tell(new BranchCommand.Checkpoint(alice.connectionId(), B.node(), copy));
+        assertEquals(List.of(), copy.join().belonging().ties().states(), "a standby takes over at another time");
+
+        fixture.setClock(Duration.ofSeconds(7));
+        MovedConnection moved = describe();
+        branch.tell(new MemberMove.Depart(moved));
+        assertEquals(fixture.node(1).clocks().instant().plusMillis(40), fixture.recorder.handover);
+        assertEquals(String.valueOf(fixture.recorder.handover),
+                moved.belonging().ties().state("recording-handover").orElseThrow().text());
     }
 
     /** Has done what it is told when that call returns. */
