@@ -281,17 +281,20 @@ class ArchiveTest {
     }
 
     @Test
-    void shouldSplitOnTimeWhileAudioPauses() throws IOException {
-        TestSender sender = record(5, true, Codec.OPUS, Codec.VP8);
+    void shouldSplitOnTimeAndKeepEveryFrameWhileAudioPauses() throws IOException {
+        TestSender sender = record(5, false, Codec.OPUS, Codec.VP8);
         node.pass(1_000);
         sender.hasAudio = false;
         node.pass(20_000);
 
         close();
 
-        for (int i = 1; i <= 3; i++) {
-            assertEquals(52, media(new Stay(sender.id(), 0).partName(i)).times(VIDEO).length, 1);
+        List<Integer> frames = new ArrayList<>();
+        for (int i = 1; i <= node.event("split-archive.end").path("split_last_index").asInt(); i++) {
+            frames.add(media(new Stay(sender.id(), 0).partName(i)).times(VIDEO).length);
         }
+        assertEquals(whole(sender).times(VIDEO).length, frames.stream().mapToInt(Integer::intValue).sum());
+        assertEquals(List.of(52, 53, 53, 52), frames);
     }
 
     @Test

@@ -94,14 +94,16 @@ class SplitPropertyTest {
         RecordedCall call = new RecordedCall(directory, format, 2, false, codecs);
         call.sender.frameSteps = 2;
         call.sender.captureDelayMs = () -> random.nextInt(TestSender.STEP_MS);
-        call.pass(350_000);
+        while (call.millis() < 360_000) {
+            call.pause(random.nextBoolean(), false, 400); // DTX
+        }
         call.stop();
 
         List<RecordedCall.File> parts = call.files("split-archive-");
-        assertTrue(parts.size() > 160, parts.size() + " parts");
         assertJoinEndToEnd(parts);
         assertHisuiDropsNone(parts);
         assertSameFrames(call.files("archive-"), parts);
+        assertTrue(parts.size() > 160, parts.size() + " parts");
     }
 
     @Test
