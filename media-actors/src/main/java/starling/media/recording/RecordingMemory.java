@@ -33,9 +33,8 @@ final class RecordingMemory {
     }
 
     RecordingCounts counts(int unfinished, int stranded) {
-        return new RecordingCounts(pages.heldBytes() + frames.held(), packets.sum(), pictures.sum() + splits.sum(),
-                unfinished,
-                stranded);
+        long lostFrames = pictures.sum() + splits.sum();
+        return new RecordingCounts(pages.heldBytes() + frames.held(), packets.sum(), lostFrames, unfinished, stranded);
     }
 
     /** Recorder's thread: whether something was lost. */

@@ -68,7 +68,7 @@ class HisuiTest {
     @BeforeAll
     static void encode() throws Exception {
         assumeTrue(Files.isExecutable(HISUI), HISUI + " is not installed");
-        assumeTrue(Stream.of(System.getenv("PATH").split(File.pathSeparator))
+        assumeTrue(Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
                 .anyMatch(directory -> Files.isExecutable(Path.of(directory, "ffmpeg"))), "FFmpeg is not installed");
         tone = ffmpeg("-f", "lavfi", "-i", "sine=r=48000:d=1", "-map", "0", "-c:a", "libopus", "-vbr", "off", "-b:a",
                 "32k", "-f", "data");

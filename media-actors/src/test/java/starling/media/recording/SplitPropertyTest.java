@@ -33,9 +33,9 @@ class SplitPropertyTest {
     @TempDir
     private Path directory;
 
-    /** Scaled like {@code Repetitions}, which only the tests of {@code core} can use. */
+    /** A hundred, scaled like {@code Repetitions}, which only the tests of {@code core} can use. */
     static IntStream seeds() {
-        return IntStream.range(0, Math.max(1, 40 * Integer.getInteger("starling.repetitions", 100) / 100));
+        return IntStream.range(0, Math.max(1, Integer.getInteger("starling.repetitions", 100)));
     }
 
     @ParameterizedTest(name = "seed {0}")
