@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import starling.core.media.Codec;
 import starling.core.member.RecordingFormat;
 
@@ -87,9 +88,23 @@ class HisuiTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"WEBM, 5, true", "MP4, 5, true", "WEBM, 0, false", "MP4, 5, false"})
-    void shouldComposeInSyncThroughPausesAndMigrations(RecordingFormat format, int splitSeconds, boolean splitOnly,
+    @EnumSource(RecordingFormat.class)
+    void shouldComposePartsInSyncThroughPausesAndMigrations(RecordingFormat format, @TempDir Path directory)
+            throws Exception {
+        assertInSync(format, 5, true, directory);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"WEBM, 0", "MP4, 0", "WEBM, 5", "MP4, 5"})
+    @Tag("trial")
+    @Tag("recording")
+    void shouldComposeUnsplitFilesInSyncAlsoBesideParts(RecordingFormat format, int splitSeconds,
             @TempDir Path directory) throws Exception {
+        assertInSync(format, splitSeconds, false, directory);
+    }
+
+    private void assertInSync(RecordingFormat format, int splitSeconds, boolean splitOnly, Path directory)
+            throws Exception {
         RecordedCall call = new RecordedCall(directory, format, splitSeconds, splitOnly, Codec.OPUS, Codec.VP8);
         Random random = new Random(1);
         call.sender.frameSteps = 2;
