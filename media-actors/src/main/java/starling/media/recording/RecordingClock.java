@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  */
 record RecordingClock(Instant begin, long beginNanos) {
     private static final long SECOND = 1_000_000_000;
-    /** A handover is announced slightly ahead, and its steps take 8 s at most. Other times come from a clock that is wrong. */
+    /** A handover is announced slightly ahead, and an overloaded node may learn of it late. Other times come from a clock that is wrong. */
     private static final Duration MAX_HANDOVER_AHEAD = Duration.ofMillis(200);
-    private static final Duration MAX_HANDOVER_AGO = Duration.ofSeconds(10);
+    private static final Duration MAX_HANDOVER_AGO = Duration.ofSeconds(30);
 
     /**
      * @param begin by the clock of the node that was asked for the recording, which may be ahead

@@ -20,7 +20,7 @@ class RecordingClockTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"60040, true", "52000, true", "61000, false", "40000, false"})
+    @CsvSource({"60040, true", "47000, true", "61000, false", "29000, false"})
     void shouldTrustOnlyAHandoverThatIsNear(long millis, boolean trusted) {
         RecordingClock clock = RecordingClock.of(BEGIN, BEGIN, 0);
 
