@@ -18,9 +18,9 @@ public record ClientQuirks(SoraClientType sdk, boolean rust, boolean firefox) {
         return new ClientQuirks(SoraClientType.of(soraClient), soraClient.startsWith("Sora Rust SDK"), false);
     }
 
-    /** The SDP names the engine, also when the user agent is disguised or absent. */
-    public ClientQuirks withAnswer(String sdp) {
-        return sdp.startsWith("v=0\r\no=mozilla") ? inFirefox() : this;
+    /** The SDP's {@code o=} line names the engine, also when the user agent is disguised or absent. */
+    public ClientQuirks withOrigin(String origin) {
+        return origin.startsWith("mozilla") ? inFirefox() : this;
     }
 
     public ClientQuirks inFirefox() {
@@ -43,6 +43,16 @@ public record ClientQuirks(SoraClientType sdk, boolean rust, boolean firefox) {
     /** Firefox never sends to a second candidate. */
     public boolean canUseStandby() {
         return !firefox;
+    }
+
+    /** Firefox never retransmits a consent check, and counts only the response to its latest one as a sign of life. */
+    public boolean sendsChecksOnce() {
+        return firefox;
+    }
+
+    /** Browsers and libwebrtc answer an ICE restart with new credentials. Others may keep theirs. */
+    public boolean renewsIceCredentials() {
+        return firefox || rust || (sdk != SoraClientType.UNKNOWN && sdk != SoraClientType.SORA_C_SDK);
     }
 
     /** Momo writes new candidates to its WebSocket, and crashes if it has closed that. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import starling.core.stun.StunAttribute;
 import starling.core.stun.StunHeader;
 import starling.core.stun.StunType;
@@ -32,6 +33,10 @@ public abstract sealed class IceAgent permits ServerIceAgent, ClientIceAgent {
     /** Whether all requests wait, for as long as it takes. */
     private boolean withholds;
     private int acceptedNetwork;
+    /** Null unless the peer needs copies of responses. */
+    private @Nullable RepeatedResponse repeated;
+    /** Whose latest response is repeated. */
+    private @Nullable IcePair repeatedPair;
 
     /** Called from within the agent's methods; must not call the agent back. */
     public interface Output {
@@ -140,6 +145,10 @@ public abstract sealed class IceAgent permits ServerIceAgent, ClientIceAgent {
         }
         release(nowNanos);
         selection.onDeadline(nowNanos);
+        IcePair selected = selection.selected();
+        if (repeated != null && repeated.poll(nowNanos) && selected != null && selected == repeatedPair) {
+            answer(selected);
+        }
         if (checkDue) {
             dropIdlePaths(nowNanos);
             selection.checkPeriodically(nowNanos);
@@ -226,6 +235,7 @@ public abstract sealed class IceAgent permits ServerIceAgent, ClientIceAgent {
     /** Media stays where it is until the peer nominates another path (RFC 8445 section 9). */
     private void completeRestart(long nowNanos) {
         IceCredentials former = codec.local();
+        repeatedPair = null; // a copy would be signed with the new password
         boolean offered = codec.isOfferAnswered();
         codec.completeRestart();
         if (!former.equals(codec.local())) { // after a late answer only the peer's credentials change
@@ -290,6 +300,7 @@ public abstract sealed class IceAgent permits ServerIceAgent, ClientIceAgent {
         }
         if (!withholds) {
             answer(pair);
+            repeatResponse(pair, nowNanos);
         }
         boolean nominating = !role.isControlling() && codec.reader.has(StunAttribute.USE_CANDIDATE);
         if (nominating) {
@@ -319,6 +330,9 @@ public abstract sealed class IceAgent permits ServerIceAgent, ClientIceAgent {
         if (pair == null) {
             pair = learn(path, source, nowNanos);
         }
+        if (pair == repeatedPair) {
+            repeatedPair = null; // the new request may have to wait for its response
+        }
         pair.source = source;
         pair.lastRequestNanos = nowNanos;
         pair.network = codec.networkOfRequest();
@@ -332,6 +346,19 @@ public abstract sealed class IceAgent permits ServerIceAgent, ClientIceAgent {
         pair.waits = false;
         codec.writeSuccess(pair);
         send(pair.path);
+    }
+
+    /** Only on the selected path, whose address has answered a check of ours: a forged source gets one response only. */
+    private void repeatResponse(IcePair pair, long nowNanos) {
+        if (repeated != null && pair == selection.selected() && !pair.path.isStream()) {
+            repeatedPair = pair;
+            repeated.start(nowNanos);
+        }
+    }
+
+    /** The peer does not retransmit its consent checks, so each response over UDP is sent several times. */
+    public final void repeatResponses() {
+        repeated = new RepeatedResponse();
     }
 
     /** Answers what was held, and asks there, too: a path that was never answered is given up by the client, which may need it later. */
@@ -481,5 +508,8 @@ public abstract sealed class IceAgent permits ServerIceAgent, ClientIceAgent {
         long retry = remote == null ? Long.MAX_VALUE : pairs.nextRetryNanos();
         deadlineNanos = Math.min(Math.min(monitor.nextDeadlineNanos(), selection.nextDeadlineNanos()),
                 Math.min(retry, heldUntilNanos));
+        if (repeated != null) {
+            deadlineNanos = Math.min(deadlineNanos, repeated.dueNanos());
+        }
     }
 }

@@ -10,9 +10,10 @@ import static java.util.Objects.requireNonNull;
  * @param sctpPort of its data channels; 0 = it has none
  * @param maxMessageBytes the largest message it takes by them; {@link Integer#MAX_VALUE} = any
  * @param roles who of both does what
+ * @param sendsChecksOnce whether it never retransmits a consent check; false if an older node has handed the connection over
  */
 public record RemoteTransport(String iceUfrag, String icePassword, String fingerprintAlgorithm, String fingerprint,
-        int sctpPort, int maxMessageBytes, TransportRoles roles) {
+        int sctpPort, int maxMessageBytes, TransportRoles roles, boolean sendsChecksOnce) {
     public RemoteTransport {
         requireNonNull(iceUfrag, "iceUfrag");
         requireNonNull(icePassword, "icePassword");
@@ -25,7 +26,7 @@ public record RemoteTransport(String iceUfrag, String icePassword, String finger
     public RemoteTransport(String iceUfrag, String icePassword, String fingerprintAlgorithm, String fingerprint,
             int sctpPort, int maxMessageBytes) {
         this(iceUfrag, icePassword, fingerprintAlgorithm, fingerprint, sctpPort, maxMessageBytes,
-                TransportRoles.ANSWERED);
+                TransportRoles.ANSWERED, false);
     }
 
     /** Without data channels. */

@@ -171,9 +171,37 @@ public final class Negotiation {
 
     /** Whether that answer has the sections of the last offer, as far as it names them. */
     public boolean hasSections(String sdp) {
-        List<SdpSection> said = SdpParser.parse(sdp).map(SdpDescription::sections).orElse(List.of());
+        return hasSections(sections(sdp));
+    }
+
+    private static List<SdpSection> sections(String sdp) {
+        return SdpParser.parse(sdp).map(SdpDescription::sections).orElse(List.of());
+    }
+
+    private boolean hasSections(List<SdpSection> said) {
         return said.size() == plan.sections().size() && IntStream.range(0, said.size()).allMatch(
                 i -> said.get(i).attributes().first("mid").map(plan.sections().get(i).mid::equals).orElse(true));
+    }
+
+    /**
+     * Whether that answer shows the changes of the last offer. If not, it answers an earlier offer, or the client declines them in an unusual way.
+     *
+     * @param restartsIce whether the offer does
+     */
+    public boolean reflectsOffer(String sdp, boolean restartsIce) {
+        List<SdpSection> said = sections(sdp);
+        if (!hasSections(said)) {
+            return said.isEmpty(); // malformed, and to be rejected at once
+        }
+        if (plan.sections().stream().anyMatch(section -> section.midIsNew)) {
+            return true;
+        }
+        return !(restartsIce && quirks.renewsIceCredentials() && keepsIce(sdp)) && IntStream.range(0, said.size())
+                .allMatch(i -> reflects(plan.sections().get(i), new ClientSection(said.get(i))));
+    }
+
+    private static boolean reflects(Section offered, ClientSection theirs) {
+        return offered.settled || !theirs.isAccepted() || theirs.receives() == (offered.use == Section.Use.REMOTE);
     }
 
     private String offer(LocalTransport ways) {
@@ -184,9 +212,10 @@ public final class Negotiation {
 
     /** Reads the answer to the last offer; empty, and nothing changed, if it cannot be one. */
     public Optional<Answer> answer(String sdp) {
-        Optional<Answer> answer = SdpParser.parse(sdp)
+        Optional<SdpDescription> parsed = SdpParser.parse(sdp);
+        Optional<Answer> answer = parsed
                 .flatMap(said -> new AnswerReader(plan, payloadTypes, own, said, established).read());
-        quirks = quirks.withAnswer(sdp);
+        quirks = quirks.withOrigin(parsed.map(SdpDescription::origin).orElse(""));
         // Mostly it is as before: then others have what is there already.
         established = answer.map(Answer::transport).filter(now -> !established.equals(Optional.of(now)))
                 .or(() -> established);

@@ -16,6 +16,7 @@ public final class SdpParser {
     private final List<String> sessionAttributes = new ArrayList<>();
     private final List<SdpSection> sections = new ArrayList<>();
     private SharedAttributes shared = new SharedAttributes(sessionAttributes);
+    private String origin = "";
     private SdpSection header;
     private List<String> attributes = sessionAttributes;
 
@@ -40,13 +41,17 @@ public final class SdpParser {
             start = end + 1;
         }
         parser.endSection();
-        return Optional.of(new SdpDescription(new SdpAttributes(parser.sessionAttributes), parser.sections));
+        return Optional
+                .of(new SdpDescription(parser.origin, new SdpAttributes(parser.sessionAttributes), parser.sections));
     }
 
     private boolean line(String line) {
         if (line.startsWith("a=")) {
             attributes.add(line.substring(2).stripTrailing());
             return true;
+        }
+        if (line.startsWith("o=")) {
+            origin = line.substring(2);
         }
         if (!line.startsWith("m=")) {
             return true;

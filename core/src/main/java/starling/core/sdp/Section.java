@@ -33,6 +33,8 @@ final class Section {
     final boolean permanent;
     /** Whether the client has answered the section's present use. */
     boolean settled;
+    /** Whether no answer can have had its mid yet. False on a node that has taken over, which does not know. */
+    boolean midIsNew;
     /** Remote only. */
     TrackKey source;
     /** Remote only: the sender's format, of which {@link #formats} is what the receiver needs to know. */
@@ -108,5 +110,6 @@ final class Section {
             use = Use.STOPPED;
         }
         settled = true;
+        midIsNew = false;
     }
 }

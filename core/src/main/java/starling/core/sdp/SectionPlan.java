@@ -168,6 +168,7 @@ final class SectionPlan {
         }
         if (section.use == Section.Use.STOPPED) {
             section.mid = newMid();
+            section.midIsNew = true;
         }
         section.use = Section.Use.REMOTE;
         section.formats = List.of(offered);
@@ -204,6 +205,7 @@ final class SectionPlan {
         // SDKs of 2021 look for the section of their own video by this word.
         boolean own = use == Section.Use.OWN;
         Section section = new Section(kind, own ? kind.text() + "_" + mid : mid, use, formats, permanent);
+        section.midIsNew = true;
         sections.add(section);
         return section;
     }

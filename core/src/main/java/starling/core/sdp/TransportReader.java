@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import starling.core.client.ClientQuirks;
 import starling.core.media.RemoteTransport;
 import starling.core.media.TransportRoles;
 
@@ -41,7 +42,7 @@ final class TransportReader {
             return Optional.empty();
         }
         return Optional.of(new RemoteTransport(ufrag.get(), password.get(), fingerprint.get()[0], fingerprint.get()[1],
-                sctpPort, maxMessageBytes, roles));
+                sctpPort, maxMessageBytes, roles, ClientQuirks.UNKNOWN.withOrigin(said.origin()).sendsChecksOnce()));
     }
 
     Optional<String> attribute(String name) {

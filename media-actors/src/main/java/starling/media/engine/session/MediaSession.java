@@ -70,6 +70,8 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
     private final long openedNanos;
     private final SessionDeadline end;
     private final PathWatch watch;
+    /** Null unless the client may need an ICE restart to renew its consent. */
+    private @Nullable ConsentWatch consent;
     private IceState reportedState = IceState.NEW;
     @SuppressWarnings("NullAway.Init") // set by the answer or the handover, before there is media
     private RemoteTransport remote;
@@ -157,7 +159,7 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
         if (remote != null) {
             return;
         }
-        remote = transport;
+        setRemote(transport);
         if (transport.roles().controls()) {
             ice.follow(nowNanos);
         }
@@ -167,6 +169,14 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
         }
         dtls.expect(transport);
         afterIce(nowNanos);
+    }
+
+    private void setRemote(RemoteTransport transport) {
+        remote = transport;
+        if (transport.sendsChecksOnce()) {
+            ice.repeatResponses();
+            consent = new ConsentWatch();
+        }
     }
 
     /** In place of {@link #connect}, and before {@link #negotiate}: the client is an agent, so ICE and DTLS never begin. */
@@ -278,6 +288,9 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
             lent.counters().heardCheck();
             heard();
         }
+        if (ours && request && consent != null) {
+            consent.onCheck(from.isStream(), nowNanos);
+        }
         if (ours && from.isTurn()) {
             lent.counters().receivedCheck(packet.bytes, packet.offset);
         }
@@ -360,7 +373,7 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
     private void afterIce(long nowNanos) {
         MediaPath selected = (MediaPath) ice.selected();
         if (selected != null && selected != out.path() && !isFrozen()) {
-            watch.begin(nowNanos);
+            watch.onPathChanged(nowNanos);
             out.path(selected);
             table.flows().follow(selected);
             dtls.onPath(selected);
@@ -402,6 +415,14 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
             afterIce(nowNanos);
         }
         boolean lost = watch.isLost(ice.state(), nowNanos);
+        if (consent != null) {
+            if (lost) {
+                consent.suspend();
+            }
+            // Several ufrags mean that a restart or a migration is under way.
+            lost |= consent.needsRestart(tools.load().meter().overloadedWindows() > 0, nowNanos)
+                    && ice.ufrags().size() == 1 && !isFrozen();
+        }
         // Who has offered begins ICE anew by himself.
         if (lost && media != null && !hasOffered()) {
             events.pathLost();
@@ -423,6 +444,7 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
         long deadline = Math.min(ice.nextDeadlineNanos(), watch.dueNanos());
         deadline = Math.min(deadline, media == null ? end.atNanos() : media.nextDeadlineNanos());
         deadline = dataChannels == null ? deadline : Math.min(deadline, dataChannels.nextDeadlineNanos());
+        deadline = consent == null ? deadline : Math.min(deadline, consent.dueNanos());
         deadline = move == null ? deadline : Math.min(deadline, move.nextDeadlineNanos());
         tools.timers().schedule(timer, deadline);
     }
@@ -556,7 +578,7 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
 
         @Override
         public SessionDataChannels open(ExpectedMedia expected) {
-            remote = expected.remote();
+            setRemote(expected.remote());
             openDataChannels(expected.channels(), expected.messaging());
             return dataChannels;
         }

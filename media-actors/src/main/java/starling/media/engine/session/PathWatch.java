@@ -18,6 +18,8 @@ final class PathWatch {
 
     private final ConnectionCounters counters;
     private long dueNanos = Long.MAX_VALUE;
+    /** Whether the client may still be sending on the former path. */
+    private boolean changed;
     private long heardBefore;
     private long heardUntilRestart = -1;
     private long settledNanos = Long.MIN_VALUE;
@@ -26,7 +28,13 @@ final class PathWatch {
         this.counters = counters;
     }
 
-    /** The client answers no more, or media goes another way from now on. */
+    /** Media takes another path from now on. */
+    void onPathChanged(long nowNanos) {
+        changed = isSettled(true, nowNanos); // an ICE restart is expected to change it
+        begin(nowNanos);
+    }
+
+    /** The client has not answered a check. */
     void begin(long nowNanos) {
         heardBefore = counters.heard();
         dueNanos = nowNanos + NANOS;
@@ -69,6 +77,9 @@ final class PathWatch {
             begin(nowNanos); // packets still arrive, so a few lost checks are no reason for a restart
             return false;
         }
-        return state != IceState.CONNECTED || (heard == heardBefore && heard != heardUntilRestart);
+        // A receiver of audio is silent for seconds. That is no sign of trouble if it answers on the same path again.
+        boolean sendsElsewhere = changed && heard == heardBefore && heard != heardUntilRestart;
+        changed = false;
+        return state != IceState.CONNECTED || sendsElsewhere;
     }
 }

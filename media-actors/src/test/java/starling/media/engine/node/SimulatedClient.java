@@ -33,6 +33,7 @@ import starling.core.rtp.RtpHeader;
 import starling.core.srtp.SrtpReceiver;
 import starling.core.srtp.SrtpSender;
 import starling.core.stun.StunAttribute;
+import starling.core.stun.StunHeader;
 import starling.core.stun.StunKey;
 import starling.core.stun.StunReader;
 import starling.core.stun.StunType;
@@ -69,6 +70,12 @@ final class SimulatedClient implements IcePath {
     boolean ignoresChecks;
     /** Whether all datagrams from and to it are lost. */
     boolean offline;
+    /** How many of the node's next checks get lost. */
+    int checksToIgnore;
+    /** Whether its own checks get lost on the way to the node. */
+    boolean losesChecks;
+    /** How many responses to checks it has got. */
+    int responses;
     /** Whether the end of its session throws. */
     boolean failsToEnd;
     /** Where it is now. */
@@ -122,7 +129,8 @@ final class SimulatedClient implements IcePath {
         node.opening.execute(() -> {
             node.loop().sessions().open(session, "secret");
             session.connect(new RemoteTransport(own.ufrag(), own.password(), "sha-256", fingerprint,
-                    DataChannels.LOCAL_PORT, node.maxMessageBytes, node.roles), node.offers, node.messaging,
+                    DataChannels.LOCAL_PORT, node.maxMessageBytes, node.roles, node.sendsChecksOnce), node.offers,
+                    node.messaging,
                     node.nowNanos());
         });
         this.ice = newIce();
@@ -189,7 +197,11 @@ final class SimulatedClient implements IcePath {
 
     private ClientIceAgent newIce() {
         return new ClientIceAgent(own, server, IceTimers.DEFAULT, random,
-                (path, b, off, len) -> toNode(framed(Arrays.copyOfRange(b, off, off + len))), node.nowNanos());
+                (path, b, off, len) -> {
+                    if (!losesChecks || !StunHeader.isRequest(b, off)) {
+                        toNode(framed(Arrays.copyOfRange(b, off, off + len)));
+                    }
+                }, node.nowNanos());
     }
 
     /** Begins ICE anew, as asked by the node, from another address. */
@@ -383,6 +395,12 @@ final class SimulatedClient implements IcePath {
 
     private void onPayload(byte[] payload) {
         int first = payload[0] & 0xFF;
+        boolean check = first < 4 && StunHeader.isRequest(payload, 0);
+        responses += first < 4 && !check ? 1 : 0;
+        if (check && checksToIgnore > 0) {
+            checksToIgnore--;
+            return;
+        }
         if (first < 4 && ignoresChecks) {
             return;
         }

@@ -83,6 +83,8 @@ final class SimulatedNode implements LoopHost, AutoCloseable {
     Executor opening = Runnable::run;
     /** Of clients that come. */
     TransportRoles roles = TransportRoles.ANSWERED;
+    /** Whether the next clients are Firefox. */
+    boolean sendsChecksOnce;
     /** What such clients say that they take. */
     int maxMessageBytes = DataChannels.MAX_MESSAGE_BYTES;
     /** Hears of sessions that have left the loop. */

@@ -114,7 +114,7 @@ final class SocketClient implements IcePath, DatagramLink, MediaEvents, AutoClos
         Fingerprint shown = CERTIFICATE.fingerprint();
         if (messages == null) {
             media.connect(id, new RemoteTransport(own.ufrag(), own.password(), shown.algorithm(), shown.value(), 0, 0,
-                    roles));
+                    roles, false));
         } else {
             media.connect(id, new RemoteTransport(own.ufrag(), own.password(), shown.algorithm(), shown.value(),
                     DataChannels.LOCAL_PORT, DataChannels.MAX_MESSAGE_BYTES),
