@@ -4,11 +4,17 @@ import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import starling.core.ice.IceCredentials;
 import starling.core.sdp.Negotiation;
+import starling.core.terms.SignalingLimits;
 
-/** Recognizes late and duplicate answers. Sora's answers do not name their offer, so only their content and their time identify them. */
+/**
+ * Recognizes late and duplicate answers. Sora's answers do not name their offer, so only their content and their time identify them.
+ *
+ * <p>The SDKs answer each offer once, so they send a duplicate only after a repeated offer or a takeover. Its {@code o=} line may be new.
+ */
 @NullMarked
 final class AnswerMatcher {
     private final Negotiation negotiation;
+    private final SignalingLimits limits;
     /** The server's credentials in a migration offer, until the client has answered with new ones of its own. */
     private Optional<IceCredentials> migration = Optional.empty();
     /** Answers an older offer, or comes from a client that cannot restart ICE. It counts if the migration ends without a better one. */
@@ -17,8 +23,17 @@ final class AnswerMatcher {
     private boolean takenOver;
     private boolean repeated;
     private long duplicateUntilNanos = Long.MIN_VALUE;
+    /** Until then, a further answer to an earlier offer may arrive. */
+    private long surplusUntilNanos = Long.MIN_VALUE;
+    private int acceptedHash;
+    /** Looks like a duplicate. It counts if no other answer comes in time. */
+    private Optional<String> deferred = Optional.empty();
+    private long deferredUntilNanos = Long.MAX_VALUE;
+    /** The client's true answers look like duplicates, so none is deferred any more. */
+    private boolean unusual;
 
-    AnswerMatcher(Negotiation negotiation) {
+    AnswerMatcher(Negotiation negotiation, SignalingLimits limits) {
+        this.limits = limits;
         this.negotiation = negotiation;
     }
 
@@ -26,9 +41,10 @@ final class AnswerMatcher {
         migration = migrates ? Optional.of(own) : Optional.empty();
     }
 
-    void onTakeover(long untilNanos) {
+    void onTakeover(long nowNanos) {
         takenOver = true;
-        duplicateUntilNanos = untilNanos;
+        duplicateUntilNanos = nowNanos + limits.secondAnswer().toNanos();
+        surplusUntilNanos = nowNanos + limits.answered().toNanos();
     }
 
     void onRepeated() {
@@ -41,9 +57,16 @@ final class AnswerMatcher {
     }
 
     /** Whether any other answer counts for the open offer. Sections that it lacks would be refused for good. */
-    boolean matches(String sdp, OfferState.Awaiting offer, boolean migrating) {
+    boolean matches(String sdp, OfferState.Awaiting offer, boolean migrating, long nowNanos) {
         boolean migrationOffer = offer.plan().target().isPresent();
         boolean fits = !(migrationOffer || takenOver) || negotiation.hasSections(sdp);
+        boolean mayBeDuplicate = !unusual && (nowNanos < surplusUntilNanos || sdp.hashCode() == acceptedHash);
+        if (fits && mayBeDuplicate && !negotiation.reflectsOffer(sdp, offer.restart().isPresent())) {
+            deferred = Optional.of(sdp);
+            deferredUntilNanos = Math.min(Math.min(deferredUntilNanos, offer.answerBy()),
+                    nowNanos + limits.answered().toNanos());
+            return false;
+        }
         if (fits && migrationOffer && migrating) {
             doubted = Optional.of(sdp);
             return false;
@@ -52,10 +75,15 @@ final class AnswerMatcher {
     }
 
     /** Call before the negotiation reads the answer. Returns the server's credentials if it answers a migration offer. */
-    Optional<IceCredentials> accept(String sdp, long untilNanos) {
+    Optional<IceCredentials> accept(String sdp, long nowNanos) {
         if (repeated) {
-            duplicateUntilNanos = untilNanos;
+            duplicateUntilNanos = nowNanos + limits.secondAnswer().toNanos();
         }
+        if (repeated || sdp.hashCode() == acceptedHash) { // a duplicate that fits leaves the true answer over
+            surplusUntilNanos = nowNanos + limits.answered().toNanos();
+        }
+        acceptedHash = sdp.hashCode();
+        clearDeferred();
         repeated = false;
         doubted = Optional.empty();
         Optional<IceCredentials> answered = migration.filter(own -> answersMigration(sdp));
@@ -63,6 +91,26 @@ final class AnswerMatcher {
             migration = Optional.empty();
         }
         return answered;
+    }
+
+    /** The deferred answer, once its time is over. */
+    Optional<String> pollDeferred(long nowNanos) {
+        if (nowNanos < deferredUntilNanos) {
+            return Optional.empty();
+        }
+        Optional<String> due = deferred;
+        clearDeferred();
+        unusual = true;
+        return due;
+    }
+
+    private void clearDeferred() {
+        deferred = Optional.empty();
+        deferredUntilNanos = Long.MAX_VALUE;
+    }
+
+    long deferredUntilNanos() {
+        return deferredUntilNanos;
     }
 
     Optional<String> doubted() {

@@ -49,7 +49,7 @@ public final class Renegotiation {
 
     Renegotiation(Negotiation negotiation, Member member, SignalingLimits limits) {
         this.negotiation = negotiation;
-        this.answers = new AnswerMatcher(negotiation);
+        this.answers = new AnswerMatcher(negotiation, limits);
         this.member = member;
         this.limits = limits;
     }
@@ -189,16 +189,21 @@ public final class Renegotiation {
     }
 
     /** Whether this answer is to be read now. */
-    boolean takes(String sdp) {
+    boolean takes(String sdp, long nowNanos) {
         return answers.answersMigration(sdp) || switch (state.name()) {
-            case AWAITING -> answers.matches(sdp, open(), desired.target().isPresent());
+            case AWAITING -> answers.matches(sdp, open(), desired.target().isPresent(), nowNanos);
             case STABLE, SCHEDULED, RELOCATED -> false;
         };
     }
 
+    /** An answer that looked like a duplicate and is to be read now, because no other has come. */
+    Optional<String> pollDeferred(long nowNanos) {
+        return answers.pollDeferred(nowNanos).filter(sdp -> takes(sdp, nowNanos));
+    }
+
     /** Empty if the SDP is no valid answer, which ends the connection. */
     Optional<Accepted> answer(String sdp, long nowNanos) {
-        Optional<IceCredentials> own = answers.accept(sdp, nowNanos + limits.secondAnswer().toNanos())
+        Optional<IceCredentials> own = answers.accept(sdp, nowNanos)
                 .or(this::offeredIce);
         return negotiation.answer(sdp).map(answer -> {
             IceCredentials client = new IceCredentials(answer.transport().iceUfrag(), answer.transport().icePassword());
@@ -257,7 +262,7 @@ public final class Renegotiation {
 
     private Awaiting prepareTakeover(long nowNanos) {
         desired = desired.without(Flag.TAKEOVER);
-        answers.onTakeover(nowNanos + limits.secondAnswer().toNanos());
+        answers.onTakeover(nowNanos);
         long repeatAt = nowNanos + limits.repeated().toNanos(); // resynchronizing SCTP can lose the answer
         return new Awaiting(agreed, Optional.empty(), answerBy(true, nowNanos), repeatAt);
     }
@@ -310,7 +315,7 @@ public final class Renegotiation {
     long nextDeadlineNanos() {
         return switch (state.name()) {
             case SCHEDULED -> ((Scheduled) state).offerAt();
-            case AWAITING -> Math.min(open().answerBy(), open().repeatAt());
+            case AWAITING -> Math.min(Math.min(open().answerBy(), open().repeatAt()), answers.deferredUntilNanos());
             case STABLE, RELOCATED -> NEVER;
         };
     }

@@ -202,7 +202,7 @@ public final class SignalingSession extends ClientProtocol implements Movable {
         if (sdp.isEmpty()) {
             return close(CloseReason.INVALID_JSON, "sdp");
         }
-        if (renegotiation == null || !renegotiation.takes(sdp.get())) {
+        if (renegotiation == null || !renegotiation.takes(sdp.get(), nowNanos)) {
             return List.of();
         }
         return take(sdp.get(), nowNanos);
@@ -332,6 +332,9 @@ public final class SignalingSession extends ClientProtocol implements Movable {
     @Override
     public List<Effect> onDeadline(long nowNanos) {
         List<Effect> effects = new ArrayList<>(super.onDeadline(nowNanos));
+        if (!isClosed() && renegotiation != null) {
+            renegotiation.pollDeferred(nowNanos).ifPresent(sdp -> effects.addAll(take(sdp, nowNanos)));
+        }
         if (isClosed()) {
             return effects;
         }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
@@ -31,11 +32,12 @@ class OfferPropertyTest {
             Conversation.track(Sdps.BOB, Codec.H264), Conversation.track(Sdps.CAROL, Codec.VP9));
 
     private final OfferRules rules = new OfferRules();
-    private Conversation client = RelocationTest.switched("");
+    private Conversation client = RelocationTest.switchedAs("Sora JavaScript SDK 2026.1.0");
     private final Member member = client.only(Effect.Open.class).member();
     private final List<ReceiveTrack> own = client.only(Effect.Negotiate.class).media().receives();
     private String offer = client.last().get("sdp").textValue();
     private String lastAnswer = Sdps.answer(offer);
+    private String acceptedAnswer = lastAnswer;
     private String serverUfrag = OfferRules.ufrag(offer);
     private List<RemoteTrack> wanted = List.of();
     private List<ReceiveTrack> paused = List.of();
@@ -43,8 +45,11 @@ class OfferPropertyTest {
     private boolean lossy;
     private boolean open;
     private boolean mayRepeat;
-    /** The server took a duplicate for the answer to a newer offer, so sections that it lacked count as refused. */
-    private boolean mistaken;
+    private boolean firefox;
+    /** Of the client's {@code o=} line, which grows with each answer. */
+    private int version;
+    /** The client's answer to an offer that the server has already closed. It precedes the answer to the next one. */
+    private Optional<String> surplus = Optional.empty();
 
     static IntStream seeds() {
         return IntStream.range(0, Math.max(30, Repetitions.of(100)));
@@ -54,10 +59,11 @@ class OfferPropertyTest {
     @MethodSource("seeds")
     void shouldMakeValidOffersUntilThePlanIsAgreedOrTheClientTimesOut(int seed) {
         SplittableRandom random = new SplittableRandom(seed);
+        firefox = seed % 2 == 1;
         rules.check(offer);
         client.effects.clear();
         for (int step = 0; step < 80; step++) {
-            act(random, seed % 3 == 0);
+            act(random);
             pass(random.nextInt(10) == 0 ? random.nextInt(4_000) : random.nextInt(12));
             if (step % 20 == 19) {
                 assertConverges();
@@ -66,7 +72,7 @@ class OfferPropertyTest {
         assertTimesOutWithoutAnswers(random);
     }
 
-    private void act(SplittableRandom random, boolean duplicatesCrossOffers) {
+    private void act(SplittableRandom random) {
         switch (random.nextInt(14)) {
             case 0, 1, 2 -> {
                 wanted = TRACKS.stream().filter(track -> random.nextBoolean()).toList();
@@ -84,18 +90,13 @@ class OfferPropertyTest {
             case 6 -> client.session.leadTo(Sdps.transport().named(IceCredentials.random(random)), client.now);
             case 7 -> client.note(client.session.stay(client.now));
             case 8 -> useStandby(random);
-            case 9, 10 -> {
-                if (!open || duplicatesCrossOffers) {
-                    client.says(Conversation.message("re-answer", lastAnswer));
-                    assertTrue(open || client.effects.isEmpty(), "a duplicate had an effect");
-                }
-            }
+            case 9, 10 -> duplicate();
             default -> answer();
         }
     }
 
     private void useStandby(SplittableRandom random) {
-        if (!client.session.mobility().allowsStandby()) {
+        if (firefox || !client.session.mobility().allowsStandby()) {
             return;
         }
         LocalTransport standby = Sdps.transport().named(client.session.offers().standbyCredentials().orElseThrow());
@@ -107,22 +108,40 @@ class OfferPropertyTest {
             paused = List.of();
             lossy = false;
             open = false;
+            surplus = surplus.or(() -> Optional.of(nextAnswer()));
             pass(0);
             mayRepeat = true;
         }
     }
 
     private void answer() {
+        if (surplus.isPresent()) {
+            duplicate();
+            pass(0);
+        }
         if (open) {
-            lastAnswer = expectedAnswer();
-            client.says(Conversation.message("re-answer", lastAnswer));
+            says(nextAnswer());
             assertEquals(1, client.all(Effect.Negotiate.class).size(), "the true answer was ignored");
         }
     }
 
+    /** Sends an answer to an earlier offer. If the server takes it for the open one, the true answer becomes the next duplicate. */
+    private void duplicate() {
+        says(surplus.orElse(acceptedAnswer));
+        assertTrue(open || client.effects.isEmpty(), "a duplicate had an effect");
+        surplus = client.all(Effect.Negotiate.class).isEmpty() ? Optional.empty() : Optional.of(nextAnswer());
+    }
+
+    private void says(String answer) {
+        lastAnswer = answer;
+        client.says(Conversation.message("re-answer", answer));
+    }
+
     /** The client changes its credentials whenever the server does. */
-    private String expectedAnswer() {
-        return Sdps.answer(offer).replace("ice-ufrag:clie", "ice-ufrag:" + OfferRules.ufrag(offer));
+    private String nextAnswer() {
+        String origin = (firefox ? "o=mozilla 1 " : "o=- 1 ") + (3 + version++);
+        String ufrag = OfferRules.ufrag(offer).replace(Sdps.transport().iceUfrag(), "clie");
+        return Sdps.answer(offer).replace("o=- 1 2", origin).replace("ice-ufrag:clie", "ice-ufrag:" + ufrag);
     }
 
     private void pass(long millis) {
@@ -131,8 +150,9 @@ class OfferPropertyTest {
             if (effect instanceof Effect.OfferRestart restart) {
                 serverUfrag = restart.own().ufrag();
             } else if (effect instanceof Effect.Negotiate agreed) {
-                rules.onAnswer(lastAnswer);
-                mistaken |= !lastAnswer.equals(expectedAnswer());
+                assertEquals(OfferRules.ufrag(nextAnswer()), OfferRules.ufrag(lastAnswer), "stale ICE credentials");
+                acceptedAnswer = lastAnswer;
+                rules.onAnswer(nextAnswer());
                 received = agreed.media().sends();
                 open = false;
                 mayRepeat = false;
@@ -147,6 +167,7 @@ class OfferPropertyTest {
         rules.check(sdp);
         assertEquals(serverUfrag, OfferRules.ufrag(sdp), "the media loop must know the credentials first");
         assertTrue(!open || (mayRepeat && Sdps.outline(sdp).equals(Sdps.outline(offer))), "two open offers");
+        surplus = open ? surplus.or(() -> Optional.of(nextAnswer())) : surplus;
         offer = sdp;
         open = true;
         mayRepeat = false;
@@ -168,7 +189,7 @@ class OfferPropertyTest {
         List<TrackKey> expected = wanted.stream().map(RemoteTrack::source).toList();
         List<TrackKey> actual = received.stream().map(SendTrack::source).toList();
         assertTrue(expected.containsAll(actual), "a track was not removed");
-        assertTrue(mistaken || actual.containsAll(expected), "a track is missing");
+        assertTrue(actual.containsAll(expected), "a track is missing");
     }
 
     private void assertTimesOutWithoutAnswers(SplittableRandom random) {

@@ -68,6 +68,13 @@ class RelocationTest {
         return client;
     }
 
+    static Conversation switchedAs(String soraClient) {
+        Conversation client = connected(settings(true),
+                CONNECT.replace("}", ",\"sora_client\":\"" + soraClient + "\"}"), "");
+        client.note(client.session.onDataChannelsOpened(client.now));
+        return client;
+    }
+
     private static Conversation led(Conversation client) {
         assertTrue(client.session.leadTo(THERE, client.now));
         return client.waits(20);
