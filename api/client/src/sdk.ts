@@ -8,6 +8,7 @@ interface Internals {
   handleRPCResponse(response: { error?: { code: number; message: string } }): void;
   clearMonitorSignalingWebSocketEvent(): void;
   signalingTerminate(): void;
+  abendPeerConnectionState(title: string): void;
 }
 
 /**
@@ -16,7 +17,7 @@ interface Internals {
  */
 export function adapt(connection: ConnectionBase, signal: AbortSignal): void {
   const sdk = connection as unknown as Internals;
-  const { signaling, connectPeerConnection, handleRPCResponse } = sdk;
+  const { signaling, connectPeerConnection, handleRPCResponse, abendPeerConnectionState } = sdk;
   sdk.signaling = (socket, redirect) => {
     // reconnect.js has wrapped it too, and removes both wrappers with the first message.
     const { send } = socket;
@@ -37,5 +38,11 @@ export function adapt(connection: ConnectionBase, signal: AbortSignal): void {
     }
   };
   sdk.handleRPCResponse = ({ error, ...response }) => handleRPCResponse.call(sdk, { ...response, ...(error && { error: Object.assign(new Error(), error) }) });
+  // Firefox is `disconnected` while its rare consent checks get lost, even if media arrives. reconnect.js judges by received packets.
+  sdk.abendPeerConnectionState = (title) => {
+    if (title !== 'ICE-CONNECTION-STATE-DISCONNECTED-TIMEOUT' || !navigator.userAgent.includes('Firefox')) {
+      abendPeerConnectionState.call(sdk, title);
+    }
+  };
   signal.addEventListener('abort', () => sdk.clearMonitorSignalingWebSocketEvent());
 }

@@ -61,6 +61,16 @@ test('fetches a token for each attempt, and ends when it is removed', async () =
   assert.deepEqual([states, ends[0].code, ends[0].reason, leaks()], [['reconnecting', 'connected', 'idle'], 'removed', 'REMOVED spam', []]);
 });
 
+for (const [userAgent, state, connects] of [['Firefox', 'disconnected', 1], ['Firefox', 'failed', 2], ['Chrome', 'disconnected', 2]]) {
+  test(`${connects === 1 ? 'stays connected' : 'reconnects'} if ICE is ${state} in ${userAgent} while packets arrive`, async () => {
+    navigator.userAgent = userAgent;
+    const room = await joined();
+    Object.assign(world.node, { iceConnectionState: state }).oniceconnectionstatechange();
+    await advance(20_000);
+    assert.deepEqual([room.state, world.connects.length], ['connected', connects]);
+  });
+}
+
 test('calls every listener, also for unknown events', async () => {
   const room = await joined();
   const both = [record(room, 'notify'), record(room, 'notify')];

@@ -44,7 +44,7 @@ function fakeConnection(world) {
         throw new Error(`Signaling failed. CloseEventCode:4490 CloseEventReason:'${world.refusal}'`);
       }
       this.isOpen = true;
-      callbacks.signaling({ type: 'onmessage-offer', data: { sdp: 'a=ice-ufrag:first' } });
+      callbacks.signaling({ type: 'onmessage-offer', data: { sdp: 'a=ice-ufrag:first a=candidate:1 1 udp 1 127.0.0.1 20000' } });
       if (world.standby) {
         callbacks.signaling({ type: 'onmessage-re-offer', data: { sdp: 'a=ice-ufrag:first a=candidate:standby1x0 1 udp 2130708479' } });
       }
@@ -114,7 +114,7 @@ async function start(settings, options) {
     AbortSignal: { timeout() {} },
     URL,
     RTCPeerConnection: fakeGatherer(world),
-    navigator: { mediaDevices: { enumerateDevices: async () => [{ label: world.addresses ? 'camera' : '' }] } },
+    navigator: { userAgent: world.userAgent, mediaDevices: { enumerateDevices: async () => [{ label: world.addresses ? 'camera' : '' }] } },
   });
   world.client = new Reconnector({
     urls: URLS[0],
@@ -194,6 +194,26 @@ test('waits for a migration, but not after other re-offers', async () => {
     world.client.connection.callbacks.signaling({ type: 'onmessage-re-offer', data: { sdp: `a=ice-ufrag:${ufrag}` } });
     await world.run(6000, DEAD);
     assert.equal(world.losses[0] - 1000, expectedMs);
+  }
+});
+
+test('still asks its own node after an ICE restart, but not after a migration', async () => {
+  for (const [host, expectedMs] of [['127.0.0.1', 9000], ['127.0.0.2', 2500]]) {
+    const world = await start();
+    const sdp = `a=ice-ufrag:second a=candidate:1 1 udp 1 ${host} 20000`;
+    world.client.connection.callbacks.signaling({ type: 'onmessage-re-offer', data: { sdp } });
+    await world.run(6000);
+    await world.run(10_000, { ...DEAD, nodeLives: true });
+    assert.equal(world.losses[0] - 7000, expectedMs);
+  }
+});
+
+test('ignores a lost consent check only in an idle Firefox with WebSocket signaling', async () => {
+  for (const [userAgent, silentMs, losses] of [['Firefox', 20_000, 0], ['Firefox', 10_000, 1], ['Chrome', 20_000, 1]]) {
+    const world = await start({ userAgent, webSocketOnly: true });
+    await world.run(silentMs, DEAD);
+    await world.run(300, { ice: 'disconnected' });
+    assert.equal(world.losses.length, losses);
   }
 });
 

@@ -17,6 +17,8 @@ const MAX_SILENCE_MS = 9000;
 const STANDBY_SILENCE_MS = 13_000;
 /** The node allows 3 s for the ICE restart of a migration, and 2 s for the handover. */
 const MIGRATION_MS = 5000;
+/** Firefox is `disconnected` at most this long after its last answered consent check. */
+const FIREFOX_CONSENT_MS = 12_000;
 /** The SDK would wait a minute for an attempt that began in a network that is gone. */
 const CONNECT_TIMEOUT_MS = 15_000;
 /** Without a network, gathering may never complete. Chromium on Linux needs 2 s to notice a new address. */
@@ -265,6 +267,9 @@ class Watchdog {
   #canPing = false;
   #reachesStandby = false;
   #ufrag;
+  /** The node's first candidate. A migration changes it, unlike a plain ICE restart. */
+  #candidate;
+  #hasMigrated = false;
   /** A promise of the device's addresses when the connection began. */
   #addresses;
   /** The local candidate in use, as far as the browser reveals it. */
@@ -285,13 +290,16 @@ class Watchdog {
 
   onSignaling({ type, data }) {
     const ufrag = /a=ice-ufrag:(\S+)/.exec(data?.sdp)?.[1];
+    const candidate = /a=candidate:1 1 udp \d+ (\S+ \d+)/.exec(data?.sdp)?.[1];
     if (type === 'onmessage-re-offer') {
       this.#standbyPriorities = [...data.sdp.matchAll(/a=candidate:standby\S* 1 udp (\d+)/g)].map((match) => Number(match[1]));
     }
     if (type === 'onmessage-offer') {
       this.#ufrag = ufrag;
+      this.#candidate = candidate;
     } else if (type === 'onmessage-re-offer' && ufrag !== this.#ufrag) {
       this.#migratesUntilMs = this.#nowMs + MIGRATION_MS;
+      this.#hasMigrated ||= !candidate || candidate !== this.#candidate;
       this.#ufrag = ufrag;
     } else if (type === 'onmessage-switched') {
       this.#canPing = 'rpc' in this.#connection;
@@ -363,7 +371,10 @@ class Watchdog {
     if (!this.#canPing) {
       // Without pings only ICE can tell an idle connection from a dead one.
       const limitMs = this.#reachesStandby ? STANDBY_SILENCE_MS : PING_AFTER_MS + PING_TIMEOUT_MS;
-      if (silentMs >= limitMs && this.#connection.pc?.iceConnectionState === 'disconnected') {
+      const isDisconnected = this.#connection.pc?.iceConnectionState === 'disconnected';
+      // Checks were answered during this silence, so the call is idle. One lost check makes Firefox `disconnected`, so the SDK's timer decides.
+      silence.isIdleFirefox ||= !isDisconnected && silentMs > FIREFOX_CONSENT_MS && navigator.userAgent?.includes('Firefox');
+      if (silentMs >= limitMs && isDisconnected && !silence.isIdleFirefox) {
         this.#onSilence();
       }
       return;
@@ -389,7 +400,7 @@ class Watchdog {
       if (unansweredMs > 0 && !this.#reachesStandby) {
         silence.onlineCheck ??= this.#nodes.reachAny().then(() => { silence.onlineMs = this.#nowMs; }, () => {});
         // If the node lives, ICE may find another path to it. After a migration its URL is unknown.
-        if (this.#migratesUntilMs === 0) {
+        if (!this.#hasMigrated) {
           silence.nodeCheck ??= this.#nodes.answers(this.#connection.connectedSignalingUrl).then((lives) => { silence.nodeLives = lives; });
         }
       }
