@@ -10,10 +10,23 @@ let next = null;
 
 const Native = window.RTCPeerConnection;
 window.RTCPeerConnection = class extends Native {
+  /** Each ICE restart adds one. */
+  ufrags = new Set();
+  /** Changes of the ICE state and restarts, each with its time in seconds. */
+  history = [];
+
   constructor(configuration, ...rest) {
     // The SDK first makes one without TURN servers, only to tell the node what the browser can do.
     const call = configuration?.iceServers?.length > 0 ? next : null;
     super(call?.turn ? throughRelay(configuration, call.turn) : configuration, ...rest);
+    const note = (what) => this.history.push(`${(performance.now() / 1000).toFixed(1)} ${what}`);
+    this.addEventListener('iceconnectionstatechange', () => note(this.iceConnectionState));
+    this.addEventListener('signalingstatechange', () => {
+      const ufrag = /a=ice-ufrag:(\S+)/.exec(this.localDescription?.sdp)?.[1];
+      if (ufrag && !this.ufrags.has(ufrag) && this.ufrags.add(ufrag).size > 1) {
+        note('restart');
+      }
+    });
     call?.made(this);
   }
 };
@@ -31,10 +44,14 @@ function play({ track }) {
   document.body.append(Object.assign(new Audio(), { srcObject: new MediaStream([track]), autoplay: true }));
 }
 
+async function useMicrophone() {
+  source = await navigator.mediaDevices.getUserMedia({ audio: { echoCancellation: false, noiseSuppression: false, autoGainControl: false } });
+}
+
 /** Loops a WAV file (Base64) as what all senders say. */
 async function speak({ wav }) {
   // Only a page that has the microphone gets host candidates with addresses.
-  await navigator.mediaDevices.getUserMedia({ audio: { echoCancellation: false, noiseSuppression: false, autoGainControl: false } });
+  await useMicrophone();
   const bytes = Uint8Array.from(atob(wav), (c) => c.charCodeAt(0));
   // Firefox runs no AudioContext on a machine without a sound device.
   if (navigator.userAgent.includes('Firefox')) {
@@ -82,10 +99,11 @@ function encrypt(connection, clearBytes) {
 }
 
 /** Resolves as soon as the SDK has made its RTCPeerConnection, so that the handshakes of many overlap. */
-function join(role, url, channel, turn, clearBytes) {
+function join(role, url, channel, turn, clearBytes, dataChannels) {
   return new Promise((made, failed) => {
     next = { turn, made };
-    const connection = Sora.connection(url)[role](channel, undefined, { audio: true, video: false });
+    const signaling = dataChannels && { dataChannelSignaling: true, ignoreDisconnectWebSocket: true };
+    const connection = Sora.connection(url)[role](channel, undefined, { audio: true, video: false, ...signaling });
     connection.on('track', play);
     if (clearBytes >= 0) {
       encrypt(connection, clearBytes);
@@ -94,9 +112,9 @@ function join(role, url, channel, turn, clearBytes) {
   });
 }
 
-async function callThroughNode({ name, url, channel, lossyLeg, turn, clearBytes }) {
-  const sender = await join('sendonly', url, channel, lossyLeg === 'sender' && turn, clearBytes);
-  const receiver = await join('recvonly', url, channel, lossyLeg === 'receiver' && turn, clearBytes);
+async function callThroughNode({ name, url, channel, lossyLeg, turn, clearBytes, dataChannels }) {
+  const sender = await join('sendonly', url, channel, lossyLeg === 'sender' && turn, clearBytes, dataChannels);
+  const receiver = await join('recvonly', url, channel, lossyLeg === 'receiver' && turn, clearBytes, dataChannels);
   calls.set(name, { sender, receiver });
 }
 
@@ -159,4 +177,9 @@ async function statsAfter({ seconds }) {
   return stats();
 }
 
-window.audio = { speak, callThroughNode, offerDirectly, connectDirectly, untilAllHear, statsAfter };
+function ice({ name, leg }) {
+  const { signalingState, ufrags, history } = calls.get(name)[leg];
+  return { open: signalingState !== 'closed', ufrags: [...ufrags], history };
+}
+
+window.audio = { useMicrophone, ice, speak, callThroughNode, offerDirectly, connectDirectly, untilAllHear, statsAfter };

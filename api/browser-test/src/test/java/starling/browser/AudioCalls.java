@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Audio-only calls that run at the same time in a browser of their own, each over its own {@link LossyRelay}. */
 final class AudioCalls implements AutoCloseable {
@@ -40,12 +41,10 @@ final class AudioCalls implements AutoCloseable {
     }
 
     private final Map<Link, LossyRelay> relays = new LinkedHashMap<>();
-    private final Browser.Kind kind;
     private final Browser browser;
     private final Page page;
 
     AudioCalls(Driver driver, PageServer pages, Browser.Kind kind) {
-        this.kind = kind;
         browser = Browser.launch(driver, kind, "audio", "--allow-loopback-in-peer-connection");
         page = browser.open(pages.url() + "audio.html");
     }
@@ -92,14 +91,16 @@ final class AudioCalls implements AutoCloseable {
         return figures;
     }
 
+    /** Whether ICE has failed at either end. */
+    boolean hasFailed(Link link) {
+        return Stream.of("sender", "receiver").map(leg -> call("ice", named(link).put("leg", leg)))
+                .anyMatch(ice -> ice.get("history").toString().contains("failed"));
+    }
+
     private LossyRelay relay(Link link, List<InetSocketAddress> to) throws IOException {
         LossyRelay relay = new LossyRelay(to, LossyRelay.Impairment.bothWays(link.lossPercent() / 100.0, link.burst(),
                 Duration.ofMillis(link.rttMillis()).toNanos() / 2), SEED + link.name().hashCode());
         relay.loseNoMore();
-        if (kind == Browser.Kind.FIREFOX) {
-            // A few lost ICE checks in a row end a call in Firefox (docs/media-quality.md), which leaves no audio to compare.
-            relay.loseNoStun();
-        }
         relays.put(link, relay);
         return relay;
     }

@@ -127,7 +127,8 @@ class AudioLossTest {
                 .println("\n" + kind + ": concealed speech\n\n| case | " + String.join(" | ", results.keySet()) + " |\n"
                         + "|---".repeat(results.size() + 1) + "|");
         for (Link link : results.values().iterator().next().keySet()) {
-            System.out.println(results.values().stream().map(column -> column.get(link).summary())
+            System.out.println(results.values().stream()
+                    .map(column -> column.containsKey(link) ? column.get(link).summary() : "ended")
                     .collect(Collectors.joining(" | ", "| " + link.name() + " | ", " |")));
         }
     }
@@ -154,8 +155,13 @@ class AudioLossTest {
                             calls.callThrough(node.address(), link, link.name() + "." + first);
                         }
                     }
-                    keep(column, kind + ", " + column, calls.measure(Integer.parseInt(property("warmup", "15")),
-                            Integer.parseInt(property("seconds", "40"))));
+                    Map<Link, AudioFigures> figures = calls.measure(Integer.parseInt(property("warmup", "15")),
+                            Integer.parseInt(property("seconds", "40")));
+                    if (node == null) {
+                        // Without a node, Firefox ends a call after 30 s of lost checks. Its silence would make the reference easy to beat.
+                        figures.keySet().removeIf(link -> !link.equals(CLEAN) && calls.hasFailed(link));
+                    }
+                    keep(column, kind + ", " + column, figures);
                 }
             }
         } finally {

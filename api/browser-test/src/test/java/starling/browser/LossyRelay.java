@@ -23,6 +23,7 @@ import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiPredicate;
 import starling.load.media.Bottleneck;
 
 /**
@@ -101,7 +102,7 @@ final class LossyRelay implements AutoCloseable {
     private final Thread thread = new Thread(this::run, "lossy-relay");
     private long order;
     private volatile boolean lossless;
-    private volatile boolean losesStun = true;
+    private volatile BiPredicate<Direction, byte[]> chosen = (direction, datagram) -> false;
     private volatile boolean closing;
 
     LossyRelay(List<InetSocketAddress> nodes, Impairment impairment, long seed) throws IOException {
@@ -148,8 +149,9 @@ final class LossyRelay implements AutoCloseable {
         lossless = false;
     }
 
-    void loseNoStun() {
-        losesStun = false;
+    /** Also loses the datagrams that the rule chooses. It runs on the relay's thread. */
+    void lose(BiPredicate<Direction, byte[]> rule) {
+        chosen = rule;
     }
 
     /** How many RTP packets of a stream were lost here. */
@@ -219,7 +221,7 @@ final class LossyRelay implements AutoCloseable {
 
     private void pass(Arrived one, long atNanos) {
         boolean impaired = impairment.directions().contains(one.direction());
-        long passed = impaired && !lossless && loses(one)
+        long passed = chosen.test(one.direction(), one.packet()) || (impaired && !lossless && loses(one))
                 ? Bottleneck.NEVER
                 : lines.get(one.direction()).pass(one.packet().length, atNanos);
         if (passed == Bottleneck.NEVER) {
@@ -233,7 +235,7 @@ final class LossyRelay implements AutoCloseable {
     private boolean loses(Arrived one) {
         double loss = impairment.loss();
         if (!RtpInDatagram.isMedia(one.packet())) {
-            return random.nextDouble() < loss && (losesStun || !RtpInDatagram.isStun(one.packet()));
+            return random.nextDouble() < loss;
         }
         int burst = impairment.burst();
         int rest = restOfBurst.getOrDefault(one.direction(), 0);

@@ -9,6 +9,7 @@ final class RtpInDatagram {
     private static final int RTP_SSRC = 8;
     private static final int CHANNEL_DATA_HEADER = 4;
     private static final int STUN_HEADER = 20;
+    private static final int STUN_TRANSACTION = 8;
     private static final int SEND_INDICATION = 0x0016;
     private static final int DATA_INDICATION = 0x0017;
     private static final int DATA_ATTRIBUTE = 0x0013;
@@ -32,10 +33,13 @@ final class RtpInDatagram {
         return ssrc(datagram).isPresent() && (datagram[payload(ByteBuffer.wrap(datagram))] & 0x20) == 0;
     }
 
-    /** RFC 7983 7: STUN begins with a byte from 0 to 3. */
-    static boolean isStun(byte[] datagram) {
-        int start = payload(ByteBuffer.wrap(datagram));
-        return start < datagram.length && (datagram[start] & 0xFC) == 0;
+    /** Eight bytes of the transaction id, if the datagram carries a STUN message of this type. */
+    static OptionalLong transaction(byte[] datagram, int stunType) {
+        ByteBuffer bytes = ByteBuffer.wrap(datagram);
+        int start = payload(bytes);
+        return start + STUN_HEADER <= datagram.length && bytes.getChar(start) == stunType
+                ? OptionalLong.of(bytes.getLong(start + STUN_TRANSACTION))
+                : OptionalLong.empty();
     }
 
     private static int payload(ByteBuffer datagram) {
