@@ -145,9 +145,8 @@ public abstract sealed class IceAgent permits ServerIceAgent, ClientIceAgent {
         }
         release(nowNanos);
         selection.onDeadline(nowNanos);
-        IcePair selected = selection.selected();
-        if (repeated != null && repeated.poll(nowNanos) && selected != null && selected == repeatedPair) {
-            answer(selected);
+        if (repeated != null && repeated.poll(nowNanos) && repeatedPair != null) {
+            answer(repeatedPair);
         }
         if (checkDue) {
             dropIdlePaths(nowNanos);
@@ -348,9 +347,13 @@ public abstract sealed class IceAgent permits ServerIceAgent, ClientIceAgent {
         send(pair.path);
     }
 
-    /** Only on the selected path, whose address has answered a check of ours: a forged source gets one response only. */
+    /**
+     * On the path that the peer has selected, which may differ from ours: Firefox keeps its path when a lost check makes us take another one. The
+     * address must have consented by answering a check of ours, so a forged source gets only one response.
+     */
     private void repeatResponse(IcePair pair, long nowNanos) {
-        if (repeated != null && pair == selection.selected() && !pair.path.isStream()) {
+        boolean verified = pair.valid && nowNanos - pair.lastSuccessNanos < IceMonitor.CONSENT_NANOS;
+        if (repeated != null && verified && !pair.path.isStream()) {
             repeatedPair = pair;
             repeated.start(nowNanos);
         }
@@ -499,6 +502,9 @@ public abstract sealed class IceAgent permits ServerIceAgent, ClientIceAgent {
     }
 
     private void remove(IcePair pair) {
+        if (pair == repeatedPair) {
+            repeatedPair = null;
+        }
         transactions.removeAll(pair);
         pairs.remove(pair);
         selection.onRemoved(pair);

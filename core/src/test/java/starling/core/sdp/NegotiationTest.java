@@ -336,4 +336,14 @@ class NegotiationTest {
 
         assertEquals(SectionPlan.MAX_SECTIONS, outline(offer).size());
     }
+
+    @Test
+    void shouldMarkOnlyFirefoxsTransportAsSendingChecksOnce() {
+        for (String user : List.of("-", "mozilla...THIS_IS_SDPARTA-99.0")) {
+            Negotiation any = Sdps.negotiation(Sdps.receiver());
+            Answer read = any.answer(answer(any.offer()).replace("o=-", "o=" + user)).orElseThrow();
+
+            assertEquals(!user.equals("-"), read.transport().sendsChecksOnce());
+        }
+    }
 }

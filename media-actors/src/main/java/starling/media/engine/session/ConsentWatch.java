@@ -12,13 +12,19 @@ final class ConsentWatch {
     private static final long GAP_NANOS = 12_000_000_000L;
     /** ICE wakes a session every 2.5 s, so a longer interval means that the node was paused. */
     private static final long PAUSE_NANOS = 3_500_000_000L;
+    /** While ICE starts, Firefox tries all paths. A check over TCP shows that it has selected TCP only this long after one over UDP. */
+    private static final long TRYING_NANOS = 3_000_000_000L;
 
     private long dueNanos = Long.MAX_VALUE;
     private long polledNanos;
 
     /** @param stream TCP loses no checks, and a restart would only queue behind them */
     void onCheck(boolean stream, long nowNanos) {
-        dueNanos = stream ? Long.MAX_VALUE : nowNanos + GAP_NANOS;
+        if (!stream) {
+            dueNanos = nowNanos + GAP_NANOS;
+        } else if (nowNanos >= dueNanos - GAP_NANOS + TRYING_NANOS) {
+            suspend();
+        }
         polledNanos = nowNanos;
     }
 

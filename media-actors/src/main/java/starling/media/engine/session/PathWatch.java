@@ -48,6 +48,7 @@ final class PathWatch {
 
     /** The client has come from another node, by a path that is known to work. */
     void arrive(long nowNanos) {
+        changed = false;
         dueNanos = Long.MAX_VALUE;
         settledNanos = nowNanos + SETTLE_NANOS;
     }

@@ -70,6 +70,23 @@ class ConsentTest {
     }
 
     @Test
+    void shouldRepeatOnFirefoxsPathAfterTheNodeHasSelectedAnother() {
+        SimulatedClient client = join(true, false);
+        InetSocketAddress kept = client.address;
+        client.moveTo(new InetSocketAddress("127.0.0.9", 7_000));
+        check(client);
+        node.run(2 * SECOND);
+        client.moveTo(kept);
+        client.ignoresChecks = true;
+        client.responses = 0;
+
+        check(client);
+        node.run(2 * SECOND);
+
+        assertEquals(4, client.responses);
+    }
+
+    @Test
     void shouldNotMultiplyAFloodOfChecks() {
         SimulatedClient client = join(true, false);
 
