@@ -414,7 +414,7 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
             ice.onDeadline(nowNanos);
             afterIce(nowNanos);
         }
-        boolean lost = watch.isLost(ice.state(), nowNanos);
+        boolean lost = nowNanos >= watch.dueNanos() && watch.isLost(ice.state(), isQuietFirefox(), nowNanos);
         if (consent != null) {
             if (lost) {
                 consent.suspend();
@@ -437,6 +437,12 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
             dataChannels.onTimer(nowNanos);
         }
         reschedule();
+    }
+
+    /** It has sent no media and receives no video, so it sends only a report every few seconds. */
+    private boolean isQuietFirefox() {
+        return consent != null && consent.dueNanos() != Long.MAX_VALUE && media != null
+                && media.latestNanos() == Long.MIN_VALUE && media.videos().isEmpty();
     }
 
     @Override

@@ -15,11 +15,16 @@ final class PathWatch {
 
     /** A client that has not called by the new names by then stays with the former ones. */
     private static final long AWAITED_NANOS = 4_000_000_000L;
+    /** A restart may change the path this late on a lossy network. Restarting again then can cost Firefox its only working path. */
+    private static final long RESTART_NANOS = 15_000_000_000L;
+    /** Further seconds for a quiet client, whose packets cannot show that it has only lost a few checks. */
+    private static final int QUIET_ROUNDS = 2;
 
     private final ConnectionCounters counters;
     private long dueNanos = Long.MAX_VALUE;
     /** Whether the client may still be sending on the former path. */
     private boolean changed;
+    private int quietRounds;
     private long heardBefore;
     private long heardUntilRestart = -1;
     private long settledNanos = Long.MIN_VALUE;
@@ -30,12 +35,13 @@ final class PathWatch {
 
     /** Media takes another path from now on. */
     void onPathChanged(long nowNanos) {
-        changed = isSettled(true, nowNanos); // an ICE restart is expected to change it
+        changed = nowNanos >= settledNanos + RESTART_NANOS;
         begin(nowNanos);
     }
 
     /** The client has not answered a check. */
     void begin(long nowNanos) {
+        quietRounds = 0;
         heardBefore = counters.heard();
         dueNanos = nowNanos + NANOS;
     }
@@ -67,8 +73,12 @@ final class PathWatch {
         return dueNanos;
     }
 
-    /** Whether it has not found one; said once. */
-    boolean isLost(IceState state, long nowNanos) {
+    /**
+     * Whether it has not found one; said once.
+     *
+     * @param quiet the client normally sends nothing for seconds, and {@link ConsentWatch} notices if it sends on a dead path
+     */
+    boolean isLost(IceState state, boolean quiet, long nowNanos) {
         if (nowNanos < dueNanos) {
             return false;
         }
@@ -78,8 +88,12 @@ final class PathWatch {
             begin(nowNanos); // packets still arrive, so a few lost checks are no reason for a restart
             return false;
         }
+        if (state == IceState.CHECKING && quiet && quietRounds++ < QUIET_ROUNDS) {
+            dueNanos = nowNanos + NANOS;
+            return false;
+        }
         // A receiver of audio is silent for seconds. That is no sign of trouble if it answers on the same path again.
-        boolean sendsElsewhere = changed && heard == heardBefore && heard != heardUntilRestart;
+        boolean sendsElsewhere = changed && !quiet && heard == heardBefore && heard != heardUntilRestart;
         changed = false;
         return state != IceState.CONNECTED || sendsElsewhere;
     }

@@ -31,7 +31,6 @@ class ConsentTest {
     private SimulatedClient join(boolean firefox, boolean relayed) {
         node.sendsChecksOnce = firefox;
         SimulatedClient client = node.join(relayed);
-        client.sendMedia(Tracks.opus(0));
         client.losesChecks = true;
         node.run(2 * SECOND);
         client.lost = 0;
@@ -146,6 +145,17 @@ class ConsentTest {
         node.run(6 * SECOND);
 
         assertEquals(0, client.lost);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 0", "6, 1"})
+    void shouldAllowAQuietFirefoxMoreLostChecks(int checks, int restarts) {
+        SimulatedClient client = join(true, false);
+
+        client.checksToIgnore = checks;
+        node.run(8 * SECOND);
+
+        assertEquals(restarts, client.lost);
     }
 
     @Test
