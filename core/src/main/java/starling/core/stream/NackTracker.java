@@ -151,9 +151,9 @@ final class NackTracker {
     void onKeyFrame(long seq) {
         lastKeyFrame = Math.max(lastKeyFrame, seq);
         if (outageEnd >= 0 && seq >= outageEnd) {
+            giveUpBefore(outageEnd);
             outageEnd = -1;
             keyFrameWanted = false;
-            giveUpBefore(seq);
         }
     }
 

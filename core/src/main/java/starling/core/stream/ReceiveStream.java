@@ -26,6 +26,7 @@ import starling.core.rtp.SeqUnwrapper;
  * ({@link SendStream#skip}).
  */
 public final class ReceiveStream {
+    public static final long OUTAGE_NANOS = NackTracker.OUTAGE_MILLIS * 1_000_000L;
     /** The packet was received before. */
     public static final long DUPLICATE = -1;
     /** The packet is so far behind that nobody knows whether it was received before. */
@@ -38,6 +39,9 @@ public final class ReceiveStream {
     /** Numbers start one cycle up, so that what the first packet overtook is not negative. */
     private static final long FIRST_CYCLE = 65_536;
     private static final int MAX_NACK_SIZE = 512;
+
+    /** After an outage, video resumes up to that much later than audio or RTCP. */
+    private static final long RESUME_NANOS = 3_000_000_000L;
 
     private final ReceiveTrack track;
     private final long ssrc;
@@ -55,6 +59,9 @@ public final class ReceiveStream {
     /** When the packet with the highest number arrived, and its RTP timestamp; -1 if another node has received it. */
     private long newestNanos;
     private long newestTimestamp = -1;
+    /** The latest time in which nothing at all came from the sender. */
+    private long silenceStartNanos;
+    private long silenceEndNanos = Long.MIN_VALUE / 2;
     private long highestReceived;
     private long expectedBefore;
     private long receivedBefore;
@@ -214,7 +221,16 @@ public final class ReceiveStream {
         return seq;
     }
 
-    /** Timestamps also show an outage whose first packets the network has queued and delivered late. */
+    /** Nothing at all has come from the sender for over {@link #OUTAGE_NANOS}. Call it before the packet that ends the silence. */
+    public void onSilence(long startNanos, long nowNanos) {
+        silenceStartNanos = startNanos;
+        silenceEndNanos = nowNanos;
+    }
+
+    /**
+     * Without a silence, a long gap is ordinary loss after a still screen. Timestamps also show an outage whose first packets the network has
+     * queued and delivered late.
+     */
     private void onGap(long from, long to, long timestamp, long nowNanos) {
         if (track.kind() == MediaKind.AUDIO) {
             nacks.onGap(from, to, nowNanos);
@@ -222,7 +238,8 @@ public final class ReceiveStream {
         }
         long ticks = newestTimestamp < 0 ? 0 : (int) (timestamp - newestTimestamp);
         long spanNanos = Math.max(nowNanos - newestNanos, ticks * 1_000_000_000L / track.codec().clockRate());
-        nacks.onGap(from, to, spanNanos, nowNanos);
+        long silenceNanos = nowNanos - silenceEndNanos > RESUME_NANOS ? 0 : nowNanos - silenceStartNanos;
+        nacks.onGap(from, to, Math.min(spanNanos, silenceNanos), nowNanos);
     }
 
     /** Returns the length of a long gap in the video once, and otherwise 0. Call it before {@link #pollNacks}. */

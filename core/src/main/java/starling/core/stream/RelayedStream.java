@@ -11,7 +11,7 @@ public final class RelayedStream {
     private final NackTracker nacks = new NackTracker(true);
     private long expected = -1;
     private long recovered;
-    /** When the packet with the highest number arrived; {@link Long#MAX_VALUE} before the first. */
+    /** When the other node last sent a new packet or its highest number; {@link Long#MAX_VALUE} before the first. */
     private long newestNanos = Long.MAX_VALUE;
 
     /**
@@ -55,6 +55,7 @@ public final class RelayedStream {
             expect(seq + 1, nowNanos);
             expected = seq + 1;
         }
+        newestNanos = nowNanos;
     }
 
     private void expect(long seq, long nowNanos) {

@@ -151,7 +151,8 @@ class WhipSessionTest {
     void shouldLetAPlayerComeBeforeThePublisher() {
         says(Json.write(Json.object().put("type", "connect").put("role", "recvonly").put("channel_id", "sora")
                 .put("sdp", Sdps.player(Codec.OPUS, Codec.VP8)))).enters("{\"allowed\":true}");
-        assertEquals("{\"whep\":true}", Json.write(last(Effect.Authorize.class).question().fields().retain("whip", "whep")));
+        assertEquals("{\"whep\":true}",
+                Json.write(last(Effect.Authorize.class).question().fields().retain("whip", "whep")));
         assertEquals(List.of(), session.onPeersChanged(List.of(), 0));
         effects.addAll(session.onOpened(Sdps.transport(), SESSION, 0));
         List<SendTrack> waiting = last(Effect.Negotiate.class).media().sends();

@@ -194,11 +194,15 @@ class ReceiveStreamTest {
         assertFalse(stream.pollKeyFrameRequest());
     }
 
-    /** The frames are 33 ms apart. The last rows are a queue that delivered late, and a pause with three lost packets. */
+    /** The frames are 33 ms apart. The last rows are a queue that delivered late, three lost packets, and loss after a still screen. */
     @ParameterizedTest
-    @CsvSource({"30, 1000, false", "60, 2000, true", "10, 2000, true", "60, 1, true", "4, 9000, false"})
-    void shouldTellAnOutageFromLoss(int next, int millis, boolean outage) {
+    @CsvSource({"30, 1000, 0, false", "60, 2000, 2000, true", "10, 2000, 2000, true", "60, 1, 2000, true",
+            "4, 9000, 9000, false", "10, 9000, 0, false"})
+    void shouldTellAnOutageFromLoss(int next, int millis, int silentMillis, boolean outage) {
         rtp(0, 0);
+        if (silentMillis > 0) {
+            stream.onSilence((millis - silentMillis) * MILLIS, millis * MILLIS);
+        }
 
         rtp(next, millis * MILLIS);
 
@@ -209,6 +213,7 @@ class ReceiveStreamTest {
     @Test
     void shouldAskForNothingIfAKeyFrameEndsTheOutage() {
         rtp(0, 0);
+        stream.onSilence(0, 2_000 * MILLIS);
 
         stream.onRtp(Tracks.packet(Tracks.VIDEO_PT, Tracks.SSRC, 60, 180_000, true), 2_000 * MILLIS);
 

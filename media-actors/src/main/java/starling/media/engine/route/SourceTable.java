@@ -60,7 +60,7 @@ public final class SourceTable {
             source.renumber(tools.nowNanos());
         }
         if (source.hasReceivers()) {
-            source.requestKeyFrame(tools.nowNanos()); // repeated until one comes: the first packet may get lost
+            source.requestKeyFrame(tools.nowNanos()); // repeated, since the first packet may get lost
         }
         return source;
     }

@@ -12,6 +12,7 @@ import starling.core.rtcp.RtcpWriter;
 import starling.core.rtp.RtpExtensions;
 import starling.core.rtp.RtpHeader;
 import starling.core.stream.ReceiveLimit;
+import starling.core.stream.ReceiveStream;
 import starling.core.stream.RembFeedback;
 import starling.core.stream.TransportCcRecorder;
 import starling.media.engine.LoopCounter;
@@ -44,6 +45,8 @@ final class SessionRtcp {
     /** Of its feedback and reports, see {@link #takesEntry}. */
     private final ReceiveLimit entries;
     private long reportNanos;
+    /** When the latest authentic RTP or RTCP packet came. */
+    private long heardNanos;
     private boolean usesTransportCc;
     private boolean usesRemb;
     /** Of all tracks, if the sender has no estimate of its own; bits per second, 0 = none. */
@@ -60,6 +63,7 @@ final class SessionRtcp {
         this.tools = session.loop();
         this.watch = new NetworkWatch(session, incoming, outgoing, memory);
         long nowNanos = tools.nowNanos();
+        this.heardNanos = nowNanos;
         this.remb = new RembFeedback(usesTransportCc, nowNanos);
         this.ownSsrc = 1 + tools.random().nextLong(0xFFFFFFFEL);
         this.entries = ReceiveLimit.ofPackets(ENTRIES_PER_SECOND, nowNanos);
@@ -101,6 +105,7 @@ final class SessionRtcp {
 
     /** Every authentic RTP packet, before anybody else looks at it. */
     void onRtp(PacketBuffer packet, long nowNanos) {
+        onHeard(nowNanos);
         if (usesTransportCc) {
             long number = RtpExtensions.unsigned(packet.bytes, packet.offset, HeaderExtension.TRANSPORT_CC.id());
             if (number >= 0) {
@@ -110,7 +115,19 @@ final class SessionRtcp {
         }
     }
 
+    private void onHeard(long nowNanos) {
+        if (nowNanos - heardNanos > ReceiveStream.OUTAGE_NANOS) {
+            for (IncomingEncoding in : incoming.encodings()) {
+                if (in.stream() != null) {
+                    in.stream().onSilence(heardNanos, nowNanos);
+                }
+            }
+        }
+        heardNanos = nowNanos;
+    }
+
     void onRtcp(byte[] bytes, int offset, int length, long nowNanos) {
+        onHeard(nowNanos);
         reader.reset(bytes, offset, length);
         while (reader.next()) {
             counters.receivedRtcp(reader);

@@ -29,6 +29,8 @@ final class TrackSubscription extends Receiver {
     private static final int NONE = WantedEncodings.NONE;
     /** After a key frame without the parameters that a decoder needs to change. */
     private static final long NEXT_KEY_FRAME_NANOS = 1_000_000_000L;
+    /** The source stops repeating an unanswered request before that. */
+    private static final long ASK_AGAIN_NANOS = 30_000_000_000L;
 
     /** Sets the target. */
     interface Owner {
@@ -203,7 +205,7 @@ final class TrackSubscription extends Receiver {
         if (current == NONE && subscribed(target()).keyFrame() >= 0) {
             replayFromKeyFrame();
         } else if (subscribed(target()).requestKeyFrame(nowNanos)) {
-            askNanos = Long.MAX_VALUE;
+            askNanos = nowNanos + ASK_AGAIN_NANOS;
         }
     }
 

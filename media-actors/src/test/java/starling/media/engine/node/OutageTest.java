@@ -182,10 +182,39 @@ class OutageTest {
         sender.ignoresPli = true;
         disconnect(sender.client, 1_500);
 
-        run(6_000);
+        run(900);
+        assertEquals(0, pacer.retransmissions, "while the key frame may still come");
+        run(5_100);
 
         assertTrue(viewer.decoders.get(0).frames(now - 1_000, now) >= 24);
-        assertEquals(0, sender.keyFrames);
+    }
+
+    /** The long time between two frames is no outage, since audio has arrived. */
+    @ParameterizedTest
+    @CsvSource({"SINGLE", "RELAYED"})
+    void shouldRepairTheFirstFrameAfterAStillScreenAndKeepItForLateJoiners(Call call) throws IOException {
+        start(call);
+        holdStill(true, 6_039);
+        sender.still = false;
+        disconnect(sender.client, 35);
+        int lostAt = now;
+        holdStill(false, 250);
+        assertTrue(viewer.decoders.get(0).frames(lostAt, now) > 0);
+        run(2_750);
+        holdStill(true, 5_000);
+
+        SimulatedViewer late = new SimulatedViewer(node, List.of(sender), DOWNLINK_KBPS);
+        viewers.add(late);
+        run(5_000);
+
+        assertTrue(late.decoders.get(0).frames(0, now) > 0);
+    }
+
+    /** Browsers make no key frame of a screen that does not change. */
+    private void holdStill(boolean still, int millis) {
+        sender.still = still;
+        sender.ignoresPli = still;
+        run(millis);
     }
 
     @Test
