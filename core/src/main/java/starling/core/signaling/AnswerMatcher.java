@@ -41,6 +41,11 @@ final class AnswerMatcher {
         migration = migrates ? Optional.of(own) : Optional.empty();
     }
 
+    /** A restart's answer has kept the client's credentials. If it was a duplicate, the true one counts like a late answer to a migration offer. */
+    void onCredentialsKept(IceCredentials own) {
+        migration = Optional.of(own);
+    }
+
     void onTakeover(long nowNanos) {
         takenOver = true;
         duplicateUntilNanos = nowNanos + limits.secondAnswer().toNanos();

@@ -205,6 +205,7 @@ public final class Renegotiation {
     Optional<Accepted> answer(String sdp, long nowNanos) {
         Optional<IceCredentials> own = answers.accept(sdp, nowNanos)
                 .or(this::offeredIce);
+        own.filter(offered -> negotiation.keepsIce(sdp)).ifPresent(answers::onCredentialsKept);
         return negotiation.answer(sdp).map(answer -> {
             IceCredentials client = new IceCredentials(answer.transport().iceUfrag(), answer.transport().icePassword());
             Optional<Effect.Restart> restart = own.map(server -> new Effect.Restart(server, client));

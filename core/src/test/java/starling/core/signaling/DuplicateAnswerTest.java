@@ -79,4 +79,19 @@ class DuplicateAnswerTest {
         assertEquals(List.of(), client.only(Effect.Negotiate.class).media().sends());
         assertEquals(1, read(client.sees(ALICE, BOB).waits(20), same));
     }
+
+    /** An unknown client may keep its credentials, so the duplicate is read at once. */
+    @Test
+    void shouldTakeNewCredentialsAfterADuplicateHasAnsweredARestart() {
+        Conversation client = RelocationTest.switchedAs("an application's own").sees(ALICE).waits(20);
+        String duplicate = answer(client);
+        read(client, duplicate);
+        client.plans(OfferPlan::withIceRestart).waits(2_000);
+        String renewed = answer(client).replace("ice-ufrag:clie", "ice-ufrag:anew");
+        assertEquals(1, read(client, duplicate));
+
+        assertEquals(1, read(client, renewed));
+
+        assertEquals("anew", client.only(Effect.Restart.class).client().ufrag());
+    }
 }
