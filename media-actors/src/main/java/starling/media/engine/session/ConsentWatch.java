@@ -17,9 +17,11 @@ final class ConsentWatch {
 
     private long dueNanos = Long.MAX_VALUE;
     private long polledNanos;
+    private long restartingUntilNanos = Long.MIN_VALUE;
 
     /** @param stream TCP loses no checks, and a restart would only queue behind them */
     void onCheck(boolean stream, long nowNanos) {
+        restartingUntilNanos = Long.MIN_VALUE;
         if (!stream) {
             dueNanos = nowNanos + GAP_NANOS;
         } else if (nowNanos >= dueNanos - GAP_NANOS + TRYING_NANOS) {
@@ -31,6 +33,11 @@ final class ConsentWatch {
     /** Until the next check. A second restart would make Firefox give up its working path. */
     void suspend() {
         dueNanos = Long.MAX_VALUE;
+    }
+
+    /** Whether it has demanded a restart, and Firefox has sent no check since. */
+    boolean isRestarting(long nowNanos) {
+        return nowNanos < restartingUntilNanos;
     }
 
     long dueNanos() {
@@ -51,6 +58,7 @@ final class ConsentWatch {
             return false;
         }
         suspend();
+        restartingUntilNanos = nowNanos + GAP_NANOS;
         return true;
     }
 }

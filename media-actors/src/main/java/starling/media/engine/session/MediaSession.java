@@ -373,7 +373,7 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
     private void afterIce(long nowNanos) {
         MediaPath selected = (MediaPath) ice.selected();
         if (selected != null && selected != out.path() && !isFrozen()) {
-            watch.onPathChanged(nowNanos);
+            watch.onPathChanged(consent != null, nowNanos);
             out.path(selected);
             table.flows().follow(selected);
             dtls.onPath(selected);
@@ -416,6 +416,7 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
         }
         boolean lost = nowNanos >= watch.dueNanos() && watch.isLost(ice.state(), isQuietFirefox(), nowNanos);
         if (consent != null) {
+            lost &= !consent.isRestarting(nowNanos);
             if (lost) {
                 consent.suspend();
             }

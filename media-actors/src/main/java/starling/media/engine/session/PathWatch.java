@@ -28,14 +28,15 @@ final class PathWatch {
     private long heardBefore;
     private long heardUntilRestart = -1;
     private long settledNanos = Long.MIN_VALUE;
+    private long restartedNanos = Long.MIN_VALUE;
 
     PathWatch(ConnectionCounters counters) {
         this.counters = counters;
     }
 
     /** Media takes another path from now on. */
-    void onPathChanged(long nowNanos) {
-        changed = nowNanos >= settledNanos + RESTART_NANOS;
+    void onPathChanged(boolean firefox, long nowNanos) {
+        changed = !firefox || nowNanos >= restartedNanos + RESTART_NANOS;
         begin(nowNanos);
     }
 
@@ -49,6 +50,7 @@ final class PathWatch {
     /** The client begins ICE anew, and sends by the path that it takes then: who stays silent has nothing to send. */
     void restart(long nowNanos) {
         settledNanos = nowNanos + SETTLE_NANOS;
+        restartedNanos = nowNanos;
         heardUntilRestart = counters.heard();
     }
 

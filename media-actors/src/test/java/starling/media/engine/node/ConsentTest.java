@@ -54,6 +54,19 @@ class ConsentTest {
         assertEquals(responses, client.responses);
     }
 
+    /** A second restart would make Firefox give up its working path. */
+    @ParameterizedTest
+    @CsvSource({"8", "11"})
+    void shouldRestartOnceIfAnOutageFollowsALostCheck(int seconds) {
+        SimulatedClient client = join(true, false);
+        node.run(seconds * SECOND);
+
+        client.ignoresChecks = true;
+        node.run(6 * SECOND);
+
+        assertEquals(1, client.lost);
+    }
+
     @Test
     void shouldSendOneResponseToAnUnverifiedAddress() {
         SimulatedClient client = join(true, false);
