@@ -104,9 +104,10 @@ class AudioLossTest {
         return KNOWN_LIMITS.getOrDefault(link.name(), link.lossPercent() <= 10 ? 1 : 3);
     }
 
+    /** Over the links whose direct call has lasted, so that both columns have the same ones. */
     private double meanConcealed(String column, String leg) {
-        return results.get(column).entrySet().stream().filter(one -> one.getKey().name().startsWith(leg))
-                .mapToDouble(one -> one.getValue().concealedPercent()).average().orElse(0);
+        return results.get(DIRECT).keySet().stream().filter(link -> link.name().startsWith(leg))
+                .mapToDouble(link -> results.get(column).get(link).concealedPercent()).average().orElse(0);
     }
 
     private void checkBelow(String what, double value, double limit) {
