@@ -101,6 +101,27 @@ want_client_python() {
     say "Not installed: Python with pydantic 2 (expected: micromamba on the PATH, or CLIENT_PYTHON naming it); the test of its client is skipped."
 }
 
+# The same for Sora's Python SDK, which contains its C++ SDK and libwebrtc, and for Hisui. Newer wheels of the SDK need glibc 2.38, and Debian 12 has 2.36.
+want_sora_python() {
+    prefix=${XDG_CACHE_HOME:-${HOME:-/root}/.cache}/starling/sora
+    wheels='sora-sdk==2025.5.2 hisui==2026.1.0.dev0 numpy==2.6.0'
+    # The list is written last, so an interrupted installation, or one of other versions, starts again.
+    if [ -x "${SORA_PYTHON:-}" ] || [ "$(cat "$prefix/installed" 2>/dev/null)" = "$wheels" ]; then
+        return 0
+    fi
+    if command -v micromamba >/dev/null 2>&1; then
+        say "Installing $wheels into $prefix"
+        rm -rf "$prefix"
+        # shellcheck disable=SC2086 # a list of words
+        micromamba create -q -y -p "$prefix" --override-channels -c conda-forge python=3.12 pip &&
+            "$prefix/bin/python" -m pip install -q --root-user-action=ignore --only-binary=:all: $wheels &&
+            "$prefix/bin/python" -c 'import sora_sdk' && echo "$wheels" >"$prefix/installed" && return 0
+        # The tests take a Python in this place for a complete installation.
+        rm -rf "$prefix"
+    fi
+    say "Not installed: Sora's Python SDK and Hisui (expected: micromamba on the PATH, or SORA_PYTHON naming a Python with both); their tests are skipped."
+}
+
 # Unpacks the oldest Chromium that apt offers into the user's cache, for the client matrix. It uses the libraries of the installed one.
 want_old_chromium() {
     prefix=${XDG_CACHE_HOME:-${HOME:-/root}/.cache}/starling/old-chromium
