@@ -4,7 +4,7 @@
 
 import { createRequire } from 'node:module';
 import { deflateSync, inflateSync } from 'node:zlib';
-import { NOISE_SIDE, clientsOf, statsOf, withNoise } from '../resources/page/matrix/clients.mjs';
+import { clientsOf, statsOf, withNoise } from '../resources/page/matrix/clients.mjs';
 import { COLUMNS, ROWS, measuredClientsOf, nextCells } from '../resources/page/matrix/measured.mjs';
 
 const load = createRequire(`${process.argv[2]}/`);
@@ -160,7 +160,7 @@ class NativeClient {
   }
 
   #addTracks({ stream, connect, video }) {
-    const media = stream ? { stream, timers: [] } : generate(TONE, connect.video && video, (data) => withNoise(data, NOISE_SIDE ** 2));
+    const media = stream ? { stream, timers: [] } : generate(TONE, connect.video && video, (data) => withNoise(data, video.noise ** 2));
     this.#timers = media.timers;
     [, this.videoSender] = media.stream.getTracks().map((track) => this.pc.addTrack(track, media.stream));
   }

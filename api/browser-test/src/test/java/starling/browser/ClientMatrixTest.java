@@ -40,6 +40,8 @@ class ClientMatrixTest {
     private static final int PARALLEL_CELLS = Integer.getInteger("matrix.parallel", 6);
     /** An outage of all cells at once overloads two cores, and even the undisturbed peers stall. */
     private static final int CELLS_PER_OUTAGE = 3;
+    /** Their video takes more CPU time. */
+    private static final int CELLS_PER_GAP = 2;
 
     /** Has no migration, because a slow machine misses its deadlines. So one node is enough. */
     @Test
@@ -73,7 +75,7 @@ class ClientMatrixTest {
         NodeProcess owner = cluster.node(2);
         setup.network().tell("add-cable");
         MatrixCall call = new MatrixCall("two-networks");
-        call.join("peer", Engine.NATIVE.start(stage, "starling-router", setup.pages()), WEBSOCKET,
+        call.join("peer", Engine.CHROMIUM.peer().start(stage, "starling-router", setup.pages()), WEBSOCKET,
                 cluster.signalingUrl(1), DEFAULTS);
         MatrixClient client = call.join("client", Engine.CHROMIUM.start(stage, "starling-phone", setup.pages()),
                 DATA_CHANNEL, cluster.signalingUrl(2), DEFAULTS);
@@ -127,7 +129,7 @@ class ClientMatrixTest {
             }
             Engine.Running process = engine.start(stage, "starling-phone", setup.pages());
             // One process for the peers of all engines stalls during an outage.
-            Engine.Running peers = Engine.NATIVE.start(stage, "starling-router", setup.pages());
+            Engine.Running peers = engine.peer().start(stage, "starling-router", setup.pages());
             for (Scenario scenario : Scenario.values()) {
                 Stream.of(Signaling.values())
                         .filter(signaling -> selected.test(scenario, signaling)
@@ -174,7 +176,11 @@ class ClientMatrixTest {
         List<AssertionError> failures = new ArrayList<>();
         for (Scenario.Round round : Scenario.Round.values()) {
             List<MatrixCell> members = cells.stream().filter(cell -> cell.scenario.round == round).toList();
-            int size = round == Scenario.Round.OUTAGE ? CELLS_PER_OUTAGE : members.size();
+            int size = switch (round) {
+                case OUTAGE -> CELLS_PER_OUTAGE;
+                case GAPS -> CELLS_PER_GAP;
+                default -> members.size();
+            };
             for (int from = 0; from < members.size(); from += size) {
                 failures.addAll(runSideBySide(members.subList(from, Math.min(from + size, members.size())),
                         round == Scenario.Round.UNDISTURBED ? PARALLEL_CELLS : size));

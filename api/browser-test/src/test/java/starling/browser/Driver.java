@@ -45,6 +45,11 @@ final class Driver implements AutoCloseable {
         List<String> command = new ArrayList<>(prefix);
         command.addAll(List.of("node", module.resolve("src/test/node/driver.mjs").toString(),
                 module.resolve("target/npm").toString()));
+        return run(command);
+    }
+
+    /** Starts any program that takes commands as driver.mjs does. */
+    static Driver run(List<String> command) throws IOException {
         Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
         Driver driver = new Driver(process);
         Thread reader = new Thread(driver::readAnswers, "browser-driver");

@@ -16,13 +16,18 @@ enum Engine {
     CHROMIUM("Chromium", Browser.Kind.CHROMIUM), //
     OLD_CHROMIUM("Chromium", Browser.Kind.CHROMIUM), //
     FIREFOX("Firefox", Browser.Kind.FIREFOX), //
-    /** See native.mjs. The version is the one in {@code @roamhq/wrtc}, which has no API that returns it. */
-    NATIVE("libwebrtc M106", null);
+    /** Sora's own SDK; see sdk_clients.py. */
+    NATIVE("Python SDK", null),
+    /** Plays clients that cannot be installed; see native.mjs. {@code @roamhq/wrtc} has no API that returns its version. */
+    MODEL("model on libwebrtc M106", null);
+
+    /** The engines that users have. */
+    static final List<Engine> REAL = List.of(CHROMIUM, OLD_CHROMIUM, FIREFOX, NATIVE);
 
     /**
      * One process of an engine, which holds any number of clients.
      *
-     * @param title the name and the major version
+     * @param title the name and the version
      * @param methods calls a method of clients.mjs
      * @param page null if the engine is no browser
      */
@@ -42,7 +47,16 @@ enum Engine {
     }
 
     boolean isInstalled() {
-        return kind == null || Files.isExecutable(executable());
+        return this == MODEL || Files.isExecutable(executable());
+    }
+
+    boolean isBrowser() {
+        return kind != null;
+    }
+
+    /** The engine at the other end of the calls. Browsers call the model, so that their cells run where the SDK is not installed. */
+    Engine peer() {
+        return this == NATIVE ? NATIVE : MODEL;
     }
 
     /** The JavaScript SDK refuses it in Firefox. */
@@ -51,27 +65,33 @@ enum Engine {
     }
 
     Path executable() {
-        if (this != OLD_CHROMIUM) {
-            return kind.executable();
-        }
         String cache = System.getenv().getOrDefault("XDG_CACHE_HOME", System.getProperty("user.home") + "/.cache");
-        return Path
-                .of(System.getenv().getOrDefault(name(), cache + "/starling/old-chromium/usr/lib/chromium/chromium"));
+        return switch (this) {
+            case CHROMIUM, FIREFOX -> kind.executable();
+            case OLD_CHROMIUM -> Path.of(
+                    System.getenv().getOrDefault(name(), cache + "/starling/old-chromium/usr/lib/chromium/chromium"));
+            case NATIVE -> Path.of(System.getenv().getOrDefault("SORA_PYTHON", cache + "/starling/sora/bin/python"));
+            case MODEL -> Path.of("node");
+        };
     }
 
     /** Starts the engine in a network namespace. It ends after the test. */
     Running start(Stage stage, String namespace, PageServer pages, String... browserArguments) throws IOException {
-        return start(stage, namespace, pages, kind == null ? null : executable(), browserArguments);
+        return start(stage, namespace, pages, executable(), browserArguments);
     }
 
     /** The same with another executable of the browser. */
     Running start(Stage stage, String namespace, PageServer pages, Path executable, String... browserArguments)
             throws IOException {
-        Driver driver = stage
-                .closeAfterTest(Driver.start(List.of("ip", "netns", "exec", namespace)));
-        if (kind == null) {
-            return new Running(this, title, (method, argument) -> driver.command("native",
-                    Driver.parameters().put("method", method).set("argument", argument)), null);
+        Driver driver = stage.closeAfterTest(this == NATIVE
+                ? Driver.run(List.of("ip", "netns", "exec", namespace, executable.toString(),
+                        Directories.module().resolve("src/test/python/sdk_clients.py").toString()))
+                : Driver.start(List.of("ip", "netns", "exec", namespace)));
+        if (!isBrowser()) {
+            BiFunction<String, ObjectNode, JsonNode> methods = (method, argument) -> driver.command("native",
+                    Driver.parameters().put("method", method).set("argument", argument));
+            String version = this == NATIVE ? " " + methods.apply("version", Driver.parameters()).asText() : "";
+            return new Running(this, title + version, methods, null);
         }
         List<String> arguments = new ArrayList<>(List.of(browserArguments));
         if (kind == Browser.Kind.CHROMIUM) {

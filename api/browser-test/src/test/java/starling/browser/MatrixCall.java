@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.ToDoubleFunction;
 import starling.browser.MatrixClient.Signaling;
+import starling.browser.MatrixClient.Video;
 import starling.testing.Timing;
 
 /** The clients of one channel. Asserts that each of them decodes the audio and video of all others. */
@@ -22,6 +24,10 @@ final class MatrixCall implements AutoCloseable {
     private static final Duration WINDOW = Duration.ofSeconds(5);
     private static final int QUIET_WINDOWS = 3;
     private static final int SAMPLE_RATE = 48_000;
+    /** libwebrtc caches its statistics for 50 ms. */
+    private static final Duration POLL = Duration.ofMillis(60);
+    private static final Duration PAUSE = Duration.ofMillis(600);
+    private static final Duration RUN = Duration.ofSeconds(2);
 
     /** One track at one receiver. */
     private record Flow(MatrixClient sender, String kind, MatrixClient receiver) {
@@ -32,7 +38,7 @@ final class MatrixCall implements AutoCloseable {
                 return after.get(receiver).at(path).asDouble() - before.get(receiver).at(path).asDouble();
             };
             if (kind.equals("video")) {
-                return increase.applyAsDouble("frames") / MatrixClient.FPS;
+                return increase.applyAsDouble("frames") / sender.video().fps();
             }
             return increase.applyAsDouble("energy") > 0 ? increase.applyAsDouble("samples") / SAMPLE_RATE : 0;
         }
@@ -44,6 +50,8 @@ final class MatrixCall implements AutoCloseable {
     }
 
     final String channel;
+    /** What clients send that join from now on, unless they use simulcast. */
+    Video video = Video.SMALL;
     private final List<MatrixClient> clients = new ArrayList<>();
     private Map<MatrixClient, String> mutedKinds = Map.of();
 
@@ -60,7 +68,8 @@ final class MatrixCall implements AutoCloseable {
                 .put("data_channel_signaling", dataChannel).put("ignore_disconnect_websocket", dataChannel);
         connect.putObject("video").put("codec_type", "VP8");
         options.accept(connect);
-        MatrixClient client = MatrixClient.join(process, url, connect);
+        MatrixClient client = MatrixClient.join(process, url, connect,
+                connect.path("simulcast").asBoolean() ? Video.SIMULCAST : video);
         clients.add(client);
         client.await(signaling + " signaling", report -> report.path("switched").asBoolean() == dataChannel);
         return client;
@@ -109,6 +118,37 @@ final class MatrixCall implements AutoCloseable {
         }
         List<String> problems = problems(first, before, QUIET_WINDOWS * WINDOW.toSeconds() / 2.0);
         Timing.judge(problems.isEmpty(), "in 15 quiet seconds after " + event + ": " + problems);
+    }
+
+    /**
+     * In a call of two, returns for each receiver how long it takes from now until its video runs again, which is for 2 s without a pause. The first frame
+     * says less, because a few retransmitted frames may be followed by a freeze.
+     */
+    Map<MatrixClient, Duration> timeUntilVideoRuns() {
+        long start = System.nanoTime();
+        Map<MatrixClient, Long> runStarts = new HashMap<>();
+        Map<MatrixClient, Long> lastFrames = new HashMap<>();
+        Map<MatrixClient, Duration> times = new HashMap<>();
+        List<Flow> flows = flows().stream().filter(flow -> flow.kind().equals("video")).toList();
+        Map<MatrixClient, JsonNode> before = reportsAfter(Duration.ZERO);
+        while (times.size() < flows.size()) {
+            Map<MatrixClient, JsonNode> after = reportsAfter(POLL);
+            long now = System.nanoTime() - start;
+            assertTrue(now < MatrixClient.TIMEOUT.toNanos(), () -> "video does not run again: " + after);
+            for (Flow flow : flows) {
+                if (flow.seconds(before, after) == 0) {
+                    continue;
+                }
+                Long last = lastFrames.put(flow.receiver(), now);
+                if (last == null || now - last > PAUSE.toNanos()) {
+                    runStarts.put(flow.receiver(), now);
+                } else if (now - runStarts.get(flow.receiver()) > RUN.toNanos()) {
+                    times.putIfAbsent(flow.receiver(), Duration.ofNanos(runStarts.get(flow.receiver())));
+                }
+            }
+            before = after;
+        }
+        return times;
     }
 
     private Map<MatrixClient, JsonNode> reportsAfter(Duration delay) {

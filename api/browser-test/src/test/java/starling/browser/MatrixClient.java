@@ -10,13 +10,23 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** One connection of any {@link Engine}. */
-record MatrixClient(Engine.Running process, String name, String role, List<String> kinds, String id) {
-    static final int FPS = 5;
-    /** The smallest video of which libwebrtc sends two simulcast encodings. */
-    static final int SIMULCAST_WIDTH = 480;
-    private static final int WIDTH = 96;
+record MatrixClient(Engine.Running process, String name, String role, List<String> kinds, Video video, String id) {
     /** Only catches hangs. */
     static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    /**
+     * What a client's camera shows.
+     *
+     * @param noise the side of a square of noise, in pixels, which decides the size of the frames
+     */
+    record Video(int width, int fps, int noise) {
+        /** Each frame fills a packet. libwebrtc probes bandwidth with copies of recent packets, and would need thousands of tiny ones. */
+        static final Video SMALL = new Video(96, 5, 32);
+        /** The smallest video of which libwebrtc sends two simulcast encodings. */
+        static final Video SIMULCAST = new Video(480, 5, 32);
+        /** Uses the default bit rate of 500 kbps, so that a gap loses as many packets as in a real call. */
+        static final Video FULL_RATE = new Video(336, 25, 80);
+    }
 
     enum Signaling {
         WEBSOCKET,
@@ -29,12 +39,12 @@ record MatrixClient(Engine.Running process, String name, String role, List<Strin
      *
      * @param connect the fields of Sora's {@code connect} message
      */
-    static synchronized MatrixClient join(Engine.Running process, String url, ObjectNode connect) {
-        int width = connect.path("simulcast").asBoolean() ? SIMULCAST_WIDTH : WIDTH;
+    static synchronized MatrixClient join(Engine.Running process, String url, ObjectNode connect, Video video) {
         ObjectNode options = Driver.parameters().put("url", url).set("connect", connect);
-        options.putObject("video").put("width", width).put("height", width * 2 / 3).put("fps", FPS);
+        options.putObject("video").put("width", video.width).put("height", video.width * 2 / 3).put("fps", video.fps)
+                .put("noise", video.noise);
         return new MatrixClient(process, connect.get("client_id").asText(), connect.get("role").asText(),
-                connect.get("video").isObject() ? List.of("audio", "video") : List.of("audio"),
+                connect.get("video").isObject() ? List.of("audio", "video") : List.of("audio"), video,
                 process.call("join", options).asText());
     }
 

@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -33,7 +32,7 @@ class MeetingTest {
     @Test
     void shouldDisconnectNobodyThroughJoinsLeavesLossOutagesAndDrains(Stage stage) throws Exception {
         assumeTrue(TestNetwork.isPossible("roaming"), "needs root, ip and iptables");
-        assumeTrue(Stream.of(Engine.values()).allMatch(Engine::isInstalled), "needs all engines");
+        assumeTrue(Engine.REAL.stream().allMatch(Engine::isInstalled), "needs all engines");
         assumeTrue(DemoTest.demoProcesses().isEmpty(), "a demo is running");
         TestNetwork network = stage.closeAfterTest(TestNetwork.add("roaming"));
         stage.<AutoCloseable>closeAfterTest(() -> run("scripts/demo", "--stop"));
@@ -41,7 +40,7 @@ class MeetingTest {
         run("scripts/demo", "--detach", "--set", "media_udp_port=3478");
         PageServer pages = stage.closeAfterTest(PageServer.start("10.79.0.1"));
         List<Engine.Running> engines = new ArrayList<>();
-        for (Engine engine : Engine.values()) {
+        for (Engine engine : Engine.REAL) {
             engines.add(engine.start(stage, NAMESPACE, pages, "--allow-loopback-in-peer-connection"));
         }
         List<MatrixClient> members = engines.stream()

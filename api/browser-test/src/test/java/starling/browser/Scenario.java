@@ -10,6 +10,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
@@ -17,6 +19,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import starling.browser.MatrixClient.Signaling;
+import starling.browser.MatrixClient.Video;
 import starling.testing.Timing;
 
 /** The rows of the client matrix. */
@@ -28,7 +31,7 @@ enum Scenario {
             cell.start();
             cell.call.leave(sender);
             cell.call.watch("the leave");
-            if (cell.process.engine() != Engine.NATIVE) {
+            if (cell.process.engine().isBrowser()) {
                 JsonNode report = cell.client.report();
                 assertEquals(2, report.path("removedTracks").asInt(), report::toString);
                 assertTrue(cell.signaling == DATA_CHANNEL || report.at("/path/turn").isTextual(),
@@ -79,8 +82,8 @@ enum Scenario {
             boolean sends = cell.process.engine().sendsSimulcast();
             cell.start(encodings("simulcast", 2, 1), sends ? encodings("simulcast", 2, 1) : DEFAULTS);
             List<MatrixClient> receivers = sends ? List.of(cell.client, cell.peer) : List.of(cell.client);
-            switchTo(cell, receivers, "r0", MatrixClient.SIMULCAST_WIDTH / 2);
-            switchTo(cell, receivers, "r1", MatrixClient.SIMULCAST_WIDTH);
+            switchTo(cell, receivers, "r0", Video.SIMULCAST.width() / 2);
+            switchTo(cell, receivers, "r1", Video.SIMULCAST.width());
             if (!sends) {
                 cell.outcome = "as receiver";
             }
@@ -132,7 +135,7 @@ enum Scenario {
             move(cell, cell.signaling == DATA_CHANNEL);
         }
     },
-    MOMO_MOVE("As Momo: `move`", Round.UNDISTURBED, Engine.NATIVE, DATA_CHANNEL) {
+    MOMO_MOVE("As Momo: `move`", Round.UNDISTURBED, Engine.MODEL, DATA_CHANNEL) {
         @Override
         void play(MatrixCell cell) throws Exception {
             JsonNode ufrag = startAsMomo(cell);
@@ -140,7 +143,7 @@ enum Scenario {
             assertEquals(ufrag, cell.client.report().get("ufrag"), "an ICE restart crashes Momo");
         }
     },
-    FLUTTER("As the Flutter SDK: track ids name their sender", Round.UNDISTURBED, Engine.NATIVE, WEBSOCKET,
+    FLUTTER("As the Flutter SDK: track ids name their sender", Round.UNDISTURBED, Engine.MODEL, WEBSOCKET,
             DATA_CHANNEL) {
         @Override
         void play(MatrixCell cell) {
@@ -158,7 +161,8 @@ enum Scenario {
         void play(MatrixCell cell) throws Exception {
             cell.start(DEFAULTS, connect -> connect.put("ignore_disconnect_websocket", false));
             cell.api(cell.client, "Sora_20151104.DisconnectConnection", "connection_id", cell.client.id());
-            assertEquals("WebSocket closed: 1000 DISCONNECTED-API", cell.client.awaitEnd());
+            JsonNode report = cell.client.await("its end", each -> each.has("ended"));
+            assertEquals("1000 DISCONNECTED-API", report.path("closeFrame").asText(), report::toString);
         }
     },
     FAILED_MOVE("`move` to a node that the client cannot reach", Round.UNREACHABLE_NODE,
@@ -185,12 +189,33 @@ enum Scenario {
             outage(cell);
         }
     },
-    MOMO_OUTAGE("As Momo: the same, without an ICE restart", Round.OUTAGE, Engine.NATIVE, DATA_CHANNEL) {
+    MOMO_OUTAGE("As Momo: 4 s without network, and no ICE restart", Round.OUTAGE, Engine.MODEL, DATA_CHANNEL) {
         @Override
         void play(MatrixCell cell) throws Exception {
             JsonNode ufrag = startAsMomo(cell);
             outage(cell);
             assertEquals(ufrag, cell.client.report().get("ufrag"), "an ICE restart crashes Momo");
+        }
+    },
+    RECOVERY("Video is back within 1 s after a network gap", Round.GAPS) {
+        @Override
+        void play(MatrixCell cell) throws Exception {
+            cell.call.video = Video.FULL_RATE;
+            cell.start();
+            List<String> late = new ArrayList<>();
+            for (String seconds : System.getProperty("matrix.gaps", "1,4").split(",", -1)) {
+                // The bandwidth estimates rise meanwhile.
+                cell.client.reportAfter(Duration.ofSeconds(4));
+                cell.together(() -> cell.network.tell("outage", seconds));
+                Map<MatrixClient, Duration> times = cell.call.timeUntilVideoRuns();
+                String figures = "after a gap of " + seconds + " s, video is back in " + times.get(cell.peer).toMillis()
+                        + " ms (gap at the sender) and " + times.get(cell.client).toMillis() + " ms (at the receiver)";
+                System.out.println("matrix " + cell.call.channel + ": " + figures);
+                if (Collections.max(times.values()).toMillis() > 1000) {
+                    late.add(figures);
+                }
+            }
+            Timing.judge(late.isEmpty(), late.toString());
         }
     },
     DRAIN("`drain --move`", Round.DRAIN) {
@@ -219,7 +244,7 @@ enum Scenario {
 
     /** Rounds run in this order. The cells of a round run side by side, and share what happens to the network or the node. */
     enum Round {
-        UNDISTURBED, UNREACHABLE_NODE, LOSS, OUTAGE, DRAIN, CRASH
+        UNDISTURBED, UNREACHABLE_NODE, LOSS, OUTAGE, GAPS, DRAIN, CRASH
     }
 
     final String title;
@@ -232,13 +257,15 @@ enum Scenario {
     }
 
     Scenario(String title, Round round, Engine only, Signaling... signalings) {
-        this(title, round, (engine, signaling) -> engine == only && List.of(signalings).contains(signaling));
+        this.title = title;
+        this.round = round;
+        appliesTo = (engine, signaling) -> engine == only && List.of(signalings).contains(signaling);
     }
 
     Scenario(String title, Round round, BiPredicate<Engine, Signaling> appliesTo) {
         this.title = title;
         this.round = round;
-        this.appliesTo = appliesTo;
+        this.appliesTo = appliesTo.and((engine, signaling) -> Engine.REAL.contains(engine));
     }
 
     abstract void play(MatrixCell cell) throws Exception;

@@ -1,17 +1,17 @@
 // The client matrix's clients in a browser: the official SDK, unchanged. One page holds all of them.
 
 import Sora from '/sora.js';
-import { NOISE_SIDE, clientsOf, withNoise } from './clients.mjs';
+import { clientsOf, withNoise } from './clients.mjs';
 
 export const microphone = navigator.mediaDevices.getUserMedia({ audio: { echoCancellation: false, noiseSuppression: false, autoGainControl: false } });
 
-function camera({ width, height, fps }) {
+function camera({ width, height, fps, noise }) {
   const canvas = Object.assign(document.createElement('canvas'), { width, height });
   const context = canvas.getContext('2d', { alpha: false });
   const [track] = canvas.captureStream().getTracks();
-  const pixels = new Uint8ClampedArray(4 * NOISE_SIDE ** 2);
+  const pixels = new Uint8ClampedArray(4 * noise ** 2);
   const timer = setInterval(() => {
-    context.putImageData(new ImageData(withNoise(pixels, pixels.length), NOISE_SIDE), 0, 0);
+    context.putImageData(new ImageData(withNoise(pixels, pixels.length), noise), 0, 0);
     if (track.readyState === 'ended') {
       clearInterval(timer);
     }

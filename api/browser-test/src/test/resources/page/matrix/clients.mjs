@@ -1,7 +1,5 @@
 // The clients of one engine in the client matrix, and their measurements. Runs in browsers and in Node.js.
 
-// Each video frame has enough noise to fill a packet. libwebrtc probes bandwidth with copies of recent packets, and would need thousands of tiny ones.
-export const NOISE_SIDE = 32;
 let seed = 1;
 
 /** Overwrites the first `count` bytes with pseudo-random values. */
