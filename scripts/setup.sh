@@ -195,6 +195,7 @@ print_result() {
     printf '\n%s is ready. Open these ports in your firewall:\n' "https://$authority"
     printf '  %-16s %s\n' "TCP $port" 'pages, signaling, and media for clients without UDP' "UDP $udp" media
     [ ! -e "$renewal" ] || printf '  %-16s %s\n' 'TCP 80' 'certificate renewal'
+    printf '%s\n' "Apps with Sora's iOS or Android SDK up to 2026.1.0 require the UDP ports: they refuse Let's Encrypt for media over TLS."
     printf 'The API token is api_token in %s.\n\n' "$config"
     if [ -n "$invitation_keys" ]; then
         say "An invitation to the channel lobby follows; \`$typed invite CHANNEL\` creates more."
