@@ -116,7 +116,7 @@ class InvitationTest {
     }
 
     /** The token; then a line for people and a link, for the call page and for the devtools. */
-    private static List<String> invite(NodeProcess node, String... arguments) throws Exception {
+    static List<String> invite(NodeProcess node, String... arguments) throws Exception {
         assertEquals(0, node.command("invite", arguments).waitFor());
         return Files.readAllLines(node.directory().resolve("invite.log"));
     }
