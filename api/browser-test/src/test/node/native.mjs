@@ -1,4 +1,5 @@
-// The client matrix's native engine: real libwebrtc under a model of the Sora C++ SDK's signaling (src/sora_signaling.cpp, 2026.2).
+// The client matrix's model: real libwebrtc under a model of the Sora C++ SDK's signaling (src/sora_signaling.cpp, 2026.2).
+// It plays Momo, Flutter and the browsers' peers. scripts/bench/networks needs it for direct calls, which Sora's SDKs cannot make.
 // Like that SDK, it ignores iceTransportPolicy, applies offers unchanged, drops its WebSocket without a Close frame after `switched`, and
 // ends with the Close frame or with its last data channel, whichever comes first.
 

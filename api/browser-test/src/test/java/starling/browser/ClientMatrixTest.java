@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -35,6 +37,7 @@ import starling.testing.Timing;
 class ClientMatrixTest {
     /** This machine as the clients see it. The nodes' addresses have one more digit. */
     private static final String HOST = "10.79.0.1";
+    private static final int NODES = 3;
     /** The built source tree whose nodes run. */
     private static final Path TREE = Path.of(System.getProperty("matrix.tree", Directories.root().toString()));
     private static final int PARALLEL_CELLS = Integer.getInteger("matrix.parallel", 6);
@@ -43,14 +46,17 @@ class ClientMatrixTest {
     /** Their video takes more CPU time. */
     private static final int CELLS_PER_GAP = 2;
 
-    /** Has no migration, because a slow machine misses its deadlines. So one node is enough. */
+    /** Has no migration, because a slow machine misses its deadlines. The crash shares its round with the leaves, which saves time. */
     @Test
     @Tag("slow")
     void shouldKeepCallsInTheCoreScenarios(Stage stage) throws Exception {
-        Map<Scenario, Signaling> core = Map.of(Scenario.LEAVE, WEBSOCKET, Scenario.OUTAGE,
-                DATA_CHANNEL);
-        run(cells(stage, 1, List.of(Engine.CHROMIUM, Engine.FIREFOX, Engine.NATIVE),
-                (scenario, signaling) -> core.get(scenario) == signaling));
+        Map<Scenario, Signaling> core = Map.of(Scenario.LEAVE, WEBSOCKET, Scenario.OUTAGE, DATA_CHANNEL,
+                Scenario.TAKEOVER, DATA_CHANNEL);
+        List<MatrixCell> cells = cells(stage, List.of(), List.of(Engine.CHROMIUM, Engine.FIREFOX, Engine.NATIVE),
+                (scenario, signaling) -> core.get(scenario) == signaling);
+        cells.removeIf(cell -> cell.scenario == Scenario.TAKEOVER && cell.process.engine() != Engine.NATIVE);
+        cells.stream().filter(cell -> cell.scenario == Scenario.LEAVE).forEach(MatrixCell::runBesideTheCrash);
+        run(cells);
     }
 
     @Test
@@ -59,7 +65,7 @@ class ClientMatrixTest {
     void shouldKeepCallsInAllScenarios(Stage stage) throws Exception {
         List<Scenario> scenarios = selected("matrix.scenarios", Scenario.class);
         List<Signaling> signalings = selected("matrix.signaling", Signaling.class);
-        List<MatrixCell> cells = cells(stage, 3, selected("matrix.engines", Engine.class),
+        List<MatrixCell> cells = cells(stage, NodeProcess.SHIPPED_JVM_OPTIONS, selected("matrix.engines", Engine.class),
                 (scenario, signaling) -> scenarios.contains(scenario) && signalings.contains(signaling));
         run(cells);
         new MatrixTable(cells).compareWithDocs();
@@ -70,21 +76,22 @@ class ClientMatrixTest {
     @Tag("trial")
     @Tag("clients")
     void shouldKeepASparePathAndAStandbyWithTwoNetworks(Stage stage) throws Exception {
-        MatrixCell.Setup setup = setUp(stage, 3, "");
-        Cluster cluster = setup.cluster();
+        TestNetwork network = addNetwork(stage);
+        PageServer pages = stage.closeAfterTest(PageServer.start(HOST));
+        Cluster cluster = startCluster(stage, NodeProcess.SHIPPED_JVM_OPTIONS, "");
         NodeProcess owner = cluster.node(2);
-        setup.network().tell("add-cable");
+        network.tell("add-cable");
         MatrixCall call = new MatrixCall("two-networks");
-        call.join("peer", Engine.CHROMIUM.peer().start(stage, "starling-router", setup.pages()), WEBSOCKET,
+        call.join("peer", Engine.CHROMIUM.peer().start(stage, "starling-router", pages), WEBSOCKET,
                 cluster.signalingUrl(1), DEFAULTS);
-        MatrixClient client = call.join("client", Engine.CHROMIUM.start(stage, "starling-phone", setup.pages()),
+        MatrixClient client = call.join("client", Engine.CHROMIUM.start(stage, "starling-phone", pages),
                 DATA_CHANNEL, cluster.signalingUrl(2), DEFAULTS);
         owner.await("get a standby", () -> IntStream.of(1, 3)
                 .anyMatch(node -> MovingCall.standbys(cluster.node(node).address().apiUrl()) > 0));
         // By then, pruned candidate pairs have timed out.
         String inUse = networkInUse(client.reportAfter(Duration.ofSeconds(100)));
 
-        setup.network().tell("fail", inUse);
+        network.tell("fail", inUse);
         long start = System.nanoTime();
         client.await("the other network", report -> !networkInUse(report).equals(inUse));
         call.awaitMedia("the network failure");
@@ -113,28 +120,41 @@ class ClientMatrixTest {
                         .toList();
     }
 
-    private static List<MatrixCell> cells(Stage stage, int nodes, List<Engine> engines,
+    private static List<MatrixCell> cells(Stage stage, List<String> nodePrefix, List<Engine> engines,
             BiPredicate<Scenario, Signaling> selected)
             throws Exception {
         // Older versions do not know this setting.
         String more = Stream.of(Signaling.values()).anyMatch(signaling -> selected.test(Scenario.NO_CAMERA, signaling))
                 ? "sendrecv_receives_all = true\n"
                 : "";
-        MatrixCell.Setup setup = setUp(stage, nodes, more);
-        List<MatrixCell> cells = new ArrayList<>();
-        for (Engine engine : engines) {
-            if (!engine.isInstalled()) {
-                System.out.println("matrix: " + engine + " is not installed");
-                continue;
+        TestNetwork network = addNetwork(stage);
+        PageServer pages = stage.closeAfterTest(PageServer.start(HOST));
+        // The engines start meanwhile, because a cluster that forms is mostly waiting.
+        FutureTask<Cluster> cluster = new FutureTask<>(() -> startCluster(stage, nodePrefix, more));
+        new Thread(cluster, "matrix-cluster").start();
+        Map<Engine.Running, Engine.Running> peers = new LinkedHashMap<>();
+        MatrixCell.Setup setup;
+        try {
+            for (Engine engine : engines) {
+                if (engine.isInstalled()) {
+                    // One process for the peers of all engines stalls during an outage.
+                    peers.put(engine.start(stage, "starling-phone", pages),
+                            engine.peer().start(stage, "starling-router", pages));
+                } else {
+                    System.out.println("matrix: " + engine + " is not installed");
+                }
             }
-            Engine.Running process = engine.start(stage, "starling-phone", setup.pages());
-            // One process for the peers of all engines stalls during an outage.
-            Engine.Running peers = engine.peer().start(stage, "starling-router", setup.pages());
+        } finally {
+            setup = new MatrixCell.Setup(cluster.get(), network);
+        }
+        List<MatrixCell> cells = new ArrayList<>();
+        for (Engine.Running process : peers.keySet()) {
             for (Scenario scenario : Scenario.values()) {
                 Stream.of(Signaling.values())
                         .filter(signaling -> selected.test(scenario, signaling)
-                                && scenario.appliesTo.test(engine, signaling))
-                        .forEach(signaling -> cells.add(new MatrixCell(setup, scenario, process, signaling, peers)));
+                                && scenario.appliesTo.test(process.engine(), signaling))
+                        .forEach(signaling -> cells
+                                .add(new MatrixCell(setup, scenario, process, signaling, peers.get(process))));
             }
         }
         assertFalse(cells.isEmpty(), "no cell is selected");
@@ -143,15 +163,15 @@ class ClientMatrixTest {
         return cells;
     }
 
-    private static MatrixCell.Setup setUp(Stage stage, int nodes, String more) throws Exception {
+    private static TestNetwork addNetwork(Stage stage) {
         assumeTrue(TestNetwork.isPossible("roaming"), "needs root, ip and iptables");
         TestNetwork network = stage.closeAfterTest(TestNetwork.add("roaming"));
-        IntStream.rangeClosed(1, nodes).forEach(node -> network.tell("plug", HOST + node));
-        PageServer pages = stage.closeAfterTest(PageServer.start(HOST));
-        return new MatrixCell.Setup(startCluster(stage, nodes, more), network, pages);
+        IntStream.rangeClosed(1, NODES).forEach(node -> network.tell("plug", HOST + node));
+        return network;
     }
 
-    private static Cluster startCluster(Stage stage, int nodes, String more) throws Exception {
+    /** @param prefix of each node's command */
+    private static Cluster startCluster(Stage stage, List<String> prefix, String more) throws Exception {
         Backend backend = stage.closeAfterTest(new Backend(
                 request -> request.path("metadata").isObject()
                         ? request.get("metadata").toString()
@@ -163,11 +183,11 @@ class ClientMatrixTest {
                 default_spotlight_number = 2
                 websocket_stats_timer_interval = 60 s
                 auth_webhook_url = %s
-                """.formatted(System.getProperty("matrix.standby", String.valueOf(nodes > 1)), backend.url());
+                """.formatted(System.getProperty("matrix.standby", "true"), backend.url());
         Cluster cluster = Cluster.start(Directories.module().resolve("target/matrix"), HOST, settings,
                 TREE,
-                NodeProcess.SHIPPED_JVM_OPTIONS, nodes);
-        IntStream.rangeClosed(1, nodes)
+                prefix, NODES);
+        IntStream.rangeClosed(1, NODES)
                 .forEach(node -> stage.<AutoCloseable>closeAfterTest(() -> cluster.node(node).kill()));
         return cluster;
     }
@@ -175,7 +195,7 @@ class ClientMatrixTest {
     private static void run(List<MatrixCell> cells) {
         List<AssertionError> failures = new ArrayList<>();
         for (Scenario.Round round : Scenario.Round.values()) {
-            List<MatrixCell> members = cells.stream().filter(cell -> cell.scenario.round == round).toList();
+            List<MatrixCell> members = cells.stream().filter(cell -> cell.round == round).toList();
             int size = switch (round) {
                 case OUTAGE -> CELLS_PER_OUTAGE;
                 case GAPS -> CELLS_PER_GAP;

@@ -11,20 +11,23 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Phaser;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import starling.browser.MatrixClient.Signaling;
 
 /**
  * One scenario with one engine and one kind of signaling, in its own channel. The client under test joins node 2 from behind NAT. Its
- * peers are native clients on node 1, whose network and node are never disturbed.
+ * peers are on node 1, whose network and node are never disturbed.
  */
 final class MatrixCell {
     /** What all cells share. */
-    record Setup(Cluster cluster, TestNetwork network, PageServer pages) {}
+    record Setup(Cluster cluster, TestNetwork network) {}
 
     /** Lets cells that run side by side wait for each other, so that an event that hits all of them happens once. */
     static final class Barrier extends Phaser {
         private final Map<Integer, FutureTask<?>> events = new ConcurrentHashMap<>();
+        private final AtomicInteger standbys = new AtomicInteger();
 
         Barrier(int cells) {
             super(cells);
@@ -43,15 +46,19 @@ final class MatrixCell {
     final MatrixCall call;
     final Cluster cluster;
     final TestNetwork network;
+    Scenario.Round round;
     /** The text in the compatibility table. */
     String outcome = "yes";
     MatrixClient client;
     MatrixClient peer;
     private final Engine.Running peers;
+    private int home = 2;
     private Barrier barrier;
+    private boolean atBarrier = true;
 
     MatrixCell(Setup setup, Scenario scenario, Engine.Running process, Signaling signaling, Engine.Running peers) {
         this.scenario = scenario;
+        round = scenario.round;
         this.process = process;
         this.signaling = signaling;
         cluster = setup.cluster();
@@ -73,7 +80,7 @@ final class MatrixCell {
             detail = ": " + e.getMessage();
             return Optional.of(new AssertionError(call.channel + detail, e));
         } finally {
-            barrier.arriveAndDeregister();
+            leaveBarrier();
             System.out.println("matrix " + call.channel + ": " + outcome + " ("
                     + Duration.ofNanos(System.nanoTime() - start).toSeconds() + " s)" + detail);
         }
@@ -84,9 +91,33 @@ final class MatrixCell {
         barrier.runOnce(event);
     }
 
-    /** The node that the client joins. The core of the matrix has only one. */
+    /** The other cells of the round no longer wait for this one. */
+    void leaveBarrier() {
+        if (atBarrier) {
+            atBarrier = false;
+            barrier.arriveAndDeregister();
+        }
+    }
+
+    /** Moves this cell into the round in which node 2 crashes, and onto node 3. */
+    void runBesideTheCrash() {
+        round = Scenario.Round.CRASH;
+        home = 3;
+    }
+
+    /** Waits until each cell of the round that expects a standby has one. */
+    void awaitStandbys(boolean expectsOne) throws Exception {
+        barrier.standbys.addAndGet(expectsOne ? 1 : 0);
+        together(() -> {
+            home().await("get standbys for its clients", () -> barrier.standbys.get() == IntStream.of(1, 3)
+                    .mapToDouble(node -> MovingCall.standbys(cluster.node(node).address().apiUrl())).sum());
+            return null;
+        });
+    }
+
+    /** The node that the client joins. */
     NodeProcess home() {
-        return cluster.node(Math.min(2, cluster.size()));
+        return cluster.node(home);
     }
 
     void join(Consumer<ObjectNode> options) {

@@ -14,9 +14,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import starling.browser.MatrixClient.Signaling;
 
-/** The result of the client matrix, as the Markdown table of docs/compatibility.md. */
+/** The result of the client matrix, as the Markdown tables of docs/compatibility.md. */
 record MatrixTable(List<MatrixCell> cells) {
-    private static final Pattern TABLE = Pattern.compile("(?m)^\\| scenario \\|.*\n(\\|.*\n)+");
+    private static final Pattern TABLE = Pattern.compile("(?m)^\\| scenario \\|.*\n(\n?\\|.*\n)+");
 
     /** Compares the outcomes of a complete run with the docs. {@code STARLING_WRITE=1} writes them there, with the versions. */
     void compareWithDocs() throws IOException {
@@ -31,9 +31,13 @@ record MatrixTable(List<MatrixCell> cells) {
         if (write) {
             Files.writeString(file, documented.replaceFirst(Matcher.quoteReplacement(toString())));
         } else {
-            assertEquals(documented.group().lines().skip(1).toList(), toString().lines().skip(1).toList(),
+            assertEquals(withoutVersions(documented.group()), withoutVersions(toString()),
                     "run again with STARLING_WRITE=1");
         }
+    }
+
+    private static List<String> withoutVersions(String tables) {
+        return tables.lines().filter(line -> !line.startsWith("| scenario |")).toList();
     }
 
     private boolean isComplete() {
@@ -43,8 +47,16 @@ record MatrixTable(List<MatrixCell> cells) {
                 .count();
     }
 
+    /** The model has its own table, because it shares no scenario with the real engines. */
     @Override
     public String toString() {
+        return Stream.of(false, true)
+                .map(model -> cells.stream().filter(cell -> (cell.process.engine() == Engine.MODEL) == model).toList())
+                .filter(part -> !part.isEmpty()).map(part -> new MatrixTable(part).markdown())
+                .collect(Collectors.joining("\n"));
+    }
+
+    private String markdown() {
         List<Engine.Running> engines = cells.stream().map(cell -> cell.process).distinct().toList();
         return row("scenario", engines.stream().map(Engine.Running::title)) + "|---".repeat(engines.size() + 1) + "|\n"
                 + cells.stream().map(cell -> cell.scenario).distinct().sorted()

@@ -53,8 +53,10 @@ class ProxySamplesTest {
     @BeforeEach
     void addNetwork(Stage given) throws Exception {
         assumeTrue(TestNetwork.isPossible("roaming"), "needs root, ip and iptables");
-        assumeTrue(ReverseProxy.hasNginx() && ReverseProxy.hasHaproxy() && Engine.FIREFOX.isInstalled(),
-                "needs nginx, libnginx-mod-stream, HAProxy and Firefox");
+        assumeTrue(
+                ReverseProxy.hasNginx() && ReverseProxy.hasHaproxy() && Engine.FIREFOX.isInstalled()
+                        && Engine.NATIVE.isInstalled(),
+                "needs nginx, libnginx-mod-stream, HAProxy, Firefox and the Python SDK");
         stage = given;
         network = stage.closeAfterTest(TestNetwork.add("roaming"));
         pages = stage.closeAfterTest(PageServer.start(HOST));
@@ -151,8 +153,7 @@ class ProxySamplesTest {
         firefox.page().call(IceTcpTest.TCP_ALONE);
         call(firefox, "", "");
         call(start(Engine.CHROMIUM), "tls", "tcp");
-        // This build of libwebrtc cannot be made to trust the test's certificate for TURN.
-        call(start(Engine.NATIVE), "tcp", "tcp");
+        call(start(Engine.NATIVE), "tls", "tcp");
     }
 
     private void callWithDirectMedia() throws Exception {
@@ -196,7 +197,7 @@ class ProxySamplesTest {
                         "wss://" + HOST + "/signaling", connect -> connect.putObject("metadata").put("allowed", true)
                                 .put("turn_tls_only", transport.equals("tls"))
                                 .put("turn_tcp_only", transport.equals("tcp")));
-                if (!transport.isEmpty() && process.engine() != Engine.NATIVE) {
+                if (!transport.isEmpty()) {
                     assertEquals(transport, client.await("a path", report -> report.at("/path/turn").isTextual())
                             .at("/path/turn").asText(), client.toString());
                 }

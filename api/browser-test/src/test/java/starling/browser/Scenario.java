@@ -30,6 +30,7 @@ enum Scenario {
             MatrixClient sender = cell.joinSender("sender");
             cell.start();
             cell.call.leave(sender);
+            cell.leaveBarrier();
             cell.call.watch("the leave");
             if (cell.process.engine().isBrowser()) {
                 JsonNode report = cell.client.report();
@@ -232,12 +233,14 @@ enum Scenario {
         @Override
         void play(MatrixCell cell) throws Exception {
             cell.start();
-            cell.call.watch("the join"); // The client gets its standby meanwhile.
+            boolean survives = cell.signaling == DATA_CHANNEL && cell.process.engine() != Engine.FIREFOX;
+            cell.awaitStandbys(survives);
+            cell.call.awaitMedia("the standby's offer");
             cell.together(() -> {
                 cell.home().kill();
                 return cell.home().awaitExit();
             });
-            cell.awaitOtherNode(cell.signaling == DATA_CHANNEL && cell.process.engine() != Engine.FIREFOX);
+            cell.awaitOtherNode(survives);
             cell.call.watch("the crash");
         }
     };
