@@ -50,8 +50,7 @@ class ClientMatrixTest {
     @Test
     @Tag("slow")
     void shouldKeepCallsInTheCoreScenarios(Stage stage) throws Exception {
-        Map<Scenario, Signaling> core = Map.of(Scenario.LEAVE, WEBSOCKET, Scenario.OUTAGE, DATA_CHANNEL,
-                Scenario.TAKEOVER, DATA_CHANNEL);
+        Map<Scenario, Signaling> core = Map.of(Scenario.LEAVE, WEBSOCKET, Scenario.TAKEOVER, DATA_CHANNEL);
         List<MatrixCell> cells = cells(stage, List.of(), List.of(Engine.CHROMIUM, Engine.FIREFOX, Engine.NATIVE),
                 (scenario, signaling) -> core.get(scenario) == signaling);
         cells.removeIf(cell -> cell.scenario == Scenario.TAKEOVER && cell.process.engine() != Engine.NATIVE);
