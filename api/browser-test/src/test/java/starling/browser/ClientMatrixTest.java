@@ -43,8 +43,6 @@ class ClientMatrixTest {
     private static final int PARALLEL_CELLS = Integer.getInteger("matrix.parallel", 6);
     /** An outage of all cells at once overloads two cores, and even the undisturbed peers stall. */
     private static final int CELLS_PER_OUTAGE = 3;
-    /** Their video takes more CPU time. */
-    private static final int CELLS_PER_GAP = 2;
 
     /** Has no migration, because a slow machine misses its deadlines. The crash shares its round with the leaves, which saves time. */
     @Test
@@ -197,7 +195,7 @@ class ClientMatrixTest {
             List<MatrixCell> members = cells.stream().filter(cell -> cell.round == round).toList();
             int size = switch (round) {
                 case OUTAGE -> CELLS_PER_OUTAGE;
-                case GAPS -> CELLS_PER_GAP;
+                case GAPS -> 1; // judges fractions of a second
                 default -> members.size();
             };
             for (int from = 0; from < members.size(); from += size) {

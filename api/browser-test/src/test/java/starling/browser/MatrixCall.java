@@ -136,14 +136,15 @@ final class MatrixCall implements AutoCloseable {
             long now = System.nanoTime() - start;
             assertTrue(now < MatrixClient.TIMEOUT.toNanos(), () -> "video does not run again: " + after);
             for (Flow flow : flows) {
-                if (flow.seconds(before, after) == 0) {
-                    continue;
-                }
-                Long last = lastFrames.put(flow.receiver(), now);
-                if (last == null || now - last > PAUSE.toNanos()) {
-                    runStarts.put(flow.receiver(), now);
-                } else if (now - runStarts.get(flow.receiver()) > RUN.toNanos()) {
-                    times.putIfAbsent(flow.receiver(), Duration.ofNanos(runStarts.get(flow.receiver())));
+                MatrixClient receiver = flow.receiver();
+                if (flow.seconds(before, after) > 0) {
+                    lastFrames.put(receiver, now);
+                    long runStart = runStarts.computeIfAbsent(receiver, any -> now);
+                    if (now - runStart > RUN.toNanos()) {
+                        times.putIfAbsent(receiver, Duration.ofNanos(runStart));
+                    }
+                } else if (now - lastFrames.getOrDefault(receiver, now) > PAUSE.toNanos()) {
+                    runStarts.remove(receiver);
                 }
             }
             before = after;
