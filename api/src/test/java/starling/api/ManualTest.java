@@ -40,7 +40,7 @@ class ManualTest {
                     legacy_event_webhook_connection_destroyed_reason max_retry total_up_trend total_history_not_ready
                     ListBucket PutObject GetObject ListMultipartUploadParts AbortMultipartUpload
                     class_histogram --now --location-trusted --network AudioWorklet stopVideoTrack proxy_protocol ip_local_reserved_ports
-                    config/sora.conf FormTest AUTH-WEBHOOK-ITEM-IGNORED SESSION-WEBHOOK-ITEM-IGNORED private_key"""
+                    config/sora.conf FormTest AUTH-WEBHOOK-ITEM-IGNORED SESSION-WEBHOOK-ITEM-IGNORED private_key --openh264"""
                     .split("\\s+"));
 
     @Test
