@@ -79,7 +79,9 @@ final class GoingMembers {
     MemberMove.Described copy(ChannelMembers.Entry entry) {
         MemberMove.Described copy = describe(entry, branch.tally().share(false), Optional.empty(),
                 branch.node().events().checkpointState(entry.id()), List.of());
-        parts.features().each(part -> part.stayed(entry.id()));
+        if (!described.containsKey(entry.id())) { // a migration that is under way goes on
+            parts.features().each(part -> part.stayed(entry.id()));
+        }
         return copy;
     }
 

@@ -163,6 +163,11 @@ public final class LocalRecording implements LocalPart {
     }
 
     @Override
+    public void stayed(ConnectionId id) {
+        leaving.remove(id);
+    }
+
+    @Override
     public void imported(Participant.Local participant, ChannelTies ties) {
         try {
             arriving = ties.state(HANDOVER).map(handover -> Instant.parse(handover.text())).orElse(null);

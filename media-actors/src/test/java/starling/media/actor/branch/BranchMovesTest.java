@@ -4,6 +4,7 @@ import starling.media.channel.FeatureState;
 import starling.media.features.filters.FilterRequest;
 import starling.media.features.filters.LocalFilters;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
@@ -344,10 +345,25 @@ class BranchMovesTest {
 
         fixture.setClock(Duration.ofSeconds(7));
         MovedConnection moved = describe();
+        branch.tell(new BranchCommand.Checkpoint(alice.connectionId(), B.node(), new CompletableFuture<>()));
         branch.tell(new MemberMove.Depart(moved));
         assertEquals(fixture.node(1).clocks().instant().plusMillis(40), fixture.recorder.handover);
         assertEquals(String.valueOf(fixture.recorder.handover),
                 moved.belonging().ties().state("recording-handover").orElseThrow().text());
+    }
+
+    @Test
+    void shouldForgetTheHandoverOfAMigrationThatFailed() {
+        hears(new HubNews.Recording(life, 1,
+                new RecordingOrder(RecordingId.random(fixture.random), session, Instant.EPOCH,
+                        new RecordingTerms(0, 0, false, JsonText.NONE)).text()));
+        arrive(List.of(), ChannelTies.NONE.with(new FeatureState("recording-handover", 0, "1970-01-01T00:00:00.020Z")));
+        MovedConnection moved = describe();
+
+        branch.tell(new MemberMove.Stay(ROOM, alice.connectionId()));
+        branch.tell(new MemberMove.Depart(moved));
+
+        assertNull(fixture.recorder.handover);
     }
 
     /** Has done what it is told when that call returns. */
