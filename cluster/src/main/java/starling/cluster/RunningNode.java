@@ -196,7 +196,8 @@ final class RunningNode implements StarlingNode {
         NodeEvents events = NodeEvents.all(registry, counters, journal.events(), forwardings, captures, new MoveLog(),
                 entities, reconnections, listeners.events());
         Recorder recorder = Recorder.start(Path.of(settings.recording().directory()), settings.webhooks().label(),
-                name.value(), media, events, Clocks.SYSTEM, journal.vanished().survivors());
+                name.value(), media, events, Clocks.SYSTEM, journal.vanished().survivors(),
+                settings.recording().splitVideoWait());
         NodeContext context = new NodeContext(forActors(settings, name), Clocks.SYSTEM, random, media, supervisor,
                 limit, events, new Approval(reconnections, listeners.sessions()), rpc, recorder,
                 listeners.streams());

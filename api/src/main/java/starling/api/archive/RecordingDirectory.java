@@ -151,7 +151,8 @@ public final class RecordingDirectory {
         ObjectNode json = JsonNodeFactory.instance.objectNode().put("filename", name).put("size", size);
         return JsonFiles.read(path.resolve(ArchiveNames.metadataOf(name)))
                 .map(archive -> copy(archive, json, "name", "client_id", "connection_id", "start_time_offset",
-                        "start_timestamp", "stop_time_offset", "video", "video_codec_type", "moves"))
+                        "start_timestamp", "media_start_timestamp", "stop_time_offset", "video", "video_codec_type",
+                        "moves"))
                 .orElse(json);
     }
 

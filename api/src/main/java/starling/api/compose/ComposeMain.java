@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -155,7 +154,6 @@ public final class ComposeMain {
                 .collect(Collectors.toSet());
         return media.stream()
                 .filter(file -> RecordingDirectory.isWhole(file) || !whole.contains(RecordingDirectory.stay(file)))
-                .sorted(Comparator.comparingInt(file -> file.path("moves").asInt())) // for TimeLine; by name the first node's are last
                 .toList();
     }
 

@@ -19,7 +19,9 @@ final class TimeLine {
             Instant begin = Instant.parse(metadata.path("start_timestamp").asText());
             Instant recording = begins.computeIfAbsent(metadata.path("connection_id").asText(),
                     first -> begin.minusSeconds(offset));
-            return Duration.between(recording, begin).toMillis() / 1000.0;
+            JsonNode exact = metadata.path("media_start_timestamp");
+            return Duration.between(recording, exact.isTextual() ? Instant.parse(exact.asText()) : begin).toMillis()
+                    / 1000.0;
         } catch (DateTimeParseException e) {
             return offset;
         }

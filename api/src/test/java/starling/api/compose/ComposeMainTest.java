@@ -99,17 +99,18 @@ class ComposeMainTest {
         assertEquals("100 001", colourAt(video, 1, 960, 540) + " " + colourAt(video, 3, 960, 540));
     }
 
-    /** By name, the second node's file comes first, and it does not begin at a whole second. */
+    /** Also without the first node's file. */
     @Test
     void shouldPlaceAFileAfterAMigrationAtItsExactTime() throws Exception {
         assumeTrue(InstalledTool.exists("ffmpeg") && InstalledTool.exists("ffprobe"), "FFmpeg is not installed");
         String name = "archive-" + "A".repeat(26);
         record('A', 0, "");
-        Files.copy(dir.resolve(name + ".webm"), dir.resolve(name + "-move1.webm"));
-        write("archive-A#.json",
-                "{'connection_id':'A#','start_time_offset':0,'start_timestamp':'2026-01-01T00:00:00Z'}");
+        record('B', 0, "");
+        Files.move(dir.resolve(name + ".webm"), dir.resolve(name + "-move1.webm"));
+        Files.delete(dir.resolve(name + ".json"));
         write("archive-A#-move1.json",
-                "{'connection_id':'A#','moves':1,'start_time_offset':0,'start_timestamp':'2026-01-01T00:00:00.8Z'}");
+                "{'connection_id':'A#','moves':1,'start_time_offset':0,'start_timestamp':'2026-01-01T00:00:00Z',"
+                        + "'media_start_timestamp':'2026-01-01T00:00:00.8Z'}");
 
         compose(dir.toString());
 

@@ -334,6 +334,10 @@ final class SettingKeys {
             SettingTypes.integer(1, 2_592_000), "86400", "Longest expire_time of a recording, in seconds.");
     static final SettingKey<Integer> RECORDING_MAX_SPLIT_DURATION = key("recording_max_split_duration",
             SettingTypes.integer(1, 2_592_000), "86400", "Longest split_duration of a recording, in seconds.");
+    static final SettingKey<Duration> RECORDING_SPLIT_VIDEO_WAIT = key("recording_split_video_wait",
+            SettingTypes.interval(Duration.ZERO, Duration.ofMinutes(10)), "0 s",
+            "Longest time by which a part of a split recording is prolonged for paused video. Hisui needs this to keep"
+                    + " split_only recordings in sync.");
     static final SettingKey<Boolean> RECORDING_DUAL_OUTPUT = key("recording_dual_output", SettingTypes.bool(), "false",
             "Allows a recording to write both split and unsplit files, which doubles its disk usage.");
     static final SettingKey<RecordingFormat> DEFAULT_RECORDING_FORMAT = key("default_recording_format",

@@ -112,7 +112,7 @@ public final class SettingsReader {
                                 conf.get(SettingKeys.RECORDING_MAX_SPLIT_DURATION),
                                 conf.get(SettingKeys.RECORDING_DUAL_OUTPUT),
                                 conf.get(SettingKeys.DEFAULT_RECORDING_FORMAT)),
-                        new UploadReader(conf).read()),
+                        new UploadReader(conf).read(), conf.get(SettingKeys.RECORDING_SPLIT_VIDEO_WAIT)),
                 new ForwardingSettings(conf.find(SettingKeys.RTP_FORWARDING_ADDRESSES).orElse(List.of()),
                         conf.get(SettingKeys.RTP_FORWARDING_KEY_FRAME_INTERVAL)),
                 new LogSettings(conf.get(SettingKeys.RTC_STATS_LOG), conf.get(SettingKeys.LOG_ROTATE_MAX_SIZE),

@@ -232,6 +232,7 @@ class SettingsReaderTest {
                 cluster = FALSE
                 cluster_minority_connections = Keep
                 recording_max_expire_time = 3600.0
+                recording_split_video_wait = 2 MIN
                 max_connections = 1_000
                 default_simulcast_request_rid = R1
                 auth_webhook_url = HTTPS://app.example.com/Auth
@@ -243,6 +244,7 @@ class SettingsReaderTest {
         assertEquals(Codec.VP8, settings.signaling().defaults().videoCodec());
         assertTrue(settings.devtools());
         assertEquals(3600, settings.recording().limits().maxExpireSeconds());
+        assertEquals(120, settings.recording().splitVideoWait().toSeconds());
         assertEquals(1000, settings.maxConnections());
         assertEquals(1, settings.signaling().defaults().simulcastEncoding());
         assertEquals(Optional.of(URI.create("https://app.example.com/Auth")), settings.webhooks().authUrl());

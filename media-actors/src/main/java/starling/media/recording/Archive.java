@@ -3,6 +3,7 @@ package starling.media.recording;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
@@ -49,10 +50,11 @@ final class Archive {
      * Begins the files.
      *
      * @param begun their metadata
-     * @param beginNanos their time 0
+     * @param startNanos the handover, or a whole second
      */
     Archive(NodeRecording recording, RecordingClock clock, ObjectNode begun, TappedFrames frames,
-            RecordingMemory memory, Executor finishing, ArchiveEnding ending, long beginNanos, long nowNanos) {
+            RecordingMemory memory, Executor finishing, ArchiveEnding ending, Duration videoWait, long startNanos,
+            long nowNanos) {
         this.place = recording.place;
         this.terms = recording.recording.order().terms();
         this.clock = clock;
@@ -67,7 +69,8 @@ final class Archive {
         this.writtenNanos = nowNanos;
         this.keyFrameNanos = nowNanos;
         this.splitLosses = memory.splits;
-        this.schedule = new SplitSchedule(frames.video != null, terms.splitSeconds(), beginNanos);
+        long beginNanos = RecordingClock.timeZero(startNanos, nowNanos);
+        this.schedule = new SplitSchedule(frames.video != null, terms.splitSeconds(), videoWait, beginNanos);
         attempt(() -> {
             String name = stay.wholeName();
             place.note(name, begun);
@@ -77,8 +80,8 @@ final class Archive {
             if (terms.splitSeconds() > 0) {
                 // After a migration the previous node's last part may lie within this second. Hisui would drop it if this one
                 // had the same offset. Beside an unsplit file it has to drop it.
-                long nextSecond = clock.secondOf(beginNanos + SECOND - 1);
-                beginPart(beginNanos, terms.splitOnly() ? nextSecond : beginNanos, beginNanos);
+                long statedNanos = clock.secondOf(startNanos + (terms.splitOnly() ? SECOND - 1 : 0));
+                beginPart(beginNanos, statedNanos, beginNanos);
             }
         });
     }
@@ -113,22 +116,25 @@ final class Archive {
 
     /**
      * @param beginNanos its time 0: where the one before has ended, as programs put them together end to end
-     * @param offsetNanos the time that its offset in seconds is taken from
+     * @param statedNanos see {@link ArchiveMetadata#start}
      * @param firstNanos when there is something again
      */
-    private void beginPart(long beginNanos, long offsetNanos, long firstNanos) throws IOException {
+    private void beginPart(long beginNanos, long statedNanos, long firstNanos) throws IOException {
         parts++;
-        long dueNanos = schedule.begin(Math.max(offsetNanos, firstNanos));
+        long latestEndNanos = schedule.begin(Math.max(statedNanos, firstNanos));
         String name = stay.partName(parts);
-        ObjectNode json = ArchiveMetadata.moment(begun.deepCopy(), "start", clock.begin(), clock.instant(beginNanos))
-                .put("start_time_offset", (offsetNanos - clock.beginNanos()) / SECOND)
+        ObjectNode json = ArchiveMetadata
+                .start(begun.deepCopy(), clock.begin(), clock.instant(statedNanos), clock.instant(beginNanos))
                 .put("split_index", Stay.index(parts));
         place.note(name, json);
-        part = writer(name, json, beginNanos, (int) ((dueNanos - beginNanos) / SECOND));
+        part = writer(name, json, beginNanos, (int) ((latestEndNanos - beginNanos) / SECOND));
     }
 
     void onPacket(MediaKind kind, PacketBuffer packet) {
         attempt(() -> {
+            if (part != null && kind == MediaKind.VIDEO) {
+                part.onVideoPacket();
+            }
             frames.onPacket(kind, packet);
             writeFrames(packet.arrivalNanos);
         });
@@ -214,8 +220,8 @@ final class Archive {
 
     private void writePart(Frame frame) throws IOException {
         if (schedule.splitsAt(frame, part)) {
-            boolean atKeyFrame = frame.kind() == MediaKind.VIDEO;
-            videoShortMs = part.endAt(atKeyFrame ? frame.timeNanos() : part.endNanos(), videoShortMs);
+            boolean atVideo = frame.kind() == MediaKind.VIDEO;
+            videoShortMs = part.endAt(atVideo ? frame.timeNanos() : part.endNanos(), videoShortMs);
             part.trim();
             EndedFile ended = part.end(frames.stats(framesLostToSplits));
             long endNanos = part.endNanos();

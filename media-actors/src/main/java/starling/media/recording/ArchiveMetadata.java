@@ -38,14 +38,24 @@ final class ArchiveMetadata {
     record NodeLabel(String label, String nodeName) {}
 
     /** As far as it is known when a connection's first file begins. */
-    static ObjectNode begun(Recording recording, Member member, int moves, NodeLabel node, Instant start) {
+    static ObjectNode begun(Recording recording, Member member, int moves, NodeLabel node, Instant stated,
+            Instant exact) {
         ObjectNode json = ids(recording, member, moves).put("label", node.label()).put("node_name", node.nodeName());
         member.details().ifPresent(details -> details.media().putInto(json));
         RecordingFormat format = recording.order().terms().format();
         member.formats().stream().map(CodecFormat::codec).filter(codec -> !format.holds(codec))
                 .forEach(codec -> json.put(WARNING, format.warning(codec)));
         json.put("created_at", recording.order().created().getEpochSecond());
-        return moment(json, "start", recording.order().created(), start);
+        return start(json, recording.order().created(), stated, exact);
+    }
+
+    /**
+     * @param stated for a connection's first file on a node, a whole second of the recording: readers derive the recording's begin from it
+     * @param exact the file's time 0
+     */
+    static ObjectNode start(ObjectNode json, Instant begin, Instant stated, Instant exact) {
+        moment(json, "start", begin, stated).remove("media_start_timestamp");
+        return exact.equals(stated) ? json : json.put("media_start_timestamp", Notify.timestamp(exact));
     }
 
     /** A log line about a connection that may be gone by now: then only its metadata knows the name. */
@@ -75,23 +85,21 @@ final class ArchiveMetadata {
                 .put(which + "_timestamp", Notify.timestamp(at));
     }
 
-    /** The moment that was put there; the recording's begin if there is none. */
-    static Instant moment(JsonNode json, String which, Instant begin) {
+    /** The moment that was put there; {@code absent} if there is none. */
+    static Instant moment(JsonNode json, String which, Instant absent) {
         try {
             return Instant.parse(json.path(which + "_timestamp").asText());
         } catch (DateTimeException e) {
-            return begin;
+            return absent;
         }
     }
 
     /** Of a file that is whole, with its place and its end. */
     static ObjectNode finished(ObjectNode begun, Instant begin, FinishedFile file, RecordingFormat format, Path media,
             Path metadata) {
-        Instant stop = moment(begun, "start", begin).plusMillis(file.durationMs());
-        ObjectNode json = moment(begun.deepCopy(), "stop", begin, stop);
-        if (json.path("stop_time_offset").asLong() < json.path("start_time_offset").asLong()) {
-            json.set("stop_time_offset", json.get("start_time_offset")); // the start was rounded up after a migration
-        }
+        Instant stated = moment(begun, "start", begin); // may be rounded up after a migration
+        Instant stop = moment(begun, "media_start", stated).plusMillis(file.durationMs());
+        ObjectNode json = moment(begun.deepCopy(), "stop", begin, stop.isBefore(stated) ? stated : stop);
         return file(json.put("format", format.text()).put("size", file.sizeBytes()), media)
                 .put("metadata_file_path", metadata.toString())
                 .put("metadata_filename", metadata.getFileName().toString());

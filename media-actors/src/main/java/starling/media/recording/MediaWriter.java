@@ -20,6 +20,8 @@ final class MediaWriter implements EndedFile {
     private static final long MILLI = 1_000_000;
     private static final long RECENT_NANOS = 250 * MILLI;
     private static final long FLUSH_NANOS = 2_000 * MILLI - RECENT_NANOS;
+    /** A file that lasts this much longer than its handover was not ended by that migration. */
+    private static final long MAX_UNSTATED_NANOS = 1_000 * MILLI;
 
     private final String name;
     private final ObjectNode begun;
@@ -32,6 +34,7 @@ final class MediaWriter implements EndedFile {
     private boolean hasAudio;
     private boolean hasVideo;
     private boolean lacksPictures;
+    private boolean receivedVideoPacket;
     private long firstVideoNanos;
     private long lastNanos;
     private long flushedNanos;
@@ -94,6 +97,15 @@ final class MediaWriter implements EndedFile {
         return !hasAudio && !hasVideo;
     }
 
+    void onVideoPacket() {
+        receivedVideoPacket = true;
+    }
+
+    /** Also true for video that cannot be decoded yet. */
+    boolean receivedVideo() {
+        return hasVideo || receivedVideoPacket;
+    }
+
     /** Whether pictures come, but not the key frame that they would begin with. */
     boolean lacksPictures() {
         return lacksPictures;
@@ -153,7 +165,9 @@ final class MediaWriter implements EndedFile {
     void handOverAt(long nanos, long videoShortMs) throws IOException {
         if (!isEmpty()) {
             endAt(nanos, videoShortMs);
-            maxStatedMs = millis(nanos);
+            if (lastNanos - nanos < MAX_UNSTATED_NANOS) {
+                maxStatedMs = millis(nanos);
+            }
         }
     }
 

@@ -3,6 +3,7 @@ package starling.media.recording;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -91,6 +92,7 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
     private volatile Function<RecordingId, CompletionStage<OtherParts>> others = id -> CompletableFuture
             .completedStage(OtherParts.NONE);
     private volatile SurvivorSearch survivors = SurvivorSearch.NONE;
+    private Duration splitVideoWait = Duration.ZERO;
     private int taps;
     private volatile boolean running = true;
 
@@ -115,17 +117,23 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
      * @param label the node's, for people
      */
     public static Recorder start(Path directory, String label, String nodeName, MediaNode media, NodeEvents events,
-            Clocks clocks, SurvivorSearch survivors) {
+            Clocks clocks, SurvivorSearch survivors, Duration splitVideoWait) {
         Recorder recorder = new Recorder(directory, new ArchiveMetadata.NodeLabel(label, nodeName), media::tap,
                 new RecordingNews(events, clocks), RecordingMemory.ofHeap(Runtime.getRuntime().maxMemory()),
                 WorkFile::new, new FinishingThread());
         recorder.findSurvivorsBy(survivors);
+        recorder.waitForPausedVideo(splitVideoWait);
         recorder.launch();
         return recorder;
     }
 
     void findSurvivorsBy(SurvivorSearch search) {
         survivors = search;
+    }
+
+    /** Call it before {@link #launch}. */
+    void waitForPausedVideo(Duration longest) {
+        splitVideoWait = longest;
     }
 
     void launch() {
@@ -327,15 +335,19 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
         }
         long nowNanos = clocks.nanos();
         Here part = part(recording);
-        long beginNanos = part.clock().handoverNanos(handover, nowNanos).orElse(part.clock().secondOf(nowNanos));
-        ObjectNode begun = ArchiveMetadata.begun(recording, member, moves, label, part.clock().instant(beginNanos));
+        RecordingClock clock = part.clock();
+        long startNanos = clock.handoverNanos(handover, nowNanos).orElse(clock.secondOf(nowNanos));
+        ObjectNode begun = ArchiveMetadata.begun(recording, member, moves, label,
+                clock.instant(clock.secondOf(startNanos)),
+                clock.instant(RecordingClock.timeZero(startNanos, nowNanos)));
         ArchiveEnding ending = new ArchiveEnding(part.files(), news, begun, member);
         if (begun.has(ArchiveMetadata.WARNING)) {
             ArchiveMetadata.about(LOG.atWarn(), begun).log("ARCHIVE-WITHOUT-VIDEO | connection_id={}: {}", connection,
                     begun.get(ArchiveMetadata.WARNING).asText());
         }
         TappedFrames frames = new TappedFrames(member, recording.order().terms().format(), lostHere);
-        Archive archive = new Archive(part.files(), part.clock(), begun, frames, memory, finishing, ending, beginNanos,
+        Archive archive = new Archive(part.files(), clock, begun, frames, memory, finishing, ending, splitVideoWait,
+                startNanos,
                 nowNanos);
         byTap.put(tap, new Recorded(connection, part, archive, tapping.get()));
         unfinished.incrementAndGet();

@@ -42,6 +42,11 @@ record RecordingClock(Instant begin, long beginNanos) {
                 : OptionalLong.empty();
     }
 
+    /** Where a file with that start begins. Not in the future, since earlier frames would have no place in it. */
+    static long timeZero(long startNanos, long nowNanos) {
+        return startNanos - nowNanos < 0 ? startNanos : nowNanos;
+    }
+
     Instant instant(long nanos) {
         return begin.plusNanos(nanos - beginNanos);
     }

@@ -1,5 +1,6 @@
 package starling.media.recording;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static starling.media.recording.RecordedMedia.AUDIO;
@@ -10,6 +11,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -22,6 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import starling.core.media.Codec;
 import starling.core.media.MediaKind;
@@ -266,9 +270,9 @@ class ArchiveTest {
         sender.makesKeyFrames = false;
         int requests = sender.keyFrameRequests;
 
-        node.pass(100_000);
+        node.pass(62_000);
         assertEquals(List.of("archive.started"), node.types());
-        assertEquals(requests + 5, sender.keyFrameRequests, "one to split, and one every 20 s");
+        assertEquals(requests + 3, sender.keyFrameRequests, "one to split, and one every 20 s");
         sender.makesKeyFrames = true;
         sender.requestKeyFrame();
         node.pass(2_000);
@@ -276,8 +280,58 @@ class ArchiveTest {
 
         RecordedMedia second = media("split-archive-" + sender.id() + "_0002");
         assertTrue(second.blocks().stream().filter(block -> block.track() == VIDEO).findFirst().get().keyFrame());
-        assertEquals(1_030, media("split-archive-" + sender.id() + "_0001").times(VIDEO).length
+        assertEquals(650, media("split-archive-" + sender.id() + "_0001").times(VIDEO).length
                 + second.times(VIDEO).length);
+        if (format == RecordingFormat.MP4) {
+            String boxes = Files.readString(file("split-archive-" + sender.id() + "_0001.mp4"), ISO_8859_1);
+            assertTrue(boxes.lastIndexOf("moov") < boxes.indexOf("mdat"), "the index is in front");
+        }
+    }
+
+    @Test
+    void shouldSplitAfterAMinuteWithoutAKeyFrameAndCountTheLoss() throws IOException {
+        TestSender sender = record(4, true, Codec.OPUS, Codec.VP8);
+        node.pass(1_000);
+        sender.makesKeyFrames = false;
+        node.pass(64_000);
+        close();
+
+        RecordedMedia first = media("split-archive-" + sender.id() + "_0001");
+        assertEquals(64_000, first.audioMs(), 20);
+        assertEquals(650 - first.times(VIDEO).length, node.recorder.counts().lostPictures());
+    }
+
+    /** A file's time 0 must not be in the future, where the old node's clock may put the handover. */
+    @ParameterizedTest
+    @CsvSource({"-100, 10000, 10800", "40, 10000, 10900", "180, 11000, 10900", "260, 10000, 10000"})
+    void shouldKeepAllAudioAfterAMigrationAndStateAWholeSecond(int aheadMs, int statedMs, int exactMs)
+            throws IOException {
+        recording = node.recording(0, false, format);
+        Instant created = recording.order().created();
+        node.pass(10_900);
+        TestSender sender = node.sender(Codec.OPUS, Codec.VP8);
+        node.recorder.resume(recording, sender.member, 1, created.plusMillis(10_900 + aheadMs));
+        node.turn();
+        node.pass(4_000);
+        close();
+
+        assertEquals(200, media("archive-" + sender.id() + "-move1").times(AUDIO).length);
+        JsonNode json = node.event("archive.available");
+        String stated = json.path("start_timestamp").asText();
+        assertEquals(created.plusMillis(statedMs), Instant.parse(stated));
+        assertEquals(statedMs / 1_000, json.path("start_time_offset").asInt());
+        assertEquals(created.plusMillis(exactMs), Instant.parse(json.path("media_start_timestamp").asText(stated)));
+    }
+
+    @Test
+    void shouldStateTheRealLengthDespiteAStaleHandover() {
+        TestSender sender = record(0, false, Codec.OPUS, Codec.VP8);
+        node.pass(23_000);
+
+        node.recorder.movedAway(sender.member.connectionId(), recording.order().created().plusSeconds(3));
+        node.turn();
+
+        assertEquals(23, node.event("archive.available").path("stop_time_offset").asInt());
     }
 
     @Test
@@ -298,12 +352,12 @@ class ArchiveTest {
     }
 
     @Test
-    void shouldSplitAgainAfterAMinuteWithoutVideoAndCountFramesBeforeAKeyFrame() throws IOException {
+    void shouldSplitOnTimeWithoutVideoAndCountFramesBeforeAKeyFrame() throws IOException {
         TestSender sender = record(4, false, Codec.OPUS, Codec.VP8);
         node.pass(1_000);
         sender.hasVideo = false;
         sender.makesKeyFrames = false;
-        node.pass(72_000);
+        node.pass(19_000);
         assertEquals("0003", node.event("split-archive.available").path("split_index").asText());
 
         sender.hasVideo = true;
@@ -314,7 +368,7 @@ class ArchiveTest {
         close();
 
         assertEquals(27, whole(sender).times(VIDEO).length);
-        assertEquals(10, media("split-archive-" + sender.id() + "_0005").times(VIDEO).length);
+        assertEquals(10, media("split-archive-" + sender.id() + "_0004").times(VIDEO).length);
         assertEquals(7, node.recorder.counts().lostPictures());
         assertEquals(7, node.event("split-archive.end").at("/stats/total_unrecorded_pictures").asInt());
         assertEquals(0, node.event("archive.available").at("/stats/total_unrecorded_pictures").asInt());

@@ -11,6 +11,7 @@ import java.nio.ByteOrder;
 import java.nio.ShortBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -105,7 +106,8 @@ class HisuiTest {
 
     private void assertInSync(RecordingFormat format, int splitSeconds, boolean splitOnly, Path directory)
             throws Exception {
-        RecordedCall call = new RecordedCall(directory, format, splitSeconds, splitOnly, Codec.OPUS, Codec.VP8);
+        RecordedCall call = new RecordedCall(directory, format, splitSeconds, splitOnly,
+                Duration.ofSeconds(splitOnly ? 60 : 0), Codec.OPUS, Codec.VP8);
         Random random = new Random(1);
         call.sender.frameSteps = 2;
         call.sender.captureDelayMs = () -> random.nextInt(10);

@@ -7,7 +7,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import starling.core.media.Codec;
 import starling.core.member.RecordingFormat;
 import starling.media.channel.Recording;
@@ -17,13 +19,22 @@ final class RecordedCall {
     final TestSender sender;
     private final Recording recording;
     private final List<TestRecorder> nodes;
+    /** By the start of a node's first file: how long before the handover that is. */
+    private final Map<Long, Long> overlapsMs = new HashMap<>();
     private int moves;
 
     /** @param startMs and {@code stopMs} count from the recording's begin, by the metadata */
-    record File(String name, long startMs, long stopMs, int startOffset, int stopOffset, RecordedMedia media) {}
+    record File(String name, long startMs, long stopMs, int startOffset, int stopOffset, long overlapMs,
+            RecordedMedia media) {}
 
     RecordedCall(Path directory, RecordingFormat format, int splitSeconds, boolean splitOnly, Codec... codecs) {
+        this(directory, format, splitSeconds, splitOnly, Duration.ZERO, codecs);
+    }
+
+    RecordedCall(Path directory, RecordingFormat format, int splitSeconds, boolean splitOnly, Duration videoWait,
+            Codec... codecs) {
         nodes = List.of(new TestRecorder(directory), new TestRecorder(directory));
+        nodes.forEach(node -> node.recorder.waitForPausedVideo(videoWait));
         recording = node().recording(splitSeconds, splitOnly, format);
         sender = node().sender(codecs);
         node().recorder.begin(recording, sender.member, 0);
@@ -71,6 +82,7 @@ final class RecordedCall {
         node().turn();
         node().leaves(sender);
         moves++;
+        overlapsMs.put(millis(), Math.max(0, millis(handover) - millis()));
         node().recorder.resume(recording, node().arrives(sender).member, moves, handover);
         node().turn();
     }
@@ -95,9 +107,12 @@ final class RecordedCall {
         for (String name : TestRecorder.files(place)) {
             if (name.startsWith(prefix + sender.id()) && name.endsWith(".json")) {
                 JsonNode json = TestRecorder.json(place.resolve(name));
-                files.add(new File(name, millis(Instant.parse(json.path("start_timestamp").asText())),
+                String stated = json.path("start_timestamp").asText();
+                long startMs = millis(Instant.parse(json.path("media_start_timestamp").asText(stated)));
+                files.add(new File(name, startMs,
                         millis(Instant.parse(json.path("stop_timestamp").asText())),
                         json.path("start_time_offset").asInt(), json.path("stop_time_offset").asInt(),
+                        overlapsMs.getOrDefault(startMs, 0L),
                         RecordedMedia.read(place.resolve(json.path("filename").asText()))));
             }
         }

@@ -1,5 +1,6 @@
 package starling.media.recording;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static starling.media.recording.RecordedMedia.AUDIO;
@@ -7,7 +8,9 @@ import static starling.media.recording.RecordedMedia.VIDEO;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -38,12 +41,17 @@ class SplitPropertyTest {
         return IntStream.range(0, Math.max(1, Integer.getInteger("starling.repetitions", 100)));
     }
 
+    static IntStream fewSeeds() {
+        return seeds().filter(seed -> seed % 5 == 0);
+    }
+
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void shouldKeepEveryFrameAndStayInSync(int seed) throws IOException {
         SplittableRandom random = new SplittableRandom(seed);
         boolean splitOnly = seed % 2 == 1;
-        RecordedCall call = new RecordedCall(directory, format, random.nextInt(1, 9), splitOnly, Codec.OPUS, Codec.VP8);
+        RecordedCall call = new RecordedCall(directory, format, random.nextInt(1, 9), splitOnly, Duration.ofMinutes(1),
+                Codec.OPUS, Codec.VP8);
         call.sender.frameSteps = random.nextInt(1, 6);
         call.sender.captureDelayMs = () -> random.nextInt(TestSender.STEP_MS);
         call.sender.makesKeyFrames = random.nextInt(3) > 0;
@@ -51,6 +59,7 @@ class SplitPropertyTest {
             call.sender.keyFrameDistance = random.nextInt(1, 100);
         }
 
+        call.pass(100); // no part waits before a node's first video frame
         for (int event = 0; event < 8; event++) {
             boolean migrates = random.nextInt(4) == 0;
             if (!migrates) {
@@ -61,6 +70,7 @@ class SplitPropertyTest {
             call.pass(random.nextInt(500, 6_000) + (call.sender.makesKeyFrames ? 0 : 10_000));
             if (migrates) {
                 call.migrate(random.nextInt(2) * TestSender.STEP_MS, random.nextInt(100));
+                call.pass(100);
             }
         }
         call.pass(11_000);
@@ -77,6 +87,52 @@ class SplitPropertyTest {
             assertJoinEndToEnd(wholes);
             assertHisuiDropsNone(wholes);
         }
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("fewSeeds")
+    void shouldSplitOnTimeAndKeepEveryFrameByDefault(int seed) throws IOException {
+        SplittableRandom random = new SplittableRandom(seed);
+        int splitSeconds = random.nextInt(1, 9);
+        RecordedCall call = new RecordedCall(directory, format, splitSeconds, false, Codec.OPUS, Codec.VP8);
+        call.sender.frameSteps = random.nextInt(1, 6);
+        call.sender.captureDelayMs = () -> random.nextInt(TestSender.STEP_MS);
+        boolean bothMayPause = seed % 2 == 1; // then nothing arrives that could end a part
+        for (int event = 0; event < 5; event++) {
+            int tracks = random.nextInt(1, bothMayPause ? 4 : 3);
+            call.pause((tracks & 1) != 0, (tracks & 2) != 0, random.nextInt(12_000));
+            call.pass(random.nextInt(100, 2_000));
+        }
+        call.stop();
+
+        List<RecordedCall.File> parts = call.files("split-archive-");
+        List<RecordedCall.File> wholes = call.files("archive-");
+        assertEquals(times(wholes, VIDEO).length, times(parts, VIDEO).length);
+        assertArrayEquals(times(wholes, AUDIO), times(parts, AUDIO));
+        assertTrue(bothMayPause || lengthsSeconds(parts).stream().allMatch(length -> length <= splitSeconds + 2),
+                lengthsSeconds(parts)::toString);
+    }
+
+    @Test
+    void shouldLimitTheTotalWaitForPausedVideo() throws IOException {
+        RecordedCall call = new RecordedCall(directory, format, 5, true, Duration.ofSeconds(20), Codec.OPUS, Codec.VP8);
+        call.pause(false, true, 17_000);
+        call.pass(1_000);
+        call.pause(false, true, 32_000);
+        call.pass(1_000);
+        for (int i = 0; i < 4; i++) {
+            call.pause(false, true, 15_000);
+            call.pass(100);
+        }
+        call.stop();
+
+        List<Long> lengths = lengthsSeconds(call.files("split-archive-"));
+        assertEquals(List.of(7L, 7L, 25L, 7L), lengths.subList(0, 4), "only a part with video waits");
+        assertEquals(25, Collections.max(lengths), lengths::toString);
+    }
+
+    private static List<Long> lengthsSeconds(List<RecordedCall.File> files) {
+        return files.stream().map(file -> Math.round((file.stopMs() - file.startMs()) / 1_000.0)).toList();
     }
 
     @Test
@@ -171,14 +227,17 @@ class SplitPropertyTest {
     private static void assertJoinEndToEnd(List<RecordedCall.File> files) {
         long audioMs = 0;
         long videoMs = 0;
+        long overlapMs = 0;
         for (int i = 1; i < files.size(); i++) {
             RecordedCall.File before = files.get(i - 1);
             RecordedCall.File next = files.get(i);
             audioMs += before.media().audioMs();
             videoMs += before.media().videoMs();
-            assertEquals(before.stopMs(), next.startMs(), next.name());
-            assertEquals(audioMs == 0 ? 0 : next.startMs(), audioMs, "audio before " + next.name());
-            assertEquals(next.startMs(), videoMs, SYNC_MS, "video before " + next.name());
+            overlapMs += next.overlapMs();
+            assertEquals(Math.max(next.startMs() + next.overlapMs(), before.startOffset() * 1_000L), before.stopMs(),
+                    next.name());
+            assertEquals(audioMs == 0 ? 0 : next.startMs() + overlapMs, audioMs, "audio before " + next.name());
+            assertEquals(next.startMs() + overlapMs, videoMs, SYNC_MS, "video before " + next.name());
         }
     }
 }
