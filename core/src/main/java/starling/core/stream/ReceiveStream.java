@@ -40,6 +40,8 @@ public final class ReceiveStream {
     private static final long FIRST_CYCLE = 65_536;
     private static final int MAX_NACK_SIZE = 512;
 
+    /** Only the end of an outage's audio is requested. Viewers cannot use the rest, and libwebrtc would send it before any video. */
+    private static final int OUTAGE_AUDIO_PACKETS = 10;
     /** After an outage, video resumes up to that much later than audio or RTCP. */
     private static final long RESUME_NANOS = 3_000_000_000L;
 
@@ -232,13 +234,13 @@ public final class ReceiveStream {
      * queued and delivered late.
      */
     private void onGap(long from, long to, long timestamp, long nowNanos) {
+        long silenceNanos = nowNanos - silenceEndNanos > RESUME_NANOS ? 0 : nowNanos - silenceStartNanos;
         if (track.kind() == MediaKind.AUDIO) {
-            nacks.onGap(from, to, nowNanos);
+            nacks.onGap(silenceNanos > 0 ? Math.max(from, to - OUTAGE_AUDIO_PACKETS) : from, to, nowNanos);
             return;
         }
         long ticks = newestTimestamp < 0 ? 0 : (int) (timestamp - newestTimestamp);
         long spanNanos = Math.max(nowNanos - newestNanos, ticks * 1_000_000_000L / track.codec().clockRate());
-        long silenceNanos = nowNanos - silenceEndNanos > RESUME_NANOS ? 0 : nowNanos - silenceStartNanos;
         nacks.onGap(from, to, Math.min(spanNanos, silenceNanos), nowNanos);
     }
 

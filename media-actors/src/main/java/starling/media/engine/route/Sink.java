@@ -107,6 +107,11 @@ public abstract class Sink {
         return true;
     }
 
+    /** Whether it is a recording or another tap, which can use audio that is seconds late. */
+    protected boolean isTap() {
+        return false;
+    }
+
     /** Whether it may ask for what it took once more, sound and empty packets included. */
     protected boolean asksAgain() {
         return false;

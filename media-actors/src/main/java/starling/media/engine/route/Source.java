@@ -1,5 +1,6 @@
 package starling.media.engine.route;
 
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import starling.core.audio.PlainOpusDetector;
 import starling.core.audio.RedBlocks;
@@ -126,6 +127,10 @@ public final class Source {
     /** The array is replaced on each change, and must not be modified. */
     public Sink[] sinks() {
         return subscribers.sinks();
+    }
+
+    public boolean isTapped() {
+        return Arrays.stream(sinks()).anyMatch(Sink::isTap);
     }
 
     /** Whether a client of this loop receives it. */

@@ -129,6 +129,11 @@ final class TrackTap {
         }
 
         @Override
+        protected boolean isTap() {
+            return true;
+        }
+
+        @Override
         protected void flush() {
             // The tap has its copies.
         }

@@ -118,7 +118,8 @@ final class SessionRtcp {
     private void onHeard(long nowNanos) {
         if (nowNanos - heardNanos > ReceiveStream.OUTAGE_NANOS) {
             for (IncomingEncoding in : incoming.encodings()) {
-                if (in.stream() != null) {
+                // A recording needs all of the lost audio, even though that delays the video.
+                if (in.stream() != null && (in.track().isVideo() || !in.source().isTapped())) {
                     in.stream().onSilence(heardNanos, nowNanos);
                 }
             }

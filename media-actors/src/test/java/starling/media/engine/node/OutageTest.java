@@ -11,8 +11,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import starling.core.buffer.PacketBuffer;
+import starling.core.media.MediaKind;
 import starling.core.srtp.PacketTransform;
 import starling.media.engine.LoopCounter;
+import starling.media.engine.MediaTap;
 
 /** A client or a relay link loses all packets for a while, in both directions. The sender has a {@link SimulatedPacer}. */
 @Tag("slow")
@@ -152,6 +155,28 @@ class OutageTest {
 
         int repaired = viewer.decoders.get(0).repairedAudioPackets;
         assertTrue(repaired > 0 && repaired <= 25, repaired + " packets of 20 ms");
+    }
+
+    /** libwebrtc would send all of it before any video. */
+    @ParameterizedTest
+    @CsvSource({"false, 500, 25", "false, 2000, 10", "true, 2000, 100"})
+    void shouldRequestAllAudioOfALongGapOnlyForARecording(boolean recorded, int millis, int packets)
+            throws IOException {
+        start(Call.SINGLE);
+        if (recorded) {
+            node.tap(sender.client.session().id(), new MediaTap() {
+                @Override
+                public void onPacket(MediaKind kind, PacketBuffer packet) {}
+
+                @Override
+                public void onClock(MediaKind kind, long ntp, long rtp, long arrivalNanos) {}
+            });
+        }
+        disconnect(sender.client, millis);
+
+        run(200);
+
+        assertEquals(packets, sender.requestedAudio.size());
     }
 
     @Test

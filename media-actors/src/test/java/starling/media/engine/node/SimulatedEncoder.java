@@ -3,7 +3,9 @@ package starling.media.engine.node;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import starling.core.media.Codec;
 import starling.core.media.HeaderExtension;
@@ -50,6 +52,8 @@ final class SimulatedEncoder {
     /** Like a screen that does not change, it then sends only requested key frames. */
     boolean still;
     boolean ignoresPli;
+    /** The sequence numbers that NACKs have named. */
+    final Set<Integer> requestedAudio = new HashSet<>();
     /** Null: video leaves at once, and is never retransmitted. */
     private @Nullable SimulatedPacer pacer;
     private final RtcpReader reader = new RtcpReader();
@@ -125,7 +129,9 @@ final class SimulatedEncoder {
         for (int i = 0; i < reader.nackCount(); i++) {
             int sequence = reader.nackSequence(i);
             for (int mask = reader.nackBitmask(i) << 1 | 1; mask != 0; mask >>>= 1, sequence++) {
-                if ((mask & 1) != 0) {
+                if ((mask & 1) != 0 && reader.mediaSsrc() == Tracks.SSRC) {
+                    requestedAudio.add(sequence);
+                } else if ((mask & 1) != 0) {
                     history.onNack(reader.mediaSsrc(), sequence & 0xFFFF, millis);
                 }
             }
