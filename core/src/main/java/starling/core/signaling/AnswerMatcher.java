@@ -22,6 +22,8 @@ final class AnswerMatcher {
     /** Answers to the former owner's offers may still arrive. */
     private boolean takenOver;
     private boolean repeated;
+    /** Whether {@link #migration} is that of a plain restart, whose answer has kept the client's credentials. */
+    private boolean credentialsKept;
     private long duplicateUntilNanos = Long.MIN_VALUE;
     /** Until then, a further answer to an earlier offer may arrive. */
     private long surplusUntilNanos = Long.MIN_VALUE;
@@ -39,10 +41,12 @@ final class AnswerMatcher {
 
     void onRestartOffered(IceCredentials own, boolean migrates) {
         migration = migrates ? Optional.of(own) : Optional.empty();
+        credentialsKept = false;
     }
 
-    /** A restart's answer has kept the client's credentials. If it was a duplicate, the true one counts like a late answer to a migration offer. */
+    /** A restart's answer has kept the client's credentials. If it was a duplicate, the true one may still bring new ones. */
     void onCredentialsKept(IceCredentials own) {
+        credentialsKept |= migration.isEmpty();
         migration = Optional.of(own);
     }
 
@@ -56,9 +60,14 @@ final class AnswerMatcher {
         repeated = true;
     }
 
-    /** Such an answer counts in every state, however late it is. */
+    /** Such an answer counts however late it is. */
     boolean answersMigration(String sdp) {
         return migration.isPresent() && !negotiation.keepsIce(sdp);
+    }
+
+    /** The late answer to a plain restart must not close a newer offer, whose own answer has the new credentials too. */
+    boolean overridesOpenOffer(String sdp) {
+        return !credentialsKept && answersMigration(sdp);
     }
 
     /** Whether any other answer counts for the open offer. Sections that it lacks would be refused for good. */

@@ -190,9 +190,10 @@ public final class Renegotiation {
 
     /** Whether this answer is to be read now. */
     boolean takes(String sdp, long nowNanos) {
-        return answers.answersMigration(sdp) || switch (state.name()) {
-            case AWAITING -> answers.matches(sdp, open(), desired.target().isPresent(), nowNanos);
-            case STABLE, SCHEDULED, RELOCATED -> false;
+        return switch (state.name()) {
+            case AWAITING ->
+                answers.overridesOpenOffer(sdp) || answers.matches(sdp, open(), desired.target().isPresent(), nowNanos);
+            case STABLE, SCHEDULED, RELOCATED -> answers.answersMigration(sdp);
         };
     }
 

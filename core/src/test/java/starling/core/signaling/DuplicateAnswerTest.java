@@ -81,14 +81,20 @@ class DuplicateAnswerTest {
     }
 
     /** An unknown client may keep its credentials, so the duplicate is read at once. */
-    @Test
-    void shouldTakeNewCredentialsAfterADuplicateHasAnsweredARestart() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldTakeNewCredentialsAfterADuplicateHasAnsweredARestart(boolean newerOffer) {
         Conversation client = RelocationTest.switchedAs("an application's own").sees(ALICE).waits(20);
         String duplicate = answer(client);
         read(client, duplicate);
         client.plans(OfferPlan::withIceRestart).waits(2_000);
         String renewed = answer(client).replace("ice-ufrag:clie", "ice-ufrag:anew");
         assertEquals(1, read(client, duplicate));
+        if (newerOffer) {
+            String next = answer(client.sees(ALICE, BOB).waits(2_000));
+            assertEquals(0, read(client, renewed), "it would refuse Bob's tracks");
+            renewed = next.replace("ice-ufrag:clie", "ice-ufrag:anew");
+        }
 
         assertEquals(1, read(client, renewed));
 
