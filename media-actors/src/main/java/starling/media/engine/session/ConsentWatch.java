@@ -35,7 +35,7 @@ final class ConsentWatch {
         dueNanos = Long.MAX_VALUE;
     }
 
-    /** Whether it has demanded a restart, and Firefox has sent no check since. */
+    /** Whether it has caused a restart, and Firefox has sent no check since. */
     boolean isRestarting(long nowNanos) {
         return nowNanos < restartingUntilNanos;
     }
@@ -58,7 +58,10 @@ final class ConsentWatch {
             return false;
         }
         suspend();
-        restartingUntilNanos = nowNanos + GAP_NANOS;
         return true;
+    }
+
+    void onRestart(long nowNanos) {
+        restartingUntilNanos = nowNanos + GAP_NANOS;
     }
 }

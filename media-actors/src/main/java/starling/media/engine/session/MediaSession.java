@@ -421,8 +421,11 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
                 consent.suspend();
             }
             // Several ufrags mean that a restart or a migration is under way.
-            lost |= consent.needsRestart(tools.load().meter().overloadedWindows() > 0, nowNanos)
-                    && ice.ufrags().size() == 1 && !isFrozen();
+            if (consent.needsRestart(tools.load().meter().overloadedWindows() > 0, nowNanos)
+                    && ice.ufrags().size() == 1 && !isFrozen()) {
+                consent.onRestart(nowNanos);
+                lost = true;
+            }
         }
         // Who has offered begins ICE anew by himself.
         if (lost && media != null && !hasOffered()) {

@@ -27,6 +27,10 @@ import starling.media.engine.way.SessionTools;
  */
 final class SessionRtcp {
     private static final long REPORT_NANOS = 1_000_000_000L;
+    /** A sender of only a still screen sends nothing but reports, up to 1.5 s apart. */
+    private static final long MAX_REPORT_GAP_NANOS = 2_000_000_000L;
+    /** RTP that recent shows that the sender was not idle when it fell silent. */
+    private static final long SENDING_NANOS = 200_000_000L;
     /** A compound is sent when it has grown beyond this. */
     private static final int COMPOUND_BYTES = 1_000;
     /** A packet has room for thousands of entries, and each costs a search: no receiver in a bad network comes near. */
@@ -47,6 +51,7 @@ final class SessionRtcp {
     private long reportNanos;
     /** When the latest authentic RTP or RTCP packet came. */
     private long heardNanos;
+    private long rtpNanos;
     private boolean usesTransportCc;
     private boolean usesRemb;
     /** Of all tracks, if the sender has no estimate of its own; bits per second, 0 = none. */
@@ -106,6 +111,7 @@ final class SessionRtcp {
     /** Every authentic RTP packet, before anybody else looks at it. */
     void onRtp(PacketBuffer packet, long nowNanos) {
         onHeard(nowNanos);
+        rtpNanos = nowNanos;
         if (usesTransportCc) {
             long number = RtpExtensions.unsigned(packet.bytes, packet.offset, HeaderExtension.TRANSPORT_CC.id());
             if (number >= 0) {
@@ -116,7 +122,9 @@ final class SessionRtcp {
     }
 
     private void onHeard(long nowNanos) {
-        if (nowNanos - heardNanos > ReceiveStream.OUTAGE_NANOS) {
+        long silentNanos = nowNanos - heardNanos;
+        if (silentNanos > ReceiveStream.OUTAGE_NANOS
+                && (silentNanos > MAX_REPORT_GAP_NANOS || heardNanos - rtpNanos < SENDING_NANOS)) {
             for (IncomingEncoding in : incoming.encodings()) {
                 // A recording needs all of the lost audio, even though that delays the video.
                 if (in.stream() != null && (in.track().isVideo() || !in.source().isTapped())) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -233,6 +234,25 @@ class OutageTest {
         run(5_000);
 
         assertTrue(late.decoders.get(0).frames(0, now) > 0);
+    }
+
+    /** Its reports are further apart than an outage is long. */
+    @Test
+    void shouldRepairTheFirstFrameAfterAStillScreenWithoutAudio() throws IOException {
+        start(Call.SINGLE);
+        sender.withoutAudio = true;
+        holdStill(true, 439);
+        for (int i = 0; i < 4; i++) {
+            sender.client.sendMedia(
+                    ByteBuffer.allocate(8).put((byte) 0x80).put((byte) 201).putShort((short) 1).putInt(5).array());
+            run(1_400);
+        }
+        sender.still = false;
+        disconnect(sender.client, 35);
+
+        run(250);
+
+        assertTrue(viewer.decoders.get(0).frames(now - 250, now) > 0);
     }
 
     /** Browsers make no key frame of a screen that does not change. */

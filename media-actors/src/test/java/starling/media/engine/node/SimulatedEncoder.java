@@ -52,6 +52,7 @@ final class SimulatedEncoder {
     /** Like a screen that does not change, it then sends only requested key frames. */
     boolean still;
     boolean ignoresPli;
+    boolean withoutAudio;
     /** The sequence numbers that NACKs have named. */
     final Set<Integer> requestedAudio = new HashSet<>();
     /** Null: video leaves at once, and is never retransmitted. */
@@ -87,7 +88,7 @@ final class SimulatedEncoder {
     }
 
     void onTime(int millis) {
-        if (millis % AUDIO_MILLIS == 0) {
+        if (millis % AUDIO_MILLIS == 0 && !withoutAudio) {
             byte[] audio = Tracks.packet(Codec.OPUS, millis / AUDIO_MILLIS, false, Tracks.SSRC,
                     RtpHeader.FIXED_SIZE + audioKbps * AUDIO_MILLIS / 8);
             if (pacer == null) {
