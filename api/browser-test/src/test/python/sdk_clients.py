@@ -25,6 +25,11 @@ TICK_SECONDS = 0.02
 TONE = (8000 * numpy.sin(numpy.arange(SAMPLE_RATE * TICK_SECONDS) * 2 * numpy.pi / 120)).astype(numpy.int16).reshape(-1, 1)
 
 
+def wait_for(event: threading.Event, what: str) -> None:
+    if not event.wait(120):
+        raise TimeoutError(f'{what} did not come within 120 s')
+
+
 class Client:
     def __init__(self, url: str, connect: Json, video: Json) -> None:
         self.id = ''
@@ -113,7 +118,7 @@ class Client:
             sections = sdp.split('\nm=')[1:]
             self.count_decoded(list(stats.values()), sections)
         if not stats:
-            self.ended.wait()
+            wait_for(self.ended, 'the disconnect')
             return self.observed
         transport = next(each for each in stats.values() if each['type'] == 'transport')
         pair = stats.get(transport.get('selectedCandidatePairId'), {})
@@ -153,7 +158,7 @@ def call(method: str, argument: Json) -> Json | str | None:
             return version('sora_sdk')
         case 'join':
             client = Client(**argument)
-            client.settled.wait()
+            wait_for(client.settled, 'connection.created')
             clients[client.id] = client
             if client.ended.is_set():
                 raise ConnectionError(client.observed['ended'])

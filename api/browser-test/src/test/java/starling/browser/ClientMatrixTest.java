@@ -54,6 +54,7 @@ class ClientMatrixTest {
         cells.removeIf(cell -> cell.scenario == Scenario.TAKEOVER && cell.process.engine() != Engine.NATIVE);
         cells.stream().filter(cell -> cell.scenario == Scenario.LEAVE).forEach(MatrixCell::runBesideTheCrash);
         run(cells);
+        assumeTrue(Engine.NATIVE.isInstalled(), "the crash needs Sora's Python SDK");
     }
 
     @Test

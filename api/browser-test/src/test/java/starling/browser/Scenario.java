@@ -33,7 +33,8 @@ enum Scenario {
             cell.leaveBarrier();
             cell.call.watch("the leave");
             if (cell.process.engine().isBrowser()) {
-                JsonNode report = cell.client.report();
+                JsonNode report = cell.client.await("both removed tracks",
+                        each -> each.path("removedTracks").asInt() >= 2);
                 assertEquals(2, report.path("removedTracks").asInt(), report::toString);
                 assertTrue(cell.signaling == DATA_CHANNEL || report.at("/path/turn").isTextual(),
                         "uses TURN: " + report);
