@@ -29,9 +29,8 @@ final class EncodingsFiles {
     }
 
     private static SimulcastEncodings parse(String text) throws IOException {
-        Fields fields = new Fields(Json.object().set(LIST,
-                Json.readValue(text)
-                        .orElseThrow(() -> new IOException("no JSON: " + Json.syntaxError(text).orElse("empty")))));
+        Fields fields = Fields.holding(LIST, text)
+                .orElseThrow(() -> new IOException("no JSON: " + Json.syntaxError(text).orElse("empty")));
         Optional<SimulcastEncodings> encodings = SimulcastEncodings.read(fields, LIST);
         if (fields.problem().isPresent() || encodings.isEmpty()) {
             throw new IOException(fields.problem().orElse("no list"));

@@ -36,6 +36,11 @@ public final class Fields {
         this.blame = blame;
     }
 
+    /** An object with the text's value as its only field; empty if the text is no JSON. */
+    public static Optional<Fields> holding(String key, String json) {
+        return Json.readValue(json).map(value -> new Fields(Json.object().set(key, value)));
+    }
+
     /** The path of the first wrong field, and what is wrong if that is its length; empty if there is none. Our own words only. */
     public Optional<String> blamed() {
         return blame.key.isEmpty() ? Optional.empty() : Optional.of(blame.key + blame.why);
