@@ -75,7 +75,8 @@ public final class ProxyProcess implements AutoCloseable {
 
     @Override
     public void close() {
-        process.destroy();
+        // tinyproxy can miss a SIGTERM just after its start. None of these proxies has child processes.
+        process.destroyForcibly();
         process.onExit().orTimeout(1, TimeUnit.MINUTES).join();
     }
 }
