@@ -120,7 +120,7 @@ async function callThroughNode({ name, url, channel, lossyLeg, turn, clearBytes,
 
 /** Begins a call without a server. Answers the sender's port on 127.0.0.1, which neither side knows of the other yet. */
 async function offerDirectly({ name }) {
-  const [sender, receiver] = [new Native(), new Native()];
+  const [sender, receiver] = [new RTCPeerConnection(), new RTCPeerConnection()];
   calls.set(name, { sender, receiver });
   receiver.ontrack = play;
   sender.addTransceiver(source.clone().getAudioTracks()[0], { direction: 'sendonly' });
