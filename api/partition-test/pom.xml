@@ -11,12 +11,19 @@
   <artifactId>partition-test</artifactId>
   <name>Starling partition test</name>
 
+  <properties>
+    <!-- The simulation takes all cores, which would starve the real nodes. -->
+    <test.forks>1</test.forks>
+  </properties>
+
   <dependencies>
     <dependency><groupId>starling</groupId><artifactId>partition</artifactId></dependency>
     <!-- The people whose calls are moved. -->
     <dependency><groupId>starling</groupId><artifactId>load</artifactId></dependency>
     <!-- The nodes run as processes of their own, from what that module packs. -->
     <dependency><groupId>starling</groupId><artifactId>api</artifactId><scope>test</scope></dependency>
+    <!-- The disks of the simulated nodes. -->
+    <dependency><groupId>com.google.jimfs</groupId><artifactId>jimfs</artifactId><version>1.3.2</version><scope>test</scope></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
   </dependencies>

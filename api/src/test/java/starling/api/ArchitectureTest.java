@@ -36,6 +36,13 @@ class ArchitectureTest {
     private static final int LARGEST_CYCLE = 6;
     private static final int MOST_CLASSES_IN_CYCLES = 92;
 
+    /** The real machine, what the simulation replaces by models, and what only names log lines and directories. */
+    private static final Pattern NOT_SIMULATED = Pattern.compile("^[^<]*<starling.(" + String.join("|",
+            "media.port.(Clocks|SystemTimers|Threads|ConnectionLimit.<init>\\(int\\))", "media.recording.WorkDirectory",
+            "cluster.(link|ledger|trust|ProcessPlatform|SleepingScheduler|Repetition|node.AkkaTransport|journal.JournalStore)",
+            "api.operation.RpcDispatcher",
+            "api.webhook.(Auth|(Session|Stats)Webhook|Webhook(s|Client|Signer|Delivery)|ChannelWebhooks.awaitIdle)")
+            + ")");
     private static final Path API = Path.of(System.getProperty("basedir", "."));
     private static final JavaClasses STARLING = new ClassFileImporter()
             .importPaths(Stream.of("../core", "../media-actors", "../cluster", "../cluster/partition", ".", "load")
@@ -108,6 +115,27 @@ class ArchitectureTest {
                 + "|java.time.Clock.system.*|java.util.Date.<init>\\(\\)");
 
         assertEquals(List.of(), accesses("starling.core", clock), "time is a parameter");
+    }
+
+    /** The simulated cluster can repeat a seed only if the code in it takes time, threads and randomness from {@code NodePlatform}. */
+    @Test
+    void shouldUseNoTimerAndNoRandomnessOfTheJdkInTheSimulatedCode() {
+        Pattern unrepeatable = Pattern.compile(String.join("|", "java.lang.System.(nanoTime|currentTimeMillis).*",
+                "java.time.\\w+.(now|system\\w*)\\(.*", "java.lang.Thread.(<init>|sleep).*", "java.util.Timer.*",
+                "java.util.concurrent.(Executors|ForkJoinPool|ThreadLocalRandom|\\w*ThreadPoolExecutor.<init>|locks.LockSupport).*",
+                "java.util.concurrent.Complet\\w+.(orTimeout|completeOnTimeout|delayedExecutor|\\w+Async(?!.*Executor)).*",
+                "java.util.(Splittable)?Random.<init>\\(\\)", "java.security.SecureRandom.<init>.*",
+                "java.util.(UUID.randomUUID|Collections.shuffle|random.RandomGenerator.(of|getDefault))\\(.*",
+                "java.lang.Math.random.*",
+                "starling.media.port.Clocks.SYSTEM", "akka.actor.typed.javadsl.AskPattern.*", "akka.pattern.Patterns.*",
+                "akka.actor.\\w+.actorSelection.*"));
+        List<String> found = Stream
+                .of("media.actor", "media.feature", "media.channel", "media.members", "media.move", "media.port",
+                        "media.recording", "cluster", "api.operation", "api.webhook")
+                .flatMap(simulated -> accesses("starling." + simulated, unrepeatable).stream())
+                .filter(access -> !NOT_SIMULATED.matcher(access).find()).toList();
+
+        assertEquals(List.of(), found, "use Clocks, its Timers, the node's RandomGenerator and NodeTransport");
     }
 
     /** Under {@code ar_EG} such calls write other digits, under {@code tr_TR} other letters, and Java 17 takes its charset from the locale. */

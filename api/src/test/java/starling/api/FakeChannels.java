@@ -105,7 +105,7 @@ public final class FakeChannels implements ChannelOperations {
     final FakeFilters filters = new FakeFilters();
     private final FakeMembers here = new FakeMembers(this);
     private final AllMembers members = new AllMembers("node-01@192.0.2.1", here, Optional::empty,
-            TestInbox.<Object>create().getRef());
+            TestInbox.<Object>create().getRef(), termination -> {});
 
     @Override
     public AllMembers members() {

@@ -8,8 +8,10 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.random.RandomGenerator;
 import starling.cluster.NodeControl;
 import starling.cluster.NodeStatistics;
 import starling.cluster.drain.NodeDrain;
@@ -44,6 +46,7 @@ import starling.media.members.ListedConnection;
 import starling.media.members.PastCalls;
 import starling.media.move.StandbyPort;
 import starling.media.port.AuthPort;
+import starling.media.port.Clocks;
 import starling.media.port.ConnectionLimit;
 import starling.media.port.NodeCounters;
 import starling.media.port.RecordingCounts;
@@ -70,7 +73,8 @@ public final class FakeControl implements NodeControl {
     /** For messages between its clients. */
     public List<LabelStats> labels = List.of();
     public final FakeForwarding forwarding = new FakeForwarding();
-    private final NodeDrain drain = new NodeDrain(local, new LocalRegistry(), Optional::empty, System::nanoTime,
+    private final NodeDrain drain = new NodeDrain(local, new LocalRegistry(Clocks.SYSTEM), Optional::empty,
+            System::nanoTime,
             (delay, task) -> {});
 
     @Override
@@ -80,6 +84,16 @@ public final class FakeControl implements NodeControl {
 
     @Override
     public void follow(PastCalls written) {}
+
+    @Override
+    public Clocks clocks() {
+        return Clocks.SYSTEM;
+    }
+
+    @Override
+    public RandomGenerator random() {
+        return new Random();
+    }
 
     @Override
     public NodeDrain drain() {

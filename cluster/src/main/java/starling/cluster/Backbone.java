@@ -21,7 +21,7 @@ import starling.cluster.trust.ClusterTrust;
 import starling.core.settings.NodeSettings;
 
 /** What a node with a cluster keeps through all lives of its clustered half: the links to other nodes, and its ledger. */
-record Backbone(NodeLink link, Ledger ledger) implements AutoCloseable {
+public record Backbone(NodeLink link, Ledger ledger) implements AutoCloseable {
 
     /**
      * Blocks for about a second.

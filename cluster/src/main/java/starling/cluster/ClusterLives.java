@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -27,10 +26,8 @@ import starling.cluster.membership.MembershipActor;
 import starling.cluster.membership.NodeAddresses;
 import starling.cluster.node.ClusterPortAdvice;
 import starling.cluster.node.NodeName;
-import starling.cluster.trust.ClusterTrust;
 import starling.core.settings.ClusterSettings;
 import starling.core.settings.NodeSettings;
-import starling.media.port.Clocks;
 
 /**
  * The lives of a node's clustered half, one after the other: starts each of them on a thread of its own, because that takes
@@ -41,15 +38,13 @@ final class ClusterLives implements ClusteredHalf {
 
     private final NodeSettings settings;
     private final FormationTimes times;
-    private final ClusterTrust trust;
     private final LocalNode local;
     private final ChannelsHere here;
     private final NodeAddresses addresses;
-    private final Clocks clocks;
+    private final NodePlatform platform;
     private final Consumer<ClusterSystem> equip;
     /** What it starts inherits its priority. */
-    private final ExecutorService launcher = Executors
-            .newSingleThreadExecutor(ContactThreads.named("cluster-launcher"));
+    private final ExecutorService launcher;
     private final Set<Long> downed = new HashSet<>();
 
     private volatile Life life = Life.NONE;
@@ -63,15 +58,15 @@ final class ClusterLives implements ClusteredHalf {
     }
 
     /** @param equip does what belongs to the start of each life */
-    ClusterLives(NodeSettings settings, FormationTimes times, ClusterTrust trust, LocalNode local, ChannelsHere here,
-            Clocks clocks, Consumer<ClusterSystem> equip) {
+    ClusterLives(NodeSettings settings, FormationTimes times, LocalNode local, ChannelsHere here, NodePlatform platform,
+            Consumer<ClusterSystem> equip) {
         this.settings = settings;
         this.times = times;
-        this.trust = trust;
         this.local = local;
         this.here = here;
         this.addresses = new NodeAddresses(ClusterSystem.NAME, settings.cluster().listenMinPort());
-        this.clocks = clocks;
+        this.platform = platform;
+        this.launcher = platform.clocks().timers().thread(ContactThreads.named("cluster-launcher"));
         this.equip = equip;
     }
 
@@ -207,8 +202,7 @@ final class ClusterLives implements ClusteredHalf {
     }
 
     private void start(long formation) {
-        ClusterSystem system = new ClusterSystem(ClusterConfig.cluster(settings, formation, times), trust, local,
-                here, epoch, clocks);
+        ClusterSystem system = new ClusterSystem(platform.startCluster(formation, times), local, here, epoch, platform);
         equip.accept(system);
         synchronized (this) {
             life = new Life(formation, system, false);

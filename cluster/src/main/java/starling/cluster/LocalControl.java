@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 import starling.cluster.drain.NodeDrain;
 import starling.cluster.overview.NodeOverview;
 import starling.cluster.overview.ThisNode;
@@ -21,13 +22,14 @@ import starling.media.members.Examined;
 import starling.media.members.ListedChannel;
 import starling.media.members.ListedConnection;
 import starling.media.members.PastCalls;
+import starling.media.port.Clocks;
 import starling.media.port.RtpForwardingPort;
 import starling.media.streaming.AudioStreamingPort;
 
 /** The operator's hand on this node. */
 record LocalControl(ThisNode node, Supplier<NodeStatistics> count,
         Supplier<CompletionStage<List<NodeOverview>>> look, boolean notifyMetadataExt,
-        RtpForwardingPort forwarding) implements NodeControl {
+        RtpForwardingPort forwarding, Clocks clocks, RandomGenerator random) implements NodeControl {
 
     @Override
     public NodeDrain drain() {

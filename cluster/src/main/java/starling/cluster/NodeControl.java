@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
+import java.util.random.RandomGenerator;
 import starling.cluster.drain.NodeDrain;
 import starling.cluster.overview.NodeOverview;
 import starling.core.id.ChannelId;
@@ -19,11 +20,16 @@ import starling.media.members.Examined;
 import starling.media.members.ListedChannel;
 import starling.media.members.ListedConnection;
 import starling.media.members.PastCalls;
+import starling.media.port.Clocks;
 import starling.media.port.RtpForwardingPort;
 import starling.media.streaming.AudioStreamingPort;
 
 /** What an operator may do with this one node, and see of it. Any thread may call; nothing blocks. */
 public interface NodeControl {
+    Clocks clocks();
+
+    /** For ids and secrets. */
+    RandomGenerator random();
 
     /** Takes the node out of service, little by little. */
     NodeDrain drain();

@@ -1,6 +1,5 @@
 package starling.cluster;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -8,7 +7,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -27,7 +25,6 @@ import starling.cluster.ledger.LedgerStatus;
 import starling.cluster.link.NodeLink;
 import starling.cluster.membership.LocalNode;
 import starling.cluster.move.ClusterStandbys;
-import starling.cluster.move.Later;
 import starling.cluster.node.ClusterError;
 import starling.cluster.node.ClusterException;
 import starling.cluster.node.NodeMode;
@@ -36,7 +33,6 @@ import starling.cluster.node.NodeStartException;
 import starling.cluster.node.NodeStatus;
 import starling.cluster.overview.LocalOverview;
 import starling.cluster.overview.NodeOverview;
-import starling.cluster.trust.ClusterTrust;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
@@ -79,8 +75,7 @@ final class NodeSupervisor implements ClusterPort, ClusterOperations {
     private final NodeListing listing;
     /** All local channels ask about a removed node at once, and share one probe. */
     private final Map<NodeLife, CompletionStage<Boolean>> exits = new ConcurrentHashMap<>();
-    private final ScheduledExecutorService timer = Executors
-            .newSingleThreadScheduledExecutor(Threads.daemon("cluster-supervisor"));
+    private final ScheduledExecutorService timer;
 
     private volatile Optional<LocalOverview> overview = Optional.empty();
     private volatile Optional<MemberPort> members = Optional.empty();
@@ -90,8 +85,8 @@ final class NodeSupervisor implements ClusterPort, ClusterOperations {
     private volatile MembershipKeeper keeper;
     private volatile boolean stopping;
 
-    NodeSupervisor(NodeSettings settings, FormationTimes times, ClusterTrust trust, LocalNode local,
-            BranchPort branches, Clocks clocks, RandomGenerator random) {
+    NodeSupervisor(NodeSettings settings, FormationTimes times, LocalNode local, BranchPort branches,
+            NodePlatform platform) {
         this.clustered = settings.cluster().enabled();
         this.open = settings.cluster().open();
         this.keepsTotal = clustered && settings.cluster().failure().keepTotal();
@@ -99,10 +94,11 @@ final class NodeSupervisor implements ClusterPort, ClusterOperations {
         this.local = local;
         this.here = new ChannelsHere(branches,
                 Features.ALL, settings.signaling().defaults());
-        this.seeds = Seeds.of(settings.cluster().seedNodes(), Path.of(settings.dataDir()));
-        this.clocks = clocks;
-        this.random = random;
-        this.lives = new ClusterLives(settings, times, trust, local, here, clocks, this::equip);
+        this.seeds = Seeds.of(settings.cluster().seedNodes(), platform.path(settings.dataDir()));
+        this.clocks = platform.clocks();
+        this.random = platform.random();
+        this.timer = clocks.timers().thread(Threads.daemon("cluster-supervisor"));
+        this.lives = new ClusterLives(settings, times, local, here, platform, this::equip);
         this.listing = new NodeListing(() -> lives.current().map(ClusterSystem::view));
         this.newcomers = new Newcomers(new Self(), times.gap().patienceNanos(), clocks.monotonic(), this::lookLater);
     }
@@ -185,6 +181,11 @@ final class NodeSupervisor implements ClusterPort, ClusterOperations {
     }
 
     @Override
+    public boolean hasHung() {
+        return Optional.ofNullable(keeper).filter(MembershipKeeper::hasHung).isPresent();
+    }
+
+    @Override
     public Optional<String> refusesMoves() {
         return switch (state()) {
             case READY -> local.mode() == NodeMode.BLOCK_NEW_CONNECTION
@@ -263,7 +264,7 @@ final class NodeSupervisor implements ClusterPort, ClusterOperations {
     @Override
     public CompletionStage<Boolean> hasExited(NodeLife gone) {
         return exits.computeIfAbsent(gone, any -> {
-            Later.SYSTEM.run(EXIT_ANSWER_LIFETIME, () -> exits.remove(gone));
+            clocks.timers().after(EXIT_ANSWER_LIFETIME, () -> exits.remove(gone));
             return keeper.hasExited(new NodeName(gone.node()), gone.incarnation());
         });
     }

@@ -1,9 +1,6 @@
 package starling.cluster;
 
-import akka.actor.Scheduler;
 import akka.actor.typed.ActorRef;
-import akka.actor.typed.ActorSystem;
-import akka.actor.typed.javadsl.AskPattern;
 import akka.cluster.sharding.typed.ShardingEnvelope;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -16,6 +13,7 @@ import starling.cluster.channel.ChannelActor;
 import starling.cluster.membership.ClusterView;
 import starling.cluster.membership.NodeRef;
 import starling.cluster.node.NodeMode;
+import starling.cluster.node.NodeTransport;
 import starling.core.member.CloseReason;
 import starling.core.signaling.Placement;
 
@@ -31,7 +29,7 @@ final class PlaceRequest {
     /** The regions learn of a removal a little later than this node's view, or earlier. */
     private static final long UNSETTLED_NANOS = Duration.ofSeconds(3).toNanos();
 
-    private final ActorSystem<?> system;
+    private final NodeTransport transport;
     private final ActorRef<ShardingEnvelope<ChannelActor.Command>> channels;
     private final ClusterView view;
     private final Function<ActorRef<ChannelActor.PlaceReply>, ShardingEnvelope<ChannelActor.Command>> question;
@@ -40,11 +38,11 @@ final class PlaceRequest {
     private final long deadlineNanos;
     private final CompletableFuture<ChannelActor.PlaceReply> reply = new CompletableFuture<>();
 
-    private PlaceRequest(ActorSystem<?> system, ActorRef<ShardingEnvelope<ChannelActor.Command>> channels,
+    private PlaceRequest(NodeTransport transport, ActorRef<ShardingEnvelope<ChannelActor.Command>> channels,
             ClusterView view,
             Function<ActorRef<ChannelActor.PlaceReply>, ShardingEnvelope<ChannelActor.Command>> question,
             BooleanSupplier serves, LongSupplier nanoClock) {
-        this.system = system;
+        this.transport = transport;
         this.channels = channels;
         this.view = view;
         this.question = question;
@@ -59,11 +57,11 @@ final class PlaceRequest {
      * @param serves whether this node still takes newcomers; if not, the answer would be of no use, and may never come
      * @throws IllegalStateException if the actor system has ended
      */
-    static CompletionStage<ChannelActor.PlaceReply> send(ActorSystem<?> system,
+    static CompletionStage<ChannelActor.PlaceReply> send(NodeTransport transport,
             ActorRef<ShardingEnvelope<ChannelActor.Command>> channels, ClusterView view,
             Function<ActorRef<ChannelActor.PlaceReply>, ShardingEnvelope<ChannelActor.Command>> question,
             BooleanSupplier serves, LongSupplier nanoClock) {
-        PlaceRequest request = new PlaceRequest(system, channels, view, question, serves, nanoClock);
+        PlaceRequest request = new PlaceRequest(transport, channels, view, question, serves, nanoClock);
         request.ask();
         request.lookLater();
         return request.reply;
@@ -89,13 +87,12 @@ final class PlaceRequest {
     }
 
     private void ask() {
-        AskPattern.<ShardingEnvelope<ChannelActor.Command>, ChannelActor.PlaceReply>ask(channels,
-                question::apply, LIMIT, system.scheduler()).thenAccept(reply::complete);
+        transport.ask(channels, question, LIMIT).thenAccept(reply::complete);
     }
 
     /** Also when the actor system ends: its timer forgets everything else. */
     private void lookLater() {
-        system.scheduler().scheduleOnce(LOOK, (Scheduler.TaskRunOnClose) this::look, system.executionContext());
+        transport.after(LOOK, this::look);
     }
 
     private void look() {

@@ -1,12 +1,12 @@
 package starling.cluster;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -19,19 +19,22 @@ import starling.core.id.RecordingId;
 import starling.media.channel.NodeLife;
 import starling.media.channel.OtherParts;
 import starling.media.channel.RecordingPart;
+import starling.media.port.Timers;
 
 /** Collects from all other nodes what there is to say for the report of a recording that is over. */
 final class RecordingParts implements Function<RecordingId, CompletionStage<OtherParts>> {
     private static final Logger LOG = LoggerFactory.getLogger(RecordingParts.class);
-    private static final Executor LATER = CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS);
+    private static final Duration RETRY = Duration.ofSeconds(2);
     /** A minute for a node that does not answer, or half of one that is not there. */
     private static final int ATTEMPTS = 15;
     private static final CompletionStage<Void> DONE = CompletableFuture.completedStage(null);
 
     private final Supplier<Optional<MemberCalls>> cluster;
+    private final Executor later;
 
     /** @param cluster the way to the other nodes; empty while this node is in no cluster */
-    RecordingParts(Supplier<Optional<MemberCalls>> cluster) {
+    RecordingParts(Supplier<Optional<MemberCalls>> cluster, Timers timers) {
+        this.later = timers.delayed(RETRY);
         this.cluster = cluster;
     }
 
@@ -58,7 +61,7 @@ final class RecordingParts implements Function<RecordingId, CompletionStage<Othe
     }
 
     /** One node's part, page after page. */
-    private static final class FromNode {
+    private final class FromNode {
         private final MemberCalls calls;
         private final MemberNode node;
         private final RecordingId recording;
@@ -87,7 +90,7 @@ final class RecordingParts implements Function<RecordingId, CompletionStage<Othe
                     replyTo -> new MembersActor.AskRecorder(recording, entries, replyTo)).handle((answer, silent) -> {
                         if (silent != null && attempts > 1) {
                             // At once if the node cannot be reached at the moment.
-                            return CompletableFuture.runAsync(() -> {}, LATER).thenCompose(now -> next(attempts - 1));
+                            return CompletableFuture.runAsync(() -> {}, later).thenCompose(now -> next(attempts - 1));
                         }
                         if (silent != null) {
                             LOG.warn(

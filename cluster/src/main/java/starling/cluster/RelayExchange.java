@@ -3,7 +3,6 @@ package starling.cluster;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -17,6 +16,7 @@ import starling.cluster.node.NodeAddressCheck;
 import starling.cluster.node.NodeName;
 import starling.media.engine.MediaNode;
 import starling.media.engine.RelayEndpoint;
+import starling.media.port.Clocks;
 import starling.media.port.Threads;
 
 /** Tells the media half, as often as that changes, which other nodes there are. On a thread of its own. */
@@ -28,15 +28,15 @@ final class RelayExchange implements AutoCloseable {
     private final Supplier<Collection<NodeFacts>> members;
     private final LongSupplier nanoClock;
     private final RelayPeers peers;
-    private final ScheduledExecutorService timer = Executors
-            .newSingleThreadScheduledExecutor(Threads.daemon("relay-exchange"));
+    private final ScheduledExecutorService timer;
     private List<RelayEndpoint> told = List.of();
 
     /** @param members what the members of the cluster reported; empty while this node is none */
-    RelayExchange(MediaNode media, String self, Supplier<Collection<NodeFacts>> members, LongSupplier nanoClock) {
+    RelayExchange(MediaNode media, String self, Supplier<Collection<NodeFacts>> members, Clocks clocks) {
         this.media = media;
         this.members = members;
-        this.nanoClock = nanoClock;
+        this.nanoClock = clocks.monotonic();
+        this.timer = clocks.timers().thread(Threads.daemon("relay-exchange"));
         this.peers = new RelayPeers(self);
     }
 

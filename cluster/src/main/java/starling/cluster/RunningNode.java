@@ -3,28 +3,23 @@ package starling.cluster;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.SupervisorStrategy;
-import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
-import com.typesafe.config.Config;
 import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
-import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ExecutorService;
 import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 import starling.cluster.drain.LoadBalancing;
 import starling.cluster.drain.MoveLog;
 import starling.cluster.drain.NodeDrain;
 import starling.cluster.formation.FormationTimes;
-import starling.cluster.journal.JournalStore;
+import starling.cluster.journal.JournalStorage;
 import starling.cluster.journal.SessionsJournal;
 import starling.cluster.journal.StoredArrivals;
 import starling.cluster.journal.Survivors;
@@ -33,6 +28,7 @@ import starling.cluster.members.ConnectionReports;
 import starling.cluster.members.Dismissals;
 import starling.cluster.members.MemberCalls;
 import starling.cluster.members.MembersActor;
+import starling.cluster.members.UnconfirmedTerminations;
 import starling.cluster.membership.ClusterView;
 import starling.cluster.membership.LocalNode;
 import starling.cluster.membership.MemberNode;
@@ -40,15 +36,14 @@ import starling.cluster.membership.NodeFacts;
 import starling.cluster.membership.SharedSettings;
 import starling.cluster.move.ClusterMoves;
 import starling.cluster.move.Destinations;
-import starling.cluster.move.Later;
 import starling.cluster.node.NodeName;
 import starling.cluster.node.NodeStartException;
 import starling.cluster.node.NodeStatus;
 import starling.cluster.node.NodeUrls;
+import starling.cluster.node.RandomIds;
 import starling.cluster.overview.LocalOverview;
 import starling.cluster.overview.ThisNode;
 import starling.cluster.placement.PlacementRule;
-import starling.cluster.trust.ClusterTrust;
 import starling.core.id.ChannelId;
 import starling.core.member.CloseReason;
 import starling.core.settings.MinorityConnections;
@@ -75,13 +70,14 @@ import starling.media.port.RpcDesk;
 import starling.media.port.RpcPort;
 import starling.media.port.SignalingInput;
 import starling.media.port.SignalingSocket;
+import starling.media.port.Threads;
+import starling.media.port.Timers;
 import starling.media.recording.Recorder;
 import starling.media.streaming.AudioStreamingPort;
 import starling.media.tls.TlsBytes;
 
 /** The two actor systems and the media half of one node, put together. */
 final class RunningNode implements StarlingNode {
-    private static final String NODE_SYSTEM = "sfu-node";
     private static final Duration SHUT_DOWN_LIMIT = Duration.ofSeconds(5);
     private static final Duration HAND_OVER_LIMIT = Duration.ofSeconds(2);
     private static final Duration CLOSING_PER_CONNECTION = Duration.ofMillis(2);
@@ -89,7 +85,8 @@ final class RunningNode implements StarlingNode {
     /** Who comes back to another node within this time finds out at once where the channel goes on; later ones wait for a successor. */
     private static final Duration RETURN = Duration.ofSeconds(2);
 
-    private final ActorSystem<NodeActor.Command> system;
+    private final NodePlatform.LocalActors actors;
+    private final Timers timers;
     private final NodeSupervisor supervisor;
     private final Optional<Backbone> backbone;
     private final ThisNode node;
@@ -102,11 +99,12 @@ final class RunningNode implements StarlingNode {
     private final RtpForwardings forwardings;
     private CompletableFuture<Void> stopped;
 
-    private RunningNode(ActorSystem<NodeActor.Command> system, NodeSupervisor supervisor,
+    private RunningNode(NodePlatform.LocalActors actors, NodeSupervisor supervisor,
             Optional<Backbone> backbone, ThisNode node, RelayExchange relay, LocalControl control,
             RpcDesk rpc, SessionsJournal journal, Recorder recorder, RtpForwardings forwardings,
             RecordingSettings recording) {
-        this.system = system;
+        this.actors = actors;
+        this.timers = control.clocks().timers();
         this.supervisor = supervisor;
         this.backbone = backbone;
         this.node = node;
@@ -115,20 +113,23 @@ final class RunningNode implements StarlingNode {
         this.rpc = rpc;
         Supplier<Optional<ClusterSystem>> cluster = () -> supervisor.current().filter(life -> life.view().member());
         Supplier<Optional<MemberCalls>> others = () -> cluster.get().map(ClusterSystem::memberCalls);
-        AllMembers members = new AllMembers(node.facts().name().value(), node.registry(), others, system.ignoreRef());
+        AllMembers members = new AllMembers(node.facts().name().value(), node.registry(), others,
+                actors.system().ignoreRef(),
+                new UnconfirmedTerminations(() -> others.get().filter(any -> supervisor.serves()), timers)::add);
         this.channels = new ClusterChannels(members, node.registry(), recording, cluster);
         this.journal = journal;
         this.recorder = recorder;
-        RecordingParts parts = new RecordingParts(others);
+        RecordingParts parts = new RecordingParts(others, timers);
         recorder.collectFrom(parts);
         recorder.handOverTo(parts::handOver);
         this.forwardings = forwardings;
         relay.start();
     }
 
-    static RunningNode start(NodeSettings settings, MediaNode media, NodeListeners listeners) {
+    static RunningNode start(NodeSettings settings, MediaNode media, NodeListeners listeners,
+            Supplier<NodePlatform> platform) {
         try {
-            return launch(settings, media, listeners);
+            return launch(settings, media, listeners, platform.get());
         } catch (RuntimeException | Error e) {
             listeners.streams().close();
             media.close();
@@ -136,14 +137,15 @@ final class RunningNode implements StarlingNode {
         }
     }
 
-    private static RunningNode launch(NodeSettings settings, MediaNode media, NodeListeners listeners) {
+    private static RunningNode launch(NodeSettings settings, MediaNode media, NodeListeners listeners,
+            NodePlatform platform) {
         NodeName name = NodeName.parse(settings.nodeName()).orElseThrow(
                 () -> new NodeStartException("node_name: " + settings.nodeName() + " (expected: name@address)", null));
-        JournalStore store = JournalStore.open(settings.journal(), Path.of(settings.dataDir()), name);
+        JournalStorage store = platform.openJournal(name);
         try {
-            SessionsJournal journal = new SessionsJournal(name, store, InstantSource.system());
+            SessionsJournal journal = new SessionsJournal(name, store, platform.clocks().ofDay(), platform.random());
             journal.vanished().subscribe(listeners.vanished());
-            return launch(settings, media, name, journal, listeners);
+            return launch(settings, media, name, journal, listeners, platform);
         } catch (RuntimeException | Error e) {
             store.close();
             throw e;
@@ -151,11 +153,12 @@ final class RunningNode implements StarlingNode {
     }
 
     private static RunningNode launch(NodeSettings settings, MediaNode media, NodeName name, SessionsJournal journal,
-            NodeListeners listeners) {
-        SecureRandom random = new SecureRandom();
-        LocalRegistry registry = new LocalRegistry();
-        ConnectionLimit limit = new ConnectionLimit(settings.maxConnections(), settings.sessions().expiredAt(),
-                InstantSource.system());
+            NodeListeners listeners, NodePlatform platform) {
+        RandomGenerator random = platform.random();
+        Clocks clocks = platform.clocks();
+        Timers timers = clocks.timers();
+        LocalRegistry registry = new LocalRegistry(clocks);
+        ConnectionLimit limit = new ConnectionLimit(settings.maxConnections(), settings.sessions().expiredAt(), clocks);
         if (!settings.media().overloadProtection()) {
             limit.joins().disablePacing();
         }
@@ -166,88 +169,90 @@ final class RunningNode implements StarlingNode {
                 SharedSettings.of(PlacementRule.of(settings.cluster().relay()), settings.cluster().shared(), random));
 
         NodeCounters counters = new NodeCounters();
-        ClusterTrust trust = ClusterTrust.of(settings.cluster(), random);
-        NodeSupervisor supervisor = new NodeSupervisor(settings, FormationTimes.of(settings.cluster().failure()), trust,
-                local, registry, Clocks.SYSTEM, random);
+        NodeSupervisor supervisor = new NodeSupervisor(settings, FormationTimes.of(settings.cluster().failure()), local,
+                registry, platform);
         supervisor.reportTo(journal.vanished(), journal::purged);
         supervisor.serveMembers(registry);
         if (settings.cluster().enabled() && settings.signaling().standby()) {
             registry.provide(StoredArrivals.class, journal.storeArrivals());
             journal.vanished().spareSurvivors(new Survivors(supervisor::standbys, () -> allServe(supervisor),
-                    CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS), System::nanoTime));
+                    timers.delayed(Duration.ofSeconds(2)), clocks.monotonic()));
         }
         local.measureBy(media::load);
         Supplier<Optional<Destinations>> others = () -> supervisor.current().filter(life -> life.view().member())
                 .flatMap(ClusterSystem::moves).map(ClusterMoves::destinations);
-        NodeDrain drain = new NodeDrain(local, registry, others, System::nanoTime, Later.SYSTEM);
+        NodeDrain drain = new NodeDrain(local, registry, others, clocks.monotonic(), timers::after);
         ThisNode node = new ThisNode(local, registry, media, drain);
         supervisor.describeBy(new LocalOverview(node));
         RpcDesk rpc = new RpcDesk();
         RtpForwardings forwardings = new RtpForwardings(media, registry::connection, settings.forwarding());
         PacketCaptures captures = new PacketCaptures(media, registry::connection,
                 new PacketCaptures.Node(name.value(), local.version(), settings.capture().decrypted()),
-                Clocks.SYSTEM, CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS));
+                clocks, timers.delayed(Duration.ofSeconds(1)));
         registry.provide(CapturePort.class, captures);
         registry.provide(AudioStreamingPort.class, listeners.streams());
-        Reconnections reconnections = reconnections(listeners, supervisor, registry);
+        Reconnections reconnections = reconnections(listeners, supervisor, registry, platform);
         ConnectionReports entities = new ConnectionReports(() -> supervisor.current()
                 .filter(life -> settings.cluster().enabled() && life.view().member())
                 .map(life -> life.memberCalls().directory()));
         NodeEvents events = NodeEvents.all(registry, counters, journal.events(), forwardings, captures, new MoveLog(),
                 entities, reconnections, listeners.events());
-        Recorder recorder = Recorder.start(Path.of(settings.recording().directory()), settings.webhooks().label(),
-                name.value(), media, events, Clocks.SYSTEM, journal.vanished().survivors(),
+        Recorder recorder = Recorder.start(platform.path(settings.recording().directory()), settings.webhooks().label(),
+                name.value(), media, events, clocks, journal.vanished().survivors(),
                 settings.recording().splitVideoWait());
-        NodeContext context = new NodeContext(forActors(settings, name), Clocks.SYSTEM, random, media, supervisor,
+        NodeContext context = new NodeContext(forActors(settings, name), clocks, random, media, supervisor,
                 limit, events, new Approval(reconnections, listeners.sessions()), rpc, recorder,
                 listeners.streams());
         // What the parent of all connections knows must outlive a fault in handling one message.
         Behavior<NodeActor.Command> guardian = Behaviors.supervise(NodeActor.create(context, registry))
                 .onFailure(SupervisorStrategy.resume());
-        ActorSystem<NodeActor.Command> system = start(guardian, journal.config().withFallback(ClusterConfig.node()));
+        NodePlatform.LocalActors actors = platform.startActors(guardian, journal.config());
         try {
-            Optional<Backbone> backbone = join(settings, trust, name, supervisor, registry, system, random);
-            system.scheduler().scheduleWithFixedDelay(Reconnections.RENEWAL, Reconnections.RENEWAL,
-                    reconnections::renew, system.executionContext());
+            Optional<Backbone> backbone = join(settings, supervisor, registry,
+                    () -> platform.openBackbone(name, actors.system()));
+            actors.transport().every(Reconnections.RENEWAL, reconnections::renew);
             boolean alone = !settings.cluster().enabled() || settings.cluster().temporaryNode();
-            journal.start(system, () -> alone || supervisor.state() == NodeStatus.State.READY,
+            journal.start(actors.transport(), () -> alone || supervisor.state() == NodeStatus.State.READY,
                     local::journalFailing);
             if (settings.cluster().enabled()) {
-                LoadBalancing balancing = new LoadBalancing(local, registry, media, others);
+                LoadBalancing balancing = new LoadBalancing(local, registry, media, others, clocks);
                 balancing.start();
-                system.getWhenTerminated().thenRun(balancing::close);
+                actors.transport().terminated().thenRun(balancing::close);
             }
-            RelayExchange relay = new RelayExchange(media, name.value(), () -> members(supervisor), System::nanoTime);
+            RelayExchange relay = new RelayExchange(media, name.value(), () -> members(supervisor), clocks);
             LocalControl control = new LocalControl(node,
                     () -> new NodeStatistics(local.version(), limit.count(), counters.counts(), media.totals(),
                             listeners.auth().counts(), recorder.counts(), listeners.streams().counts(),
                             limit.joinCounts(),
                             registry.service(StandbyPort.class).map(StandbyPort::counts)
                                     .orElse(new StandbyPort.Counts(0, 0))),
-                    supervisor::overview, settings.signaling().notifyMetadataExt(), forwardings);
-            return new RunningNode(system, supervisor, backbone, node, relay, control, rpc, journal, recorder,
+                    supervisor::overview, settings.signaling().notifyMetadataExt(), forwardings, clocks, random);
+            return new RunningNode(actors, supervisor, backbone, node, relay, control, rpc, journal, recorder,
                     forwardings, settings.recording());
         } catch (RuntimeException e) {
             supervisor.stop();
-            system.terminate();
+            actors.transport().terminate();
             throw e;
         }
     }
 
     private static Reconnections reconnections(NodeListeners listeners, NodeSupervisor supervisor,
-            LocalRegistry registry) {
+            LocalRegistry registry, NodePlatform platform) {
+        Clocks clocks = platform.clocks();
         Dismissals dismissals = new Dismissals(
                 batch -> supervisor.current()
                         .ifPresent(life -> life.memberCalls().sendToAll(new MembersActor.Dismissed(batch))),
-                CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS), InstantSource.system());
+                clocks.timers().delayed(Duration.ofMillis(20)), clocks.ofDay());
         registry.provide(Dismissals.class, dismissals);
-        return new Reconnections(listeners.auth(), dismissals, channel -> ticketSecret(supervisor, channel),
-                registry::pushTo, InstantSource.system());
+        return new Reconnections(listeners.auth(), dismissals,
+                channel -> ticketSecret(supervisor, channel, platform.random()),
+                registry::pushTo, clocks.ofDay());
     }
 
     /** Empty while any node has a version without tickets: it would not report its dismissals. Never throws. */
-    private static CompletionStage<Optional<String>> ticketSecret(NodeSupervisor supervisor, ChannelId channel) {
-        GetTicketKey request = new GetTicketKey(UUID.randomUUID().toString());
+    private static CompletionStage<Optional<String>> ticketSecret(NodeSupervisor supervisor, ChannelId channel,
+            RandomGenerator random) {
+        GetTicketKey request = new GetTicketKey(RandomIds.uuid(random));
         return CompletableFuture.completedStage(supervisor.current()).thenApply(Optional::orElseThrow)
                 .thenCompose(life -> life.nodesWithout(request).isEmpty()
                         ? life.ask(channel, request).thenApply(key -> key.map(GetTicketKey.Key::secret))
@@ -260,16 +265,8 @@ final class RunningNode implements StarlingNode {
                         settings.eventWebhook().sessionUpdated()));
     }
 
-    private static ActorSystem<NodeActor.Command> start(Behavior<NodeActor.Command> guardian, Config config) {
-        try {
-            return ActorSystem.create(guardian, NODE_SYSTEM, config);
-        } catch (Exception e) { // Akka's start throws checked exceptions that it does not declare
-            throw new NodeStartException("the local half of the node could not be started: " + e, e);
-        }
-    }
-
-    private static Optional<Backbone> join(NodeSettings settings, ClusterTrust trust, NodeName name,
-            NodeSupervisor supervisor, LocalRegistry registry, ActorSystem<?> system, SecureRandom random) {
+    private static Optional<Backbone> join(NodeSettings settings, NodeSupervisor supervisor, LocalRegistry registry,
+            Supplier<Backbone> open) {
         if (!settings.cluster().enabled()) {
             supervisor.startAlone();
             return Optional.empty();
@@ -278,7 +275,7 @@ final class RunningNode implements StarlingNode {
             supervisor.closeInMinority(() -> registry.joined()
                     .forEach(connection -> registry.end(connection, CloseReason.CLUSTER_NO_MAJORITY)));
         }
-        Backbone backbone = Backbone.open(settings, trust, name, system, random);
+        Backbone backbone = open.get();
         try {
             supervisor.start(backbone.link(), backbone.ledger());
             return Optional.of(backbone);
@@ -307,7 +304,7 @@ final class RunningNode implements StarlingNode {
 
     @Override
     public ActorSystem<?> system() {
-        return system;
+        return actors.system();
     }
 
     @Override
@@ -317,7 +314,7 @@ final class RunningNode implements StarlingNode {
 
     @Override
     public SignalingInput accept(SignalingSocket socket) {
-        return NodeActor.accept(system, socket);
+        return NodeActor.accept(actors.node(), socket);
     }
 
     @Override
@@ -366,18 +363,26 @@ final class RunningNode implements StarlingNode {
     @Override
     public synchronized CompletionStage<Void> stop() {
         if (stopped == null) {
-            stopped = sayGoodbye().thenCompose(told -> AskPattern.<NodeActor.Command, NodeActor.Done>ask(system,
-                    NodeActor.ShutDown::new, SHUT_DOWN_LIMIT, system.scheduler()))
+            stopped = sayGoodbye()
+                    .thenCompose(told -> actors.transport().<NodeActor.Command, NodeActor.Done>ask(actors.node(),
+                            NodeActor.ShutDown::new, SHUT_DOWN_LIMIT))
                     .handle((done, late) -> journal.end()).thenCompose(written -> written)
-                    .thenCompose(written -> recorder.handedOver().toCompletableFuture().completeOnTimeout(false,
-                            HAND_OVER_LIMIT.toMillis(), TimeUnit.MILLISECONDS))
+                    .thenCompose(written -> timers.completeOnTimeout(recorder.handedOver().toCompletableFuture(), false,
+                            HAND_OVER_LIMIT))
                     .thenCompose(told -> {
                         relay.close();
                         return supervisor.stop();
                     })
-                    .thenRunAsync(this::closeRest, task -> new Thread(task, "node-stop").start()).toCompletableFuture();
+                    .thenRunAsync(this::closeRest, this::onOwnThread).toCompletableFuture();
         }
         return stopped;
+    }
+
+    /** Closing blocks for seconds. */
+    private void onOwnThread(Runnable task) {
+        ExecutorService thread = timers.thread(Threads.daemon("node-stop"));
+        thread.execute(task);
+        thread.shutdown();
     }
 
     private void closeRest() {
@@ -400,14 +405,14 @@ final class RunningNode implements StarlingNode {
         }
         Duration over = CLOSING_PER_CONNECTION.multipliedBy(connections);
         return node.drain().close(over.compareTo(CLOSING_LIMIT) > 0 ? CLOSING_LIMIT : over)
-                .thenRunAsync(() -> {}, CompletableFuture.delayedExecutor(RETURN.toMillis(), TimeUnit.MILLISECONDS));
+                .thenRunAsync(() -> {}, timers.delayed(RETURN));
     }
 
     @Override
     public CompletionStage<Void> terminate() {
         return stop().handle((done, failure) -> {
-            system.terminate();
-            return system.getWhenTerminated();
+            actors.transport().terminate();
+            return actors.transport().terminated();
         }).thenCompose(ended -> ended).thenAccept(done -> journal.close());
     }
 }

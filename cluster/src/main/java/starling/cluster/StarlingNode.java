@@ -32,7 +32,12 @@ public interface StarlingNode {
      * @throws NodeStartException if a setting makes the start impossible
      */
     static StarlingNode start(NodeSettings settings, MediaNode media, NodeListeners listeners) {
-        return RunningNode.start(settings, media, listeners);
+        return RunningNode.start(settings, media, listeners, () -> ProcessPlatform.of(settings));
+    }
+
+    /** The same on another platform than this machine. */
+    static StarlingNode start(NodeSettings settings, MediaNode media, NodeListeners listeners, NodePlatform platform) {
+        return RunningNode.start(settings, media, listeners, () -> platform);
     }
 
     /** Starts a node that tells nobody. */

@@ -193,12 +193,14 @@ final class ClusterFixture implements AutoCloseable {
         RatisLedger ledger = RatisLedger.open(dir.resolve(name.value()), name, link,
                 LedgerTiming.STANDARD.scaled(factor), random);
         NodeSupervisor supervisor = new NodeSupervisor(settings,
-                FormationTimes.of(settings.cluster().failure()).scaled(factor), TRUST,
+                FormationTimes.of(settings.cluster().failure()).scaled(factor),
                 new LocalNode(name, new NodeUrls(settings.cluster().signalingUrl(), settings.cluster().apiUrl()),
                         settings.signaling().version(), limit, Optional.empty(), temporary, settings.cluster().region(),
                         SharedSettings.of(rule, settings.cluster().shared(), random)),
-                half, new Clocks(() -> System.nanoTime() + ahead.getOrDefault(number, 0L), InstantSource.system()),
-                random);
+                half,
+                new ProcessPlatform(settings,
+                        new Clocks(() -> System.nanoTime() + ahead.getOrDefault(number, 0L), InstantSource.system()),
+                        new SecureRandom(), TRUST));
         supervisor.reportTo(vanished, () -> {});
         members.apply(number).ifPresent(supervisor::serveMembers);
         half.supervisor = supervisor;

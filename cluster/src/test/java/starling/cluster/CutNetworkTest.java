@@ -129,6 +129,8 @@ class CutNetworkTest {
 
     /** A process that was stopped for a minute sees the clock jump; whatever it had heard before is worth nothing. */
     @Test
+    @Tag("trial")
+    @Tag("cluster")
     void shouldRefuseAtOnceWhenItWakesUp() throws Exception {
         cluster(3);
         int sleeper = nodes.leader() % 3 + 1;
@@ -143,6 +145,8 @@ class CutNetworkTest {
 
     /** Two members that cannot reach each other: one of them has to go, and comes back when it can. */
     @Test
+    @Tag("trial")
+    @Tag("cluster")
     void shouldPartTwoThatCannotReachEachOther() throws Exception {
         cluster(3);
         int leader = nodes.leader();

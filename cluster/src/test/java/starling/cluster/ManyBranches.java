@@ -91,7 +91,7 @@ final class ManyBranches {
         spawn(Behaviors.receiveMessage((BranchesActor.Command letter) -> {
             deliver(letter);
             return Behaviors.same();
-        }), BranchesActor.NAME);
+        }), "branches");
         startHub(0);
         for (int node = 0; node < nodes; node++) {
             branches.add(branch(node));
@@ -143,8 +143,8 @@ final class ManyBranches {
     private void startHub(int node) {
         hubNode = node;
         ActorRef<ClusterSharding.ShardCommand> shard = spawn(Behaviors.ignore(), "shard-" + node);
-        hub = spawn(ChannelActor.create(ROOM, cluster.view(),
-                new ChannelsHere(new LocalRegistry(), Features.ALL, ClientDefaults.STANDARD), shard, time::nanos),
+        hub = spawn(ChannelActor.create(ROOM, cluster.context(kit.system(), time::nanos),
+                new ChannelsHere(new LocalRegistry(Clocks.SYSTEM), Features.ALL, ClientDefaults.STANDARD), shard),
                 "hub-" + node);
     }
 
@@ -158,7 +158,9 @@ final class ManyBranches {
                 port(number), new ConnectionLimit(100_000), NodeEvents.all(), Approval.OPEN,
                 (caller, method, params) -> new CompletableFuture<>(), RecorderPort.NONE);
         ActorRef<NodeCommand> parent = spawn(Behaviors.ignore(), "node-" + number);
-        return spawn(BranchActor.create(context, Features.ALL, new LocalRegistry(), parent, ROOM, Optional.empty()),
+        return spawn(
+                BranchActor.create(context, Features.ALL, new LocalRegistry(Clocks.SYSTEM), parent, ROOM,
+                        Optional.empty()),
                 "branch-" + number);
     }
 

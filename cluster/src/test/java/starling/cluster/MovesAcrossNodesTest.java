@@ -421,6 +421,6 @@ class MovesAcrossNodesTest {
     private static AllMembers members(int node) {
         ClusterSystem life = cluster.node(node).current().orElseThrow();
         return new AllMembers(name(node), table(node).port(), () -> Optional.of(life.memberCalls()),
-                life.system().ignoreRef());
+                life.system().ignoreRef(), termination -> {});
     }
 }

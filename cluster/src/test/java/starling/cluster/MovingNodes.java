@@ -94,7 +94,7 @@ final class MovingNodes implements AutoCloseable {
     final class Node implements ClusterPort, NodeEvents {
         final int number;
         NodeRef ref;
-        final LocalRegistry registry = new LocalRegistry(MovingNodes.this::now);
+        final LocalRegistry registry = new LocalRegistry(new Clocks(time::nanos, MovingNodes.this::now));
         final ScriptedMediaNode media = new ScriptedMediaNode();
         final ActorRef<NodeCommand> actor;
         private boolean cut;
@@ -213,7 +213,7 @@ final class MovingNodes implements AutoCloseable {
         others.add(kit.spawn(Behaviors.receiveMessage((BranchesActor.Command letter) -> {
             fromHub(letter);
             return Behaviors.same();
-        }), BranchesActor.NAME));
+        }), "branches"));
         for (int number = 0; number < NODES; number++) {
             nodes[number] = new Node(number);
         }
@@ -371,9 +371,9 @@ final class MovingNodes implements AutoCloseable {
     private void startHub(Node on) {
         hubNode = on;
         askedNanos = -1;
-        hub = kit.spawn(ChannelActor.create(ROOM, cluster.view(),
+        hub = kit.spawn(ChannelActor.create(ROOM, cluster.context(kit.system(), time::nanos),
                 new ChannelsHere(on.registry, Features.ALL, ClientDefaults.STANDARD),
-                spawn(command -> {}), time::nanos));
+                spawn(command -> {})));
     }
 
     private void toHub(Node from, ChannelActor.Command message) {

@@ -19,6 +19,7 @@ import starling.cluster.channel.ChannelActor;
 import starling.cluster.membership.ClusterView;
 import starling.cluster.membership.NodeRef;
 import starling.cluster.membership.PlannedView;
+import starling.cluster.node.AkkaTransport;
 import starling.cluster.node.NodeMode;
 import starling.cluster.placement.PlacementRule;
 import starling.core.member.ChannelCounts;
@@ -76,7 +77,7 @@ class PlaceRequestTest {
     }
 
     private CompletableFuture<ChannelActor.PlaceReply> ask() {
-        return PlaceRequest.send(system, system.deadLetters(), view,
+        return PlaceRequest.send(new AkkaTransport(system), system.deadLetters(), view,
                 replyTo -> new ShardingEnvelope<>("room", new ChannelActor.Place(view.self(), false, false, replyTo)),
                 serves::get, () -> 0).toCompletableFuture();
     }

@@ -25,6 +25,8 @@ class PurgeReportTest {
     Path dir;
 
     @Test
+    @Tag("trial")
+    @Tag("cluster")
     void shouldTellOnceWhatTheBookkeepingKnewOfAPurgedNode() throws Exception {
         // With shorter times nodes may be taken for dead, and their channels for lost, that a busy machine keeps waiting.
         try (ClusterFixture nodes = new ClusterFixture(dir, 3, 1)) {

@@ -7,11 +7,14 @@ import com.typesafe.config.ConfigFactory;
 import java.lang.reflect.Proxy;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import starling.cluster.members.MemberCalls;
+import starling.cluster.membership.ClusterContext;
 import starling.cluster.membership.NodeRef;
 import starling.cluster.membership.PlannedView;
+import starling.cluster.node.AkkaTransport;
 import starling.cluster.node.NodeMode;
 import starling.cluster.placement.PlacementRule;
 import starling.core.id.RecordingId;
@@ -19,6 +22,7 @@ import starling.media.actor.LocalRegistry;
 import starling.media.channel.NodeLife;
 import starling.media.channel.OtherParts;
 import starling.media.members.MemberPort;
+import starling.media.port.Clocks;
 
 class RecordingPartsTest {
     /** The report names a node's senders as failed, unless that node has answered for them. */
@@ -34,7 +38,7 @@ class RecordingPartsTest {
             PlannedView cluster = new PlannedView(kit.system().address(), new NodeRef("self@127.0.0.1", 1),
                     PlacementRule.GATHER, () -> 0).node(alive, NodeMode.NORMAL, true, Map.of())
                     .node(crashed, NodeMode.NORMAL, true, Map.of());
-            LocalRegistry empty = new LocalRegistry();
+            LocalRegistry empty = new LocalRegistry(Clocks.SYSTEM);
             MemberPort answering = (MemberPort) Proxy.newProxyInstance(getClass().getClassLoader(),
                     new Class<?>[]{MemberPort.class}, (proxy, method, arguments) -> {
                         if (method.getName().equals("recorder")) {
@@ -42,9 +46,11 @@ class RecordingPartsTest {
                         }
                         return method.invoke(empty, arguments);
                     });
-            MemberCalls calls = MemberCalls.start(kit.system(), cluster.view(), answering);
+            MemberCalls calls = MemberCalls.start(
+                    new ClusterContext(cluster.view(), new AkkaTransport(kit.system()), Clocks.SYSTEM, new Random()),
+                    answering);
 
-            OtherParts parts = new RecordingParts(() -> Optional.of(calls))
+            OtherParts parts = new RecordingParts(() -> Optional.of(calls), Clocks.SYSTEM.timers())
                     .apply(new RecordingId("0000000000000000000000002G")).toCompletableFuture().join();
 
             assertEquals(2, parts.parts().size());

@@ -12,6 +12,7 @@ import starling.cluster.channel.ChannelActor;
 import starling.cluster.channel.ChannelSlots;
 import starling.cluster.journal.PurgeReportActor;
 import starling.cluster.members.MembersActor;
+import starling.cluster.membership.MembershipActor;
 import starling.cluster.membership.NodeAddresses;
 import starling.cluster.membership.NodeNames;
 import starling.cluster.node.NodeName;
@@ -28,9 +29,10 @@ class SameOnEveryNodeTest {
     void shouldLookForTheOthersActorsWhereTheyAre() {
         Address there = new NodeAddresses(ClusterSystem.NAME, 49010).of(NODE);
 
-        assertEquals("akka://sfu-cluster@10.0.0.1:49010/user/membership", NodeAddresses.membershipPath(there));
-        assertEquals(List.of("branches", "members", "overview", "purge-report", "channel"),
-                List.of(BranchesActor.NAME, MembersActor.NAME, OverviewActor.NAME, PurgeReportActor.NAME,
+        assertEquals("akka://sfu-cluster@10.0.0.1:49010/user/membership", there + MembershipActor.PATH);
+        assertEquals(
+                List.of("/user/branches", "/system/members", "/system/overview", "/system/purge-report", "channel"),
+                List.of(BranchesActor.PATH, MembersActor.PATH, OverviewActor.PATH, PurgeReportActor.PATH,
                         ChannelActor.KEY.name()));
     }
 

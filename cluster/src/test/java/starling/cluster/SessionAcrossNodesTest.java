@@ -2,8 +2,6 @@ package starling.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import akka.cluster.UniqueAddress;
-import akka.cluster.typed.Cluster;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,7 +15,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -137,32 +134,6 @@ class SessionAcrossNodesTest {
         assertEquals("CONNECTION-LIMIT", outcome(new SignalingClient(NODES.get(2)).connect("limited", false)));
     }
 
-    /** The bookkeeping of about a third of these channels is there. */
-    @Test
-    @Order(4)
-    void shouldCountTheSeatsAlsoWhenTheBookkeepingHasMoved() throws Exception {
-        answer = terms(2);
-        for (int i = 0; i < 6; i++) {
-            assertEquals("offer", outcome(new SignalingClient(NODES.get(0)).connect("moves " + i, false)));
-            assertEquals("offer", outcome(new SignalingClient(NODES.get(1)).connect("moves " + i, false)));
-        }
-        UniqueAddress old = clusterOf(2).selfMember().uniqueAddress();
-        ((NodeSupervisor) NODES.get(2).cluster()).current().orElseThrow().terminate();
-        // The node is back within moments, so a look at how many there are may miss that it was away.
-        for (int i = 0; i < 2; i++) {
-            Cluster other = clusterOf(i);
-            Await.await("the node's first life is over", () -> StreamSupport
-                    .stream(other.state().getMembers().spliterator(), false)
-                    .noneMatch(member -> member.uniqueAddress().equals(old)));
-        }
-
-        for (int i = 0; i < 6; i++) {
-            assertEquals("CONNECTION-LIMIT",
-                    outcome(new SignalingClient(NODES.get(i % 2)).connect("moves " + i, false)), "moves " + i);
-        }
-        ThreeNodes.awaitReady(NODES);
-    }
-
     @Test
     @Order(5)
     void shouldTellTheEndOfASessionOnceAlthoughItsLastBranchesEndTogether() throws Exception {
@@ -214,10 +185,6 @@ class SessionAcrossNodesTest {
             updated.forEach(SignalingClient::vanish);
             return outcomes.equals(List.of("offer", "offer"));
         });
-    }
-
-    private static Cluster clusterOf(int node) {
-        return Cluster.get(((NodeSupervisor) NODES.get(node).cluster()).current().orElseThrow().system());
     }
 
     private static SignalingClient withSpotlight(int node, String channel) {

@@ -46,7 +46,7 @@ class SilentNodeTest {
         ClusterSystem life = cluster.node(1).current().orElseThrow();
         ClusterMoves moves = life.moves().orElseThrow();
         AllMembers members = new AllMembers(name(1), asking.port(), () -> Optional.of(life.memberCalls()),
-                life.system().ignoreRef());
+                life.system().ignoreRef(), termination -> {});
         Await.await("its report", () -> cluster.connected(1).size() == 2 && moves.destinations().obstacle().isEmpty());
         members.sessions(Optional.empty());
         assertTrue(silent.listing.await(30, TimeUnit.SECONDS));

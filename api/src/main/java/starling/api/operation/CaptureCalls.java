@@ -5,11 +5,11 @@ import static starling.api.operation.Operation.changing;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletionStage;
+import java.util.random.RandomGenerator;
 import starling.cluster.members.AllMembers;
 import starling.cluster.members.MembersActor;
 import starling.core.id.ConnectionId;
@@ -20,8 +20,7 @@ import starling.media.members.CapturedPart;
  * Tells what a connection sends and gets, whichever node it is on: {@code scripts/starling capture} makes a file of the parts. They change nothing, but
  * count as if they did, so that nobody sees that without the token.
  */
-record CaptureCalls(AllMembers members) {
-    private static final SecureRandom RANDOM = new SecureRandom();
+record CaptureCalls(AllMembers members, RandomGenerator random) {
     private static final String CAPTURE_ID = "capture_id";
     private static final String SECONDS = "seconds";
     private static final String DECRYPTED = "decrypted";
@@ -49,7 +48,7 @@ record CaptureCalls(AllMembers members) {
                     SECONDS + ": " + seconds + " (expected: 1 to " + CaptureOrder.MAX_SECONDS + ")");
         }
         byte[] id = new byte[8];
-        RANDOM.nextBytes(id);
+        random.nextBytes(id);
         String capture = HexFormat.of().formatHex(id);
         CaptureOrder order = new CaptureOrder(connection, capture, (int) seconds,
                 parameters.path(DECRYPTED).asBoolean(), caller(parameters, address));

@@ -1,5 +1,6 @@
 package starling.api.operation;
 
+import java.util.random.RandomGenerator;
 import starling.cluster.ChannelOperations;
 import starling.media.features.recording.ChangeRecording;
 import static starling.api.operation.Operation.changing;
@@ -7,7 +8,6 @@ import static starling.api.operation.Operation.changing;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
@@ -32,8 +32,8 @@ import starling.media.members.ListedSession;
  * Begins and ends the recording of a channel; answers with the recording ({@code docs/recording.md}). Of the operations of 2016, which
  * recorded channels without anybody in them, only what takes their place is said.
  */
-record RecordingCalls(Owner owner, AllMembers members, ChannelOperations channels, InstantSource clock) {
-    private static final SecureRandom RANDOM = new SecureRandom();
+record RecordingCalls(Owner owner, AllMembers members, ChannelOperations channels, InstantSource clock,
+        RandomGenerator random) {
     private static final String TODAY = "Sora_20231220.";
     private static final String LEGACY = "Sora_20161101.";
     private static final String START = "StartRecording";
@@ -76,7 +76,7 @@ record RecordingCalls(Owner owner, AllMembers members, ChannelOperations channel
             return members.sessions(Optional.of(channel)).thenCompose(sessions -> {
                 SessionId session = sessions.stream().map(ListedSession::session).findFirst()
                         .orElseThrow(() -> Ids.noChannel(channel.value()));
-                RecordingOrder order = new RecordingOrder(RecordingId.random(RANDOM), session, now, terms);
+                RecordingOrder order = new RecordingOrder(RecordingId.random(random), session, now, terms);
                 return change(channel, new RecordingChange(order.text(), now.toEpochMilli()))
                         .thenCombine(warning, (before, text) -> {
                             ObjectNode json = json(channel, order.text());

@@ -58,7 +58,7 @@ record StatisticsCalls(Owner owner, AllMembers members, NodeControl node, Instan
             }
             return ReceivedVideoJson.putInto(ConnectionStatsJson.of(connection, stats, clock.instant()),
                     stats.videos(), node.rtcStats(connection), node::connectionName);
-        });
+        }, node.clocks().timers().background());
     }
 
     /** Every connection of one client of a channel, on whichever nodes they are. */

@@ -13,6 +13,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import starling.api.log.LogFiles;
@@ -40,10 +41,12 @@ public final class TargetDispatcher {
     private static final int LOGGED_BODY = 4096;
 
     private final Map<ApiTarget, Operation> operations;
-    private final JsonNode description;
+    private final List<Operation> catalogue;
+    /** Built on first use: it takes longer than all the rest. */
+    private @Nullable JsonNode description;
 
     TargetDispatcher(List<Operation> operations) {
-        this.description = OpenApiDocument.of(operations);
+        this.catalogue = operations;
         this.operations = operations.stream()
                 .collect(Collectors.toUnmodifiableMap(o -> ApiTarget.parse(o.target()).orElseThrow(),
                         Function.identity()));
@@ -59,15 +62,15 @@ public final class TargetDispatcher {
             WebhookCounters webhooks, UploadQueue uploads) {
         Owner owner = new Owner(channels, node);
         AllMembers members = channels.members();
-        InstantSource clock = InstantSource.system();
+        InstantSource clock = node.clocks().ofDay();
         ModerationCalls moderation = new ModerationCalls(channels);
         return Stream.of(new ClusterCalls(cluster, node).all(), new DrainCalls(node, webhooks, uploads).all(),
                 new ConnectionCalls(owner, members).all(), new SessionCalls(owner, members).all(),
                 new PictureCalls(owner, channels, node).all(),
                 new SpotlightCalls(owner, channels).all(), new ChoiceCalls(owner, members).all(),
                 new FilterCalls(owner, channels).all(), new MetadataCalls(owner, members, node).all(),
-                new RecordingCalls(owner, members, channels, clock).all(moderation),
-                new ForwardingCalls(owner, node.forwarding()).all(), new CaptureCalls(members).all(),
+                new RecordingCalls(owner, members, channels, clock, node.random()).all(moderation),
+                new ForwardingCalls(owner, node.forwarding()).all(), new CaptureCalls(members, node.random()).all(),
                 new AudioStreamingCalls(owner, channels, node.streams()).all(),
                 new StatisticsCalls(owner, members, node, clock).all(), new RtcStatsCalls(owner, members, node).all(),
                 new DiagnosisCalls(members, clock).all(), moderation.all(), new ChannelStateCalls(channels).all(),
@@ -104,7 +107,10 @@ public final class TargetDispatcher {
     }
 
     /** All operations, as an OpenAPI document; not to be changed. */
-    public JsonNode description() {
+    public synchronized JsonNode description() {
+        if (description == null) {
+            description = OpenApiDocument.of(catalogue);
+        }
         return description;
     }
 

@@ -4,13 +4,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import starling.api.log.LogFile;
@@ -28,8 +28,10 @@ import starling.media.engine.MediaStats;
 import starling.media.port.AuthPort;
 import starling.media.port.ChannelReport;
 import starling.media.port.Clocks;
+import starling.media.port.ConnectionFacts;
 import starling.media.port.NodeEvents;
 import starling.media.port.SessionPort;
+import starling.media.port.Threads;
 
 /**
  * The event and the session webhook of a node, with their logs ({@code docs/webhooks.md}, "Order, limits, losses"). What channels
@@ -43,38 +45,39 @@ public final class ChannelWebhooks implements AutoCloseable {
     static final Duration STATS_LIMIT = Duration.ofSeconds(1);
     private static final Duration CLOSE_LIMIT = Duration.ofSeconds(3);
 
+    private static final CompletableFuture<MediaStats> NO_STATS = CompletableFuture.completedFuture(MediaStats.EMPTY);
+
     private final EventWebhookSettings settings;
     private final EventBodies events;
     private final SessionBodies sessions;
     private final WebhookDelivery eventDelivery;
     private final WebhookDelivery sessionDelivery;
-    private final InstantSource clock;
-    private final long statsNanos;
+    private final Clocks clocks;
+    private final Duration statsLimit;
     private final WorkQueue<Taken> reports = new WorkQueue<>(MAX_REPORTS);
-    private final Thread thread = new Thread(this::run, "webhook-bodies");
+    private final ScheduledThreadPoolExecutor thread;
 
     /**
      * A report that waits for its body.
      *
-     * @param stats asked for when the report came, so that many need no longer than one; empty: none are told
-     * @param nanos when it came
+     * @param stats asked for when the report came, so that many need no longer than one
      */
-    private record Taken(Object report, Optional<CompletionStage<MediaStats>> stats, long nanos) {}
+    private record Taken(Object report, CompletableFuture<MediaStats> stats) {}
 
     private record Uploaded(ChannelId channel, ObjectNode members) {}
 
     /** @param statsLimit how long an event waits for its connection's counters */
     ChannelWebhooks(EventWebhookSettings settings, WebhookSource source, WebhookDelivery eventDelivery,
-            WebhookDelivery sessionDelivery, InstantSource clock, Duration statsLimit) {
+            WebhookDelivery sessionDelivery, Clocks clocks, RandomGenerator random, Duration statsLimit) {
         this.settings = settings;
-        this.events = new EventBodies(source);
-        this.sessions = new SessionBodies(source);
+        this.events = new EventBodies(source, random);
+        this.sessions = new SessionBodies(source, random);
         this.eventDelivery = eventDelivery;
         this.sessionDelivery = sessionDelivery;
-        this.clock = clock;
-        this.statsNanos = statsLimit.toNanos();
-        thread.setDaemon(true);
-        thread.start();
+        this.clocks = clocks;
+        this.statsLimit = statsLimit;
+        this.thread = clocks.timers().thread(Threads.daemon("webhook-bodies"));
+        thread.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
     }
 
     /**
@@ -83,14 +86,14 @@ public final class ChannelWebhooks implements AutoCloseable {
      * @throws NodeStartException if there is to be an outbox that cannot be opened; with one line for the operator
      */
     public static ChannelWebhooks start(NodeSettings settings, String version, WebhookClient client, LogFiles files,
-            WebhookCounters counters) {
+            WebhookCounters counters, Clocks clocks, RandomGenerator random) {
         EventWebhookSettings own = settings.eventWebhook();
         WebhookDelivery.Logs eventLogs = new WebhookDelivery.Logs(files.lines(LogFile.EVENT_WEBHOOK)::write,
                 files.lines(LogFile.EVENT_WEBHOOK_ERROR)::write, left(settings, "event"));
         WebhookDelivery events = own.outbox()
                 ? new WebhookDelivery(WebhookKind.EVENT, settings.webhooks().eventUrl(), client::post, eventLogs,
                         counters,
-                        delivery -> outbox(settings, delivery, counters))
+                        delivery -> outbox(settings, delivery, counters, clocks))
                 : new WebhookDelivery(WebhookKind.EVENT, settings.webhooks().eventUrl(), client::post, eventLogs,
                         counters, own.workers(), QueueLimit.MEMORY);
         WebhookDelivery sessions = new WebhookDelivery(WebhookKind.SESSION, settings.webhooks().sessionUrl(),
@@ -99,7 +102,7 @@ public final class ChannelWebhooks implements AutoCloseable {
                         files.lines(LogFile.SESSION_WEBHOOK_ERROR)::write, left(settings, "session")),
                 counters, own.workers(), QueueLimit.MEMORY);
         return new ChannelWebhooks(own, new WebhookSource(settings.webhooks().label(), settings.nodeName(), version),
-                events, sessions, InstantSource.system(), STATS_LIMIT);
+                events, sessions, clocks, random, STATS_LIMIT);
     }
 
     private static Optional<LeftWebhooks> left(NodeSettings settings, String kind) {
@@ -107,13 +110,13 @@ public final class ChannelWebhooks implements AutoCloseable {
     }
 
     private static WebhookQueue outbox(NodeSettings settings, WebhookQueue.Receiver receiver,
-            WebhookCounters counters) {
+            WebhookCounters counters, Clocks clocks) {
         NodeName node = NodeName.parse(settings.nodeName()).orElseThrow();
         OutboxStore store = OutboxStore.open(settings.journal(), Path.of(settings.dataDir()), node);
         try {
             WebhookQueue queue = WebhookQueue.stored(receiver, settings.eventWebhook().workers(), QueueLimit.DISK,
                     store,
-                    WebhookLanes.Pauses.STANDARD, Clocks.SYSTEM.steady());
+                    WebhookLanes.Pauses.STANDARD, new Clocks(clocks.monotonic(), clocks.steady(), clocks.timers()));
             counters.outboxTells(queue::value);
             return queue;
         } catch (IOException e) {
@@ -131,7 +134,7 @@ public final class ChannelWebhooks implements AutoCloseable {
 
     /** Read in the order in which events pass through, so that none is missed. */
     long undelivered() {
-        return reports.unfinished() + eventDelivery.undelivered() + sessionDelivery.undelivered();
+        return reports.size() + eventDelivery.undelivered() + sessionDelivery.undelivered();
     }
 
     /** Is to be told what happens on the node. */
@@ -150,15 +153,15 @@ public final class ChannelWebhooks implements AutoCloseable {
         }
         if (settings.ignored().contains(ReportFacts.type(report))) {
             delivery(report).ignore();
-        } else if (!reports.hasRoom() || !reports.offer(new Taken(report,
-                ReportFacts.connection(report).map(facts -> facts.meter().stats()), System.nanoTime()))) {
+        } else if (!reports.hasRoom()
+                || !offer(report, ReportFacts.connection(report).map(this::stats).orElse(NO_STATS))) {
             notTaken(report, delivery(report), () -> ReportFacts.ids(report));
         }
     }
 
     private void take(SessionVanished vanished) {
-        if (!reports.offer(new Taken(vanished, Optional.empty(), System.nanoTime()))) {
-            notTaken(vanished, sessionDelivery, () -> sessions.vanished(vanished, clock.instant()));
+        if (!offer(vanished, NO_STATS)) {
+            notTaken(vanished, sessionDelivery, () -> sessions.vanished(vanished, clocks.instant()));
         }
     }
 
@@ -167,7 +170,7 @@ public final class ChannelWebhooks implements AutoCloseable {
         Uploaded uploaded = new Uploaded(channel, members);
         if (settings.ignored().contains(members.path("type").asText())) {
             eventDelivery.ignore();
-        } else if (!reports.offer(new Taken(uploaded, Optional.empty(), System.nanoTime()))) {
+        } else if (!offer(uploaded, NO_STATS)) {
             notTaken(uploaded, eventDelivery, () -> members);
         }
     }
@@ -196,13 +199,22 @@ public final class ChannelWebhooks implements AutoCloseable {
         return settings.recordingsToSession() && ReportFacts.type(report).startsWith("recording.");
     }
 
-    private void run() {
-        try {
-            for (Optional<Taken> next = reports.take(); next.isPresent(); next = reports.take()) {
-                tell(next.get().report(), stats(next.get()));
+    private boolean offer(Object report, CompletableFuture<MediaStats> stats) {
+        boolean taken = reports.offer(new Taken(report, stats));
+        if (taken) {
+            var unused = stats.thenRunAsync(this::drain, thread);
+        }
+        return taken;
+    }
+
+    /** A report stays in the queue until it is handed on, so that it always counts as undelivered. */
+    private void drain() {
+        for (Taken next = reports.peek(); next != null && next.stats().isDone(); next = reports.peek()) {
+            try {
+                tell(next.report(), next.stats().join());
+            } finally {
+                reports.remove();
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 
@@ -213,7 +225,7 @@ public final class ChannelWebhooks implements AutoCloseable {
             } else if (report instanceof ChannelReport.Recorded recorded) {
                 tellRecorded(recorded);
             } else if (report instanceof Uploaded uploaded) {
-                eventDelivery.send(uploaded.channel(), events.uploaded(uploaded.members(), clock.instant()), false);
+                eventDelivery.send(uploaded.channel(), events.uploaded(uploaded.members(), clocks.instant()), false);
             } else if (report instanceof ChannelReport.Streamed streamed) {
                 delivery(streamed).send(streamed.channel(), events.streamed(streamed), false);
             } else if (report instanceof ChannelReport.FocusChanged changed) {
@@ -265,27 +277,21 @@ public final class ChannelWebhooks implements AutoCloseable {
             if (settings.ignored().contains("connection.destroyed")) {
                 eventDelivery.ignore();
             } else {
-                eventDelivery.send(vanished.channel(), events.lost(vanished, connection, clock.instant()), false);
+                eventDelivery.send(vanished.channel(), events.lost(vanished, connection, clocks.instant()), false);
             }
         }
         if (settings.ignored().contains("session.vanished")) {
             sessionDelivery.ignore();
         } else {
-            sessionDelivery.send(vanished.channel(), sessions.vanished(vanished, clock.instant()), false);
+            sessionDelivery.send(vanished.channel(), sessions.vanished(vanished, clocks.instant()), false);
         }
     }
 
     /** The loop answers within a duty cycle; without it the event goes without its counters. */
-    private MediaStats stats(Taken taken) throws InterruptedException {
-        if (taken.stats().isEmpty()) {
-            return MediaStats.EMPTY;
-        }
-        long left = taken.nanos() + statsNanos - System.nanoTime();
-        try {
-            return taken.stats().get().toCompletableFuture().get(Math.max(0, left), TimeUnit.NANOSECONDS);
-        } catch (ExecutionException | TimeoutException e) {
-            return MediaStats.EMPTY;
-        }
+    private CompletableFuture<MediaStats> stats(ConnectionFacts facts) {
+        return clocks.timers().completeOnTimeout(
+                facts.meter().stats().exceptionally(gone -> MediaStats.EMPTY).toCompletableFuture(), MediaStats.EMPTY,
+                statsLimit);
     }
 
     /**
@@ -302,15 +308,16 @@ public final class ChannelWebhooks implements AutoCloseable {
         if (reports.size() > 0) {
             LOG.error("WEBHOOKS-LOST | {} reports were not written before the node ended", reports.size());
         }
+        thread.shutdown();
         eventDelivery.close();
         sessionDelivery.close();
     }
 
     private void awaitIdle() {
-        long deadline = System.nanoTime() + CLOSE_LIMIT.toNanos();
+        long deadline = clocks.nanos() + CLOSE_LIMIT.toNanos();
         try {
-            while ((thread.isAlive() || !eventDelivery.isIdle() || !sessionDelivery.isIdle())
-                    && System.nanoTime() - deadline < 0) {
+            while ((reports.size() > 0 || !eventDelivery.isIdle() || !sessionDelivery.isIdle())
+                    && clocks.nanos() - deadline < 0) {
                 TimeUnit.MILLISECONDS.sleep(10);
             }
         } catch (InterruptedException e) {

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.List;
-import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
 import starling.cluster.journal.SessionVanished;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
@@ -24,9 +24,10 @@ final class EventBodies {
     static final String NODE_DOWN = "NODE-DOWN";
 
     private final WebhookSource source;
-    private final SplittableRandom random = new SplittableRandom();
+    private final RandomGenerator random;
 
-    EventBodies(WebhookSource source) {
+    EventBodies(WebhookSource source, RandomGenerator random) {
+        this.random = random;
         this.source = source;
     }
 

@@ -10,10 +10,11 @@ import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import starling.cluster.journal.OutboxStorage;
 import starling.cluster.journal.OutboxStore;
 
 /**
- * Writes the events of a {@link WebhookQueue} to an {@link OutboxStore} in batches, and pauses while the store fails. Any thread may call
+ * Writes the events of a {@link WebhookQueue} to an {@link OutboxStorage} in batches, and pauses while the store fails. Any thread may call
  * the synchronized methods, which never wait for the store. The others are for the queue's thread.
  */
 final class Outbox {
@@ -25,20 +26,20 @@ final class Outbox {
     private static final long REMOVAL_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final OutboxStore store;
-    private final Queue<OutboxStore.Entry> unwritten = new ArrayDeque<>();
+    private final OutboxStorage store;
+    private final Queue<OutboxStorage.Entry> unwritten = new ArrayDeque<>();
     private final List<Long> removed = new ArrayList<>();
     private long unwrittenBytes;
     private long removalDueNanos;
     private long pauseEndNanos;
     private volatile boolean failing;
 
-    Outbox(OutboxStore store) {
+    Outbox(OutboxStorage store) {
         this.store = store;
     }
 
     /** False if the event is too large, or too many wait to be written. Ids must grow from call to call. */
-    synchronized boolean add(OutboxStore.Entry entry, boolean periodic) {
+    synchronized boolean add(OutboxStorage.Entry entry, boolean periodic) {
         int size = entry.body().length;
         if (size > OutboxStore.MAX_BODY_BYTES
                 || !QueueLimit.MEMORY.admits(unwritten.size(), unwrittenBytes + size, periodic)) {
@@ -78,7 +79,7 @@ final class Outbox {
 
     /** Writes the oldest batch of events and all removals. After a failure they stay, for the next call. */
     void write() throws IOException {
-        List<OutboxStore.Entry> batch = oldestBatch();
+        List<OutboxStorage.Entry> batch = oldestBatch();
         store.write(batch, removed);
         removed.clear();
         synchronized (this) {
@@ -90,10 +91,10 @@ final class Outbox {
         }
     }
 
-    private synchronized List<OutboxStore.Entry> oldestBatch() {
-        List<OutboxStore.Entry> batch = new ArrayList<>();
+    private synchronized List<OutboxStorage.Entry> oldestBatch() {
+        List<OutboxStorage.Entry> batch = new ArrayList<>();
         long bytes = 0;
-        for (OutboxStore.Entry entry : unwritten) {
+        for (OutboxStorage.Entry entry : unwritten) {
             bytes += entry.body().length;
             if (batch.size() == BATCH || bytes > BATCH_BYTES) {
                 break;

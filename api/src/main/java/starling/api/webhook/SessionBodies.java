@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
-import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
 import starling.cluster.journal.SessionVanished;
 import starling.core.id.ChannelId;
 import starling.core.id.SessionId;
@@ -17,9 +17,10 @@ import starling.media.port.SessionFacts;
 /** Bodies of the session webhook ({@code docs/webhooks.md}, "Session webhook"). Not thread safe. */
 final class SessionBodies {
     private final WebhookSource source;
-    private final SplittableRandom random = new SplittableRandom();
+    private final RandomGenerator random;
 
-    SessionBodies(WebhookSource source) {
+    SessionBodies(WebhookSource source, RandomGenerator random) {
+        this.random = random;
         this.source = source;
     }
 

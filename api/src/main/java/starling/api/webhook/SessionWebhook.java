@@ -8,6 +8,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
@@ -75,7 +76,7 @@ public final class SessionWebhook implements SessionPort {
         if (url.isEmpty()) {
             return CompletableFuture.completedStage(Optional.of(SessionTerms.NONE));
         }
-        ObjectNode body = new SessionBodies(source).created(facts);
+        ObjectNode body = new SessionBodies(source, new SplittableRandom()).created(facts);
         return client.post(url.get(), Map.of(WebhookKind.SESSION.typeHeader, CREATED, "sora-session-id",
                 facts.session().value()), body)
                 .handle((answer,

@@ -22,6 +22,7 @@ import starling.core.id.SessionId;
 import starling.core.json.ForeignJson;
 import starling.core.json.JsonText;
 import starling.core.member.Notify;
+import starling.media.port.Clocks;
 import starling.media.port.Threads;
 
 /**
@@ -60,7 +61,8 @@ final class WebhookDelivery implements WebhookQueue.Receiver, AutoCloseable {
     /** Delivers by one attempt, from memory. */
     WebhookDelivery(WebhookKind kind, Optional<URI> url, Post post, Logs logs, WebhookCounters counters, int workers,
             QueueLimit limit) {
-        this(kind, url, post, logs, counters, delivery -> WebhookQueue.inMemory(delivery, workers, limit));
+        this(kind, url, post, logs, counters,
+                delivery -> WebhookQueue.inMemory(delivery, workers, limit, Clocks.SYSTEM));
     }
 
     WebhookDelivery(WebhookKind kind, Optional<URI> url, Post post, Logs logs, WebhookCounters counters,

@@ -2,7 +2,6 @@ package starling.api.webhook;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -19,9 +18,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import starling.cluster.journal.OutboxStore;
+import starling.cluster.journal.OutboxStorage;
 import starling.core.id.ChannelId;
 import starling.core.json.Json;
+import starling.media.port.Clocks;
 import starling.media.port.Threads;
 
 /**
@@ -58,7 +58,7 @@ final class WebhookQueue implements AutoCloseable {
     private final Receiver receiver;
     private final QueueLimit limit;
     private final @Nullable Outbox outbox;
-    private final InstantSource clock;
+    private final Clocks clocks;
     /** Guarded by {@code this}, like the four fields below. */
     private final WebhookLanes lanes;
     /** The waiting bodies that are in memory, by id, oldest first. */
@@ -68,40 +68,40 @@ final class WebhookQueue implements AutoCloseable {
     private boolean held;
     private boolean closed;
     private final AtomicBoolean awake = new AtomicBoolean();
-    private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(1,
-            Threads.daemon("webhook-queue"), new ThreadPoolExecutor.DiscardPolicy());
+    private final ScheduledThreadPoolExecutor thread;
     private @Nullable Future<?> timer;
 
     private WebhookQueue(Receiver receiver, WebhookLanes lanes, QueueLimit limit, @Nullable Outbox outbox,
-            InstantSource clock) {
+            Clocks clocks) {
         this.receiver = receiver;
         this.lanes = lanes;
         this.limit = limit;
         this.outbox = outbox;
-        this.clock = clock;
-        thread.setRemoveOnCancelPolicy(true);
+        this.clocks = clocks;
+        this.thread = clocks.timers().thread(Threads.daemon("webhook-queue"));
+        thread.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
     }
 
     /** @param limit of each worker */
-    static WebhookQueue inMemory(Receiver receiver, int workers, QueueLimit limit) {
+    static WebhookQueue inMemory(Receiver receiver, int workers, QueueLimit limit, Clocks clocks) {
         return new WebhookQueue(receiver, new WebhookLanes(workers, workers, WebhookLanes.Pauses.STANDARD), limit, null,
-                InstantSource.system());
+                clocks);
     }
 
     /**
      * Starts with the events that an earlier process has stored.
      *
      * @param store is closed by {@link #close}
-     * @param clock must be steady, so that no event expires because the system clock is set
+     * @param clocks their time of day must be steady, so that no event expires because the system clock is set
      */
-    static WebhookQueue stored(Receiver receiver, int workers, QueueLimit limit, OutboxStore store,
-            WebhookLanes.Pauses pauses, InstantSource clock) throws IOException {
+    static WebhookQueue stored(Receiver receiver, int workers, QueueLimit limit, OutboxStorage store,
+            WebhookLanes.Pauses pauses, Clocks clocks) throws IOException {
         WebhookLanes lanes = new WebhookLanes(workers, WebhookLanes.STORED_LANES, pauses);
         store.scan((id, lane, size) -> lanes.add(id, Math.floorMod(lane, WebhookLanes.STORED_LANES), size));
         if (lanes.messages() > 0) {
             LOG.info("OUTBOX | {} events of an earlier life wait for their receiver", lanes.messages());
         }
-        WebhookQueue queue = new WebhookQueue(receiver, lanes, limit, new Outbox(store), clock);
+        WebhookQueue queue = new WebhookQueue(receiver, lanes, limit, new Outbox(store), clocks);
         queue.wake();
         return queue;
     }
@@ -122,16 +122,16 @@ final class WebhookQueue implements AutoCloseable {
         if (held || !limit.admits(waiting, lanes.bytes(lane) + size, periodic)) {
             return false;
         }
-        long id = lanes.nextId(clock.millis());
+        long id = lanes.nextId(clocks.ofDay().millis());
         lanes.add(id, lane, size);
         bodies.put(id, body);
         return true;
     }
 
     private synchronized boolean store(Outbox to, int lane, ObjectNode body, byte[] bytes, boolean periodic) {
-        long id = lanes.nextId(clock.millis());
+        long id = lanes.nextId(clocks.ofDay().millis());
         if (closed || !limit.admits(lanes.messages(), lanes.bytes() + bytes.length, periodic)
-                || !to.add(new OutboxStore.Entry(id, lane, bytes), periodic)) {
+                || !to.add(new OutboxStorage.Entry(id, lane, bytes), periodic)) {
             return false;
         }
         lanes.add(id, lane, bytes.length);
@@ -153,14 +153,14 @@ final class WebhookQueue implements AutoCloseable {
 
     /** False while waiting a moment may deliver or store another webhook. */
     synchronized boolean isIdle() {
-        return unstored() == 0 && (held ? lanes.isFree() : lanes.onlyPauses(System.nanoTime()));
+        return unstored() == 0 && (held ? lanes.isFree() : lanes.onlyPauses(clocks.nanos()));
     }
 
     synchronized long value(OutboxGauge gauge) {
         return switch (gauge) {
             case WAITING -> lanes.messages();
             case BYTES -> lanes.bytes();
-            case OLDEST -> TimeUnit.MILLISECONDS.toSeconds(lanes.oldestAgeMillis(clock.millis()));
+            case OLDEST -> TimeUnit.MILLISECONDS.toSeconds(lanes.oldestAgeMillis(clocks.ofDay().millis()));
             case BLOCKED -> outbox != null && outbox.isFailing() ? 1 : 0;
         };
     }
@@ -173,7 +173,7 @@ final class WebhookQueue implements AutoCloseable {
 
     private void step() {
         awake.set(false);
-        long began = System.nanoTime();
+        long began = clocks.nanos();
         try {
             if (outbox != null && outbox.idleNanos(began) == 0) {
                 outbox.write();
@@ -182,7 +182,7 @@ final class WebhookQueue implements AutoCloseable {
                 postNext(worker);
             }
         } catch (IOException e) {
-            Objects.requireNonNull(outbox).pause(e, System.nanoTime());
+            Objects.requireNonNull(outbox).pause(e, clocks.nanos());
         } catch (RuntimeException e) { // the next webhook or answer starts another step
             LOG.error("OUTBOX | a step failed", e);
             return;
@@ -208,7 +208,7 @@ final class WebhookQueue implements AutoCloseable {
         long id;
         Optional<ObjectNode> body;
         synchronized (this) {
-            long now = System.nanoTime();
+            long now = clocks.nanos();
             OptionalInt next = mayPost(now)
                     ? lanes.take(worker, now, outbox == null ? Long.MAX_VALUE : outbox.firstUnwrittenId())
                     : OptionalInt.empty();
@@ -253,7 +253,7 @@ final class WebhookQueue implements AutoCloseable {
             receiver.failed(body, failure);
         }
         boolean retry = outbox != null && (failure != null || !answer.successful());
-        if (retry && WebhookLanes.isTooOld(id, clock.millis())) {
+        if (retry && WebhookLanes.isTooOld(id, clocks.ofDay().millis())) {
             receiver.expired(body);
             retry = false;
         }
@@ -263,11 +263,11 @@ final class WebhookQueue implements AutoCloseable {
     private synchronized void release(int lane, boolean retry) {
         inFlight.remove(lane);
         if (retry) {
-            lanes.failed(lane, System.nanoTime());
+            lanes.failed(lane, clocks.nanos());
         } else {
             long id = lanes.done(lane);
             if (outbox != null) {
-                outbox.remove(id, System.nanoTime());
+                outbox.remove(id, clocks.nanos());
             }
         }
         wake();

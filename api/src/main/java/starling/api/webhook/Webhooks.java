@@ -2,6 +2,7 @@ package starling.api.webhook;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.util.SplittableRandom;
 import starling.api.invite.Invitations;
 import starling.api.log.LogFiles;
 import starling.cluster.NodeListeners;
@@ -9,6 +10,7 @@ import starling.cluster.node.NodeStartException;
 import starling.core.id.ChannelId;
 import starling.core.settings.NodeSettings;
 import starling.media.port.AuthPort;
+import starling.media.port.Clocks;
 
 /** All webhooks of a node, from before its start until after its end. */
 public final class Webhooks implements AutoCloseable {
@@ -22,7 +24,8 @@ public final class Webhooks implements AutoCloseable {
         client = new WebhookClient(settings.webhooks());
         // Before what would have to be closed: the keys may be wrong.
         AuthPort auth = Invitations.before(AuthWebhook.start(settings, version, client, files), settings.invitations());
-        channels = ChannelWebhooks.start(settings, version, client, files, counters);
+        channels = ChannelWebhooks.start(settings, version, client, files, counters, Clocks.SYSTEM,
+                new SplittableRandom());
         counters.undeliveredFrom(channels::undelivered);
         stats = StatsWebhook.start(settings, version, client, files, counters);
         listeners = channels.listeners().asking(auth,

@@ -3,13 +3,13 @@ package starling.api.webhook;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
+import org.jspecify.annotations.Nullable;
 
 /** What waits for one thread, which sleeps while there is nothing. Bounded; may be filled from any thread. */
 final class WorkQueue<T> {
     private final int limit;
     private final Queue<T> waiting = new ArrayDeque<>();
     private boolean closed;
-    private boolean working;
 
     WorkQueue(int limit) {
         this.limit = limit;
@@ -28,11 +28,6 @@ final class WorkQueue<T> {
         return waiting.size();
     }
 
-    /** What waits, and what the thread has taken and still works on. */
-    synchronized int unfinished() {
-        return waiting.size() + (working ? 1 : 0);
-    }
-
     /** False: too much waits, or the queue is closed; this one is not taken. */
     synchronized boolean offer(T work) {
         if (!hasRoom()) {
@@ -45,12 +40,19 @@ final class WorkQueue<T> {
 
     /** The next one, waited for; empty: the queue is closed, and what waited is done. */
     synchronized Optional<T> take() throws InterruptedException {
-        working = false;
         while (waiting.isEmpty() && !closed) {
             wait();
         }
-        working = !waiting.isEmpty();
         return Optional.ofNullable(waiting.poll());
+    }
+
+    /** The next one, for a thread that must not wait; it stays until {@link #remove}. */
+    synchronized @Nullable T peek() {
+        return waiting.peek();
+    }
+
+    synchronized void remove() {
+        waiting.remove();
     }
 
     /** What waits is taken still. */

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -53,6 +54,7 @@ import starling.core.settings.EventWebhookSettings;
 import starling.core.settings.WebhookSettings;
 import starling.media.engine.MediaStats;
 import starling.media.port.ChannelReport;
+import starling.media.port.Clocks;
 import starling.media.port.ConnectionEnd;
 import starling.media.port.ConnectionFacts;
 import starling.media.port.MediaMeter;
@@ -569,7 +571,7 @@ class ChannelWebhooksTest {
         WebhookDelivery sessions = new WebhookDelivery(WebhookKind.SESSION, url, client::post,
                 new WebhookDelivery.Logs(sessionLog::add, errors::add), counters, settings.workers(), bounds);
         webhooks = new ChannelWebhooks(settings, new WebhookSource("label", "node-01@127.0.0.1", "2026.1.0"), events,
-                sessions, () -> LATER, Duration.ofSeconds(20));
+                sessions, new Clocks(System::nanoTime, () -> LATER), new Random(), Duration.ofSeconds(20));
     }
 
     private void tell(ChannelReport report) {

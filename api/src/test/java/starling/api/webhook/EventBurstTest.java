@@ -12,11 +12,11 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -158,7 +158,8 @@ class EventBurstTest {
         WebhookDelivery sessions = new WebhookDelivery(WebhookKind.SESSION, Optional.empty(), client::post, logs,
                 counters, 5, QueueLimit.MEMORY);
         return new ChannelWebhooks(EventWebhookSettings.STANDARD,
-                new WebhookSource("label", "node-01@127.0.0.1", "2026.1.0"), events, sessions, InstantSource.system(),
+                new WebhookSource("label", "node-01@127.0.0.1", "2026.1.0"), events, sessions, Clocks.SYSTEM,
+                new Random(),
                 ChannelWebhooks.STATS_LIMIT);
     }
 
@@ -167,7 +168,7 @@ class EventBurstTest {
             return WebhookQueue.stored(receiver, 5, QueueLimit.DISK, OutboxStore.open(
                     new JournalSettings(Optional.empty(), "starling", Optional.empty()), dir,
                     new NodeName("node-01@127.0.0.1")),
-                    WebhookLanes.Pauses.STANDARD, Clocks.SYSTEM.steady());
+                    WebhookLanes.Pauses.STANDARD, new Clocks(System::nanoTime, Clocks.SYSTEM.steady()));
         } catch (IOException e) {
             throw new AssertionError(e);
         }

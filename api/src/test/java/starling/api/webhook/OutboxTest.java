@@ -401,7 +401,8 @@ class OutboxTest {
             beforePost.run();
             return client.post(url, headers, body);
         }, new WebhookDelivery.Logs(line -> true, errors::add), counters, own -> {
-            queue = assertDoesNotThrow(() -> WebhookQueue.stored(own, 5, limit, store, SHORT, clocks.steady()));
+            queue = assertDoesNotThrow(() -> WebhookQueue.stored(own, 5, limit, store, SHORT,
+                    new Clocks(System::nanoTime, clocks.steady())));
             return queue;
         });
         counters.outboxTells(queue::value);

@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import starling.core.id.ChannelId;
+import starling.media.port.Clocks;
 
 class WebhookQueueTest {
     private static final ChannelId ROOM = new ChannelId("room");
@@ -63,7 +64,7 @@ class WebhookQueueTest {
         public void lost() {
             outcomes.add("lost");
         }
-    }, 2, SMALL);
+    }, 2, SMALL, Clocks.SYSTEM);
 
     @AfterEach
     void close() {

@@ -1,30 +1,34 @@
 package starling.cluster.channel;
 
-import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.Adapter;
+import akka.actor.typed.ActorRef;
 import java.util.stream.Collectors;
+import starling.cluster.membership.ClusterContext;
 import starling.cluster.membership.ClusterView;
 import starling.cluster.membership.MemberNode;
 import starling.cluster.membership.NodeRef;
+import starling.cluster.node.NodeTransport;
 import starling.core.id.ChannelId;
 import starling.media.channel.HubNews;
 
 /** How a channel's bookkeeping reaches the branches, which are found by their nodes. Part of {@link ChannelActor}. */
 final class BranchMail {
-    private final ActorContext<ChannelActor.Command> context;
+    private final ActorRef<ChannelActor.Command> self;
+    private final NodeTransport transport;
     private final ChannelId id;
     private final ClusterView view;
 
-    BranchMail(ActorContext<ChannelActor.Command> context, ChannelId id, ClusterView view) {
-        this.context = context;
+    BranchMail(ActorRef<ChannelActor.Command> self, ChannelId id, ClusterContext cluster) {
+        this.self = self;
+        this.transport = cluster.transport();
         this.id = id;
-        this.view = view;
+        this.view = cluster.view();
     }
 
     /** Does the node have a branch? */
     void ask(MemberNode node) {
-        send(node, new BranchesActor.FindBranch(id, context.getSelf(),
-                view.table().nodes().stream().map(member -> member.ref().incarnation()).collect(Collectors.toSet())));
+        send(node, new BranchesActor.FindBranch(id, self,
+                view.table().nodes().stream().filter(MemberNode::serving).map(member -> member.ref().incarnation())
+                        .collect(Collectors.toSet())));
     }
 
     /** Lost if the node is no member. */
@@ -35,7 +39,6 @@ final class BranchMail {
     }
 
     private void send(MemberNode node, BranchesActor.Command message) {
-        Adapter.toClassic(context.getSystem()).actorSelection(BranchesActor.path(node.address()))
-                .tell(message, akka.actor.ActorRef.noSender());
+        transport.tell(node.address(), BranchesActor.PATH, message);
     }
 }

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import starling.cluster.membership.NodeRef;
 import starling.core.id.ConnectionId;
@@ -28,8 +28,8 @@ import starling.media.channel.PendingTakeovers;
  */
 final class BranchStreams {
 
-    private static final class Stream {
-        private final long id = ThreadLocalRandom.current().nextLong();
+    private final class Stream {
+        private final long id = random.nextLong();
         private long next;
         /** Of the others, as the branch was told; null: it was told of some only. */
         private @Nullable Audience audience;
@@ -41,11 +41,14 @@ final class BranchStreams {
     private final ChannelBook book;
     private final BiConsumer<NodeRef, HubNews> send;
     private final Predicate<NodeRef> relays;
+    private final RandomGenerator random;
     private final Map<NodeRef, Stream> streams = new HashMap<>();
     private boolean complete;
 
     /** @param relays whether a node exchanges media with others */
-    BranchStreams(ChannelBook book, BiConsumer<NodeRef, HubNews> send, Predicate<NodeRef> relays) {
+    BranchStreams(ChannelBook book, BiConsumer<NodeRef, HubNews> send, Predicate<NodeRef> relays,
+            RandomGenerator random) {
+        this.random = random;
         this.book = book;
         this.send = send;
         this.relays = relays;

@@ -1,6 +1,5 @@
 package starling.cluster.channel;
 
-import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractBehavior;
@@ -21,7 +20,7 @@ import starling.media.port.BranchPort;
  */
 public final class BranchesActor extends AbstractBehavior<BranchesActor.Command> {
     /** Where this actor is found on every node. */
-    public static final String NAME = "branches";
+    public static final String PATH = "/user/branches";
 
     /** Everything this actor understands. */
     public sealed interface Command extends ClusterMessage {}
@@ -70,10 +69,5 @@ public final class BranchesActor extends AbstractBehavior<BranchesActor.Command>
     private Behavior<Command> onToBranch(ToBranch message) {
         branches.tell(message.channel(), message.news());
         return this;
-    }
-
-    /** Where this actor is on the node with this address. */
-    static String path(Address address) {
-        return address + "/user/" + NAME;
     }
 }

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import starling.cluster.journal.LostSession;
+import starling.cluster.membership.ClusterContext;
 import starling.cluster.membership.ClusterView;
 import starling.cluster.membership.NodeRef;
 import starling.cluster.node.ClusterMessage;
@@ -43,6 +44,9 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
 
     /** A branch that has said nothing for so long is asked whether it still is one: branches speak once a minute. */
     static final Duration VERIFICATION = Duration.ofSeconds(90);
+    /** The same if there are several, which speak every 15 s. The others wait for its end, and it may not know of them. */
+    private static final Duration SHARED_VERIFICATION = Duration.ofSeconds(16);
+    private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration TICK = Duration.ofMillis(250);
     /** So long it is new: a node that has just joined may not know of all others yet. */
     private static final Duration YOUTH = Duration.ofSeconds(10);
@@ -143,21 +147,24 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
     private final CoordinatorFeatures features;
     private final long youngUntilNanos;
     private long tickNanos;
+    /** Whether the roll call has ended, but a session report that follows a summary is still missing. */
+    private boolean awaitsReports;
+    private long reportsDueNanos;
 
     private ChannelActor(ActorContext<Command> context, TimerScheduler<Command> timers, ChannelId id,
-            ClusterView view, ChannelsHere here, ActorRef<ClusterSharding.ShardCommand> shard, LongSupplier nanoClock) {
+            ClusterContext cluster, ChannelsHere here, ActorRef<ClusterSharding.ShardCommand> shard) {
         super(context);
         this.timers = timers;
         this.id = id;
-        this.view = view;
+        this.view = cluster.view();
         this.here = here;
-        this.mail = new BranchMail(context, id, view);
+        this.mail = new BranchMail(context.getSelf(), id, cluster);
         this.shard = shard;
-        this.nanoClock = nanoClock;
-        this.streams = new BranchStreams(book, mail::tell, view::relays);
+        this.nanoClock = cluster.clocks().monotonic();
+        this.streams = new BranchStreams(book, mail::tell, view::relays, cluster.random());
         this.audience = new AudienceDesk(streams, book.moving(), nanoClock);
-        this.desk = new SessionDesk(book, this::tellOfSession);
-        this.home = new ChannelHome(book, view, nanoClock);
+        this.desk = new SessionDesk(book, this::tellOfSession, cluster.random());
+        this.home = new ChannelHome(book, view, nanoClock, cluster.random());
         this.roll = new RollCall(view);
         this.features = new CoordinatorFeatures(here.features(), here.settings(),
                 new CoordinatorFeatures.Context(book, desk, mail::tell, home::session, () -> !roll.isOpen(),
@@ -169,10 +176,10 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
         answerWaiting();
     }
 
-    public static Behavior<Command> create(ChannelId id, ClusterView view, ChannelsHere here,
-            ActorRef<ClusterSharding.ShardCommand> shard, LongSupplier nanoClock) {
+    public static Behavior<Command> create(ChannelId id, ClusterContext cluster, ChannelsHere here,
+            ActorRef<ClusterSharding.ShardCommand> shard) {
         return Behaviors.setup(context -> Behaviors
-                .withTimers(timers -> new ChannelActor(context, timers, id, view, here, shard, nanoClock)));
+                .withTimers(timers -> new ChannelActor(context, timers, id, cluster, here, shard)));
     }
 
     @Override
@@ -255,7 +262,8 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
             closed(node);
         } else if (news instanceof BranchNews.OfSession ofSession && book.branch(node)
                 .filter(held -> held.life() == ofSession.life()).isPresent()) {
-            home.session(desk.heard(node, ofSession, !roll.isOpen(), home.session()));
+            home.session(desk.heard(node, ofSession, decides(), home.session()));
+            checkReports();
         }
         features.received(node, news);
         armFeatures();
@@ -296,7 +304,7 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
     }
 
     private void settle() {
-        home.session().ifPresent(session -> desk.settle(!roll.isOpen(), session));
+        home.session().ifPresent(session -> desk.settle(decides(), session));
     }
 
     private Behavior<Command> onNoBranch(NoBranch message) {
@@ -310,9 +318,23 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
 
     private Behavior<Command> onChange(Change message) {
         removeGone();
-        changes.add(message, !roll.isOpen());
+        changes.add(message, decides());
         armFeatures();
         return this;
+    }
+
+    /** Without all session reports, a session could be opened twice, and a recording could stop while no node is chosen to report it. */
+    private boolean decides() {
+        return !roll.isOpen() && !awaitsReports;
+    }
+
+    private void checkReports() {
+        if (awaitsReports && !roll.isOpen() && (desk.knowsAllBranches() || now() - reportsDueNanos >= 0)) {
+            awaitsReports = false;
+            settle();
+            changes.settle();
+            armFeatures();
+        }
     }
 
     /** All branches are known. */
@@ -340,14 +362,17 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
     private Behavior<Command> onTick(Tick message) {
         long now = now();
         removeGone();
-        if (!roll.isOpen() && waiting.isEmpty() && book.isEmpty() && home.claimNanos() <= 0) {
+        if (decides() && waiting.isEmpty() && book.isEmpty() && home.claimNanos() <= 0) {
             shard.tell(new ClusterSharding.Passivate<>(getContext().getSelf()));
             return this;
         }
         if (roll.isOpen() || young()) {
             roll.missing().forEach(mail::ask);
         } else {
-            book.branches().stream().filter(held -> now - held.heardNanos() >= VERIFICATION.toNanos())
+            // Branches that are not told of each other speak once a minute.
+            boolean shared = book.branches().stream().filter(held -> view.relays(held.node())).count() > 1;
+            book.branches().stream()
+                    .filter(held -> now - held.heardNanos() >= (shared ? SHARED_VERIFICATION : VERIFICATION).toNanos())
                     .forEach(held -> view.table().byRef(held.node()).ifPresent(mail::ask));
         }
         answerWaiting();
@@ -367,7 +392,7 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
     /** While somebody waits: soon; else when the claim ends, or a node may be gone. */
     private void armTick() {
         Duration delay = TICK;
-        if (!roll.isOpen() && waiting.isEmpty()) {
+        if (decides() && waiting.isEmpty()) {
             delay = young()
                     ? YOUNG_LOOK
                     : book.isEmpty()
@@ -426,10 +451,11 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
         if (roll.close()) {
             streams.complete(true);
             audienceChanged();
-            settle();
             features.closed();
-            changes.settle();
+            awaitsReports = true;
+            reportsDueNanos = now() + REPORT_TIMEOUT.toNanos();
         }
+        checkReports();
         waiting.answer(this::decide);
         armTick();
     }

@@ -1,6 +1,5 @@
 package starling.cluster.channel;
 
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import starling.cluster.membership.ClusterView;
@@ -25,11 +25,11 @@ import starling.core.id.SessionId;
 final class ChannelHome {
     /** How long a client that was sent somewhere may take to arrive. */
     static final Duration CLAIM = Duration.ofSeconds(10);
-    private static final SecureRandom RANDOM = new SecureRandom();
 
     private final ChannelBook book;
     private final ClusterView view;
     private final LongSupplier nanoClock;
+    private final RandomGenerator random;
     /** The nodes that clients may be on their way to. */
     private final Set<NodeRef> claimed = new LinkedHashSet<>();
     private @Nullable NodeRef node;
@@ -41,7 +41,8 @@ final class ChannelHome {
     private boolean moves;
 
     /** Somebody may be on the way to a home that an earlier bookkeeping has chosen. */
-    ChannelHome(ChannelBook book, ClusterView view, LongSupplier nanoClock) {
+    ChannelHome(ChannelBook book, ClusterView view, LongSupplier nanoClock, RandomGenerator random) {
+        this.random = random;
         this.book = book;
         this.view = view;
         this.nanoClock = nanoClock;
@@ -105,7 +106,7 @@ final class ChannelHome {
         }
         claimEndNanos = nanoClock.getAsLong() + CLAIM.toNanos();
         if (view.relays(chosen) && session.isEmpty()) {
-            session = Optional.of(SessionId.random(RANDOM));
+            session = Optional.of(SessionId.random(random));
         }
         return session;
     }

@@ -1,6 +1,5 @@
 package starling.cluster.channel;
 
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -13,6 +12,8 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import starling.cluster.membership.NodeRef;
 import starling.core.id.ConnectionId;
@@ -29,8 +30,6 @@ import starling.media.channel.HubNews;
  * decided before all of them are known. Not thread safe.
  */
 final class SessionDesk {
-
-    private static final SecureRandom RANDOM = new SecureRandom();
 
     private static final class Branch {
         private final long life;
@@ -53,6 +52,7 @@ final class SessionDesk {
     }
 
     private final ChannelBook book;
+    private final RandomGenerator random;
     private final BiConsumer<NodeRef, HubNews> send;
     private final Map<NodeRef, Branch> branches = new LinkedHashMap<>();
     /** How many branches hold each seat: two while its member moves. */
@@ -61,7 +61,8 @@ final class SessionDesk {
     private Optional<NodeRef> opener = Optional.empty();
     private Optional<SessionId> over = Optional.empty();
 
-    SessionDesk(ChannelBook book, BiConsumer<NodeRef, HubNews> send) {
+    SessionDesk(ChannelBook book, BiConsumer<NodeRef, HubNews> send, RandomGenerator random) {
+        this.random = random;
         this.book = book;
         this.send = send;
     }
@@ -93,8 +94,8 @@ final class SessionDesk {
         over = session;
     }
 
-    private static Optional<SessionId> another() {
-        return Optional.of(SessionId.random(RANDOM));
+    private Optional<SessionId> another() {
+        return Optional.of(SessionId.random(random));
     }
 
     /** Whether all pages are there. */
@@ -166,7 +167,8 @@ final class SessionDesk {
         }
         List<ConnectionId> given = new ArrayList<>();
         List<ConnectionId> refused = new ArrayList<>();
-        int others = unreported() + (int) book.pending().filter(id -> !holders.containsKey(id)).count();
+        int others = unreported().mapToInt(ChannelBook.Held::connections).sum()
+                + (int) book.pending().filter(id -> !holders.containsKey(id)).count();
         for (ConnectionId id : news.connections()) {
             if (branch.seats.contains(id)) {
                 given.add(id);
@@ -180,12 +182,16 @@ final class SessionDesk {
         send.accept(node, new HubNews.Seats(branch.life, branch.report, given, refused));
     }
 
-    /** Counts the members of nodes that have sent their summary but not yet the report with their seats. */
-    private int unreported() {
+    boolean knowsAllBranches() {
+        return unreported().findAny().isEmpty();
+    }
+
+    /** The nodes that have sent their summary but not yet the report with their seats. */
+    private Stream<ChannelBook.Held> unreported() {
         return book.branches().stream().filter(held -> {
             Branch branch = branches.get(held.node());
             return branch == null || branch.life != held.life() || branch.phase == null;
-        }).mapToInt(ChannelBook.Held::connections).sum();
+        });
     }
 
     private void left(NodeRef node, BranchNews.SeatLeft news) {

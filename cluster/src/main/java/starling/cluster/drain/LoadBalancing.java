@@ -12,7 +12,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import starling.cluster.membership.LocalNode;
 import starling.cluster.move.Destinations;
-import starling.cluster.move.Later;
 import starling.cluster.node.CpuLoad;
 import starling.cluster.node.NodeMode;
 import starling.core.id.ConnectionId;
@@ -21,6 +20,7 @@ import starling.media.engine.ConnectionCounter;
 import starling.media.engine.MediaNode;
 import starling.media.engine.MediaStats;
 import starling.media.members.ListedConnection;
+import starling.media.port.Clocks;
 
 /** Runs the {@link OverloadMoves} of a node until it is closed. */
 public final class LoadBalancing implements AutoCloseable {
@@ -28,38 +28,40 @@ public final class LoadBalancing implements AutoCloseable {
 
     private final MediaNode media;
     private final OverloadMoves moves;
+    private final Clocks clocks;
     private volatile boolean closed;
 
     /** @param cluster empty while this node is in none */
     public LoadBalancing(LocalNode local, LocalRegistry registry, MediaNode media,
-            Supplier<Optional<Destinations>> cluster) {
+            Supplier<Optional<Destinations>> cluster, Clocks clocks) {
+        this.clocks = clocks;
         this.media = media;
         this.moves = new OverloadMoves(() -> new CpuLoad(media.load().level(), media.load().percent()),
                 Occupants.of(registry),
                 this::packetRates, () -> cluster.get().filter(others -> local.mode() != NodeMode.BLOCK_NEW_CONNECTION),
-                System.nanoTime());
+                clocks.nanos());
     }
 
     public void start() {
-        Later.SYSTEM.run(OverloadMoves.SETTLE, this::step);
+        clocks.timers().after(OverloadMoves.SETTLE, this::step);
     }
 
     private void step() {
         Duration next = OverloadMoves.SETTLE;
         try {
-            next = closed ? next : moves.step(System.nanoTime());
+            next = closed ? next : moves.step(clocks.nanos());
         } catch (RuntimeException e) { // the clustered half may end at any moment
             LOG.warn("LOAD | channels could not be moved to a node with less load; the next attempt follows", e);
         }
         if (!closed) {
-            Later.SYSTEM.run(next, this::step);
+            clocks.timers().after(next, this::step);
         }
     }
 
     /** The mean over each connection's life, which is steadier than any single second. */
     private CompletionStage<Map<ConnectionId, Long>> packetRates(List<ListedConnection> connections) {
         return media.stats(connections.stream().map(ListedConnection::connection).toList()).thenApply(all -> {
-            Instant now = Instant.now();
+            Instant now = clocks.instant();
             Map<ConnectionId, Long> rates = new HashMap<>();
             for (ListedConnection one : connections) {
                 MediaStats stats = all.getOrDefault(one.connection(), MediaStats.EMPTY);

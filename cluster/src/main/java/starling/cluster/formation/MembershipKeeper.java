@@ -7,7 +7,6 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -33,6 +32,10 @@ public final class MembershipKeeper implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MembershipKeeper.class);
     private static final long FIRST_BACK_OFF_NANOS = Duration.ofMillis(500).toNanos();
     private static final long LAST_BACK_OFF_NANOS = Duration.ofSeconds(10).toNanos();
+
+    private static final long HANG_NANOS = Duration.ofSeconds(2).toNanos();
+    /** A process has read its backlog by then. */
+    private static final long WAKING_NANOS = Duration.ofSeconds(10).toNanos();
 
     private final NodeName self;
     private final NodeLink link;
@@ -60,6 +63,8 @@ public final class MembershipKeeper implements AutoCloseable {
     private volatile boolean retired;
     private volatile LedgerState state = LedgerState.EMPTY;
     private volatile Optional<String> joinAdvice = Optional.empty();
+    private volatile long tickedNanos;
+    private volatile long awakeNanos;
     private final long startedNanos;
     private long nextPingNanos;
     private long notBeforeNanos;
@@ -72,17 +77,8 @@ public final class MembershipKeeper implements AutoCloseable {
     /** @param ledger of this node, opened; stays the caller's */
     public MembershipKeeper(NodeName self, boolean temporary, Seeds seeds, NodeLink link, Ledger ledger,
             ClusteredHalf half, FormationTimes times, Clocks clocks, RandomGenerator random) {
-        this(self, temporary, seeds, link, ledger, half, times, clocks, random,
-                Executors.newSingleThreadScheduledExecutor(ContactThreads.named("membership")),
-                Executors.newSingleThreadExecutor(ContactThreads.named("membership-files")));
-    }
-
-    /** Takes its executors, so that it can run in virtual time. */
-    MembershipKeeper(NodeName self, boolean temporary, Seeds seeds, NodeLink link, Ledger ledger, ClusteredHalf half,
-            FormationTimes times, Clocks clocks, RandomGenerator random, ScheduledExecutorService loop,
-            ExecutorService blocking) {
-        this.loop = loop;
-        this.blocking = blocking;
+        this.loop = clocks.timers().thread(ContactThreads.named("membership"));
+        this.blocking = clocks.timers().thread(ContactThreads.named("membership-files"));
         this.self = self;
         this.link = link;
         this.ledger = ledger;
@@ -96,7 +92,7 @@ public final class MembershipKeeper implements AutoCloseable {
         asking = new Asking(link, loop, clocks.monotonic());
         enrolment = new Enrolment(self, temporary, ledger, requests, blocking, clocks.ofDay(), now());
         registrar = new Registrar(ledger, leader, asking, requests, loop, clocks.ofDay());
-        calls = new OperatorCalls(self, temporary, asking, enrolment, node, half, loop, clocks.monotonic());
+        calls = new OperatorCalls(self, temporary, asking, enrolment, node, half, loop, clocks, random);
         desk = new RequestDesk(self, temporary, node, leader, registrar, enrolment, half, this::serves,
                 clocks.monotonic());
         seedJoin = new SeedJoin(self.value(), seeds, asking, calls, enrolment, desk::isEnrolled, blocking,
@@ -105,6 +101,8 @@ public final class MembershipKeeper implements AutoCloseable {
                 now());
         company = new Company(times.pings().answerNanos());
         startedNanos = now();
+        tickedNanos = startedNanos;
+        awakeNanos = startedNanos;
         notBeforeNanos = startedNanos;
         nextPingNanos = startedNanos;
     }
@@ -125,6 +123,11 @@ public final class MembershipKeeper implements AutoCloseable {
     /** Whether this node is in contact with the majority of the registered nodes, at this moment. */
     public boolean hasMajority() {
         return node.majority().held(clocks.nanos());
+    }
+
+    /** Whether this process has just woken from a hang. Other threads may ask before this one has run again. */
+    public boolean hasHung() {
+        return now() - tickedNanos > HANG_NANOS || now() - awakeNanos < 0;
     }
 
     /** Whether this node may take newcomers, at this moment: it has the majority and counts as a member. */
@@ -265,6 +268,10 @@ public final class MembershipKeeper implements AutoCloseable {
     private void tick() {
         try {
             long now = now();
+            if (now - tickedNanos > HANG_NANOS) {
+                awakeNanos = now + WAKING_NANOS;
+            }
+            tickedNanos = now;
             leader.look(now);
             leader.missing(now).forEach(this::askMachine);
             enrolment.tick(now);

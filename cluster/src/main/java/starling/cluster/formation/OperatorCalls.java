@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledExecutorService;
@@ -15,11 +14,15 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import starling.cluster.node.ClusterError;
 import starling.cluster.node.ClusterException;
 import starling.cluster.node.NodeName;
+import starling.cluster.node.RandomIds;
+import starling.media.port.Clocks;
 import starling.media.port.Threads;
+import starling.media.port.Timers;
 
 /** InitCluster, RegisterClusterNode and PurgeClusterNode as the node does them that was called. Not thread safe. */
 final class OperatorCalls {
@@ -35,7 +38,7 @@ final class OperatorCalls {
     /** How long all of them may take to serve when they are members; the cluster is there in any case. */
     private static final Duration READY_LIMIT = Duration.ofSeconds(3);
     /** How long nodes may take to say why they have not joined; the whole call has to end within 40 s. */
-    private static final long CAUSE_MILLIS = 1000;
+    private static final Duration CAUSE_LIMIT = Duration.ofSeconds(1);
     private static final long LOOK_MILLIS = 100;
 
     private final NodeName self;
@@ -46,9 +49,11 @@ final class OperatorCalls {
     private final ClusteredHalf half;
     private final ScheduledExecutorService loop;
     private final LongSupplier nanoClock;
+    private final Timers timers;
+    private final RandomGenerator random;
 
     OperatorCalls(NodeName self, boolean temporary, Asking asking, Enrolment enrolment, NodeDuty duty,
-            ClusteredHalf half, ScheduledExecutorService loop, LongSupplier nanoClock) {
+            ClusteredHalf half, ScheduledExecutorService loop, Clocks clocks, RandomGenerator random) {
         this.self = self;
         this.temporary = temporary;
         this.asking = asking;
@@ -56,7 +61,9 @@ final class OperatorCalls {
         this.duty = duty;
         this.half = half;
         this.loop = loop;
-        this.nanoClock = nanoClock;
+        this.nanoClock = clocks.monotonic();
+        this.timers = clocks.timers();
+        this.random = random;
     }
 
     /** Until the first entry of the ledger is asked for, nothing has changed anywhere. */
@@ -66,8 +73,8 @@ final class OperatorCalls {
             return CompletableFuture.failedFuture(refusal.get());
         }
         long calledNanos = nanoClock.getAsLong();
-        String operation = "init/" + UUID.randomUUID();
-        String clusterId = UUID.randomUUID().toString();
+        String operation = "init/" + RandomIds.uuid(random);
+        String clusterId = RandomIds.uuid(random);
         CompletionStage<Void> created = all(names, new Request.Reserve(operation), ANSWER_LIMIT)
                 .thenCompose(done -> all(names, new Request.Create(operation, clusterId, names), START_LIMIT));
         CompletionStage<Void> formed = created
@@ -90,7 +97,7 @@ final class OperatorCalls {
                     "contact_node_name: " + contact + " (expected: name@address of another node)"));
         }
         long calledNanos = nanoClock.getAsLong();
-        String operation = "register/" + UUID.randomUUID();
+        String operation = "register/" + RandomIds.uuid(random);
         Optional<ClusterException> refusal = enrolment.reserve(operation, inCluster, nanoClock.getAsLong()).refusal();
         if (refusal.isPresent()) {
             return CompletableFuture.failedFuture(refusal.get());
@@ -123,7 +130,7 @@ final class OperatorCalls {
             return CompletableFuture.failedFuture(new ClusterException(ClusterError.INVALID_NODE_NAME,
                     "node_name: " + name + " (expected: name@address)"));
         }
-        Request.Purge request = new Request.Purge("purge/" + UUID.randomUUID(), name, force);
+        Request.Purge request = new Request.Purge("purge/" + RandomIds.uuid(random), name, force);
         return asking.askLeader(self.value(), request, CHANGE_LIMIT).thenComposeAsync(done -> {
             // A follower learns of the change after the leader, and the operator may list the nodes here next.
             CompletableFuture<Boolean> applied = new CompletableFuture<>();
@@ -197,17 +204,17 @@ final class OperatorCalls {
 
     /** Why these nodes cannot launch their clustered halves, a sentence for each. Nodes of older releases give no reason. */
     private CompletionStage<String> launchFailures(List<String> names) {
-        Request ready = new Request.Ready("why/" + UUID.randomUUID());
+        Request ready = new Request.Ready("why/" + RandomIds.uuid(random));
         CompletionStage<String> all = CompletableFuture.completedFuture("");
         for (String name : names) {
             all = all.thenCombine(
-                    asking.ask(name, ready, Duration.ZERO)
+                    timers.completeOnTimeout(asking.ask(name, ready, Duration.ZERO)
                             .handle((done,
                                     failure) -> failure instanceof ClusterException refusal
                                             && refusal.error() == ClusterError.JOIN_TIMEOUT
                                                     ? ". " + refusal.getMessage()
                                                     : "")
-                            .toCompletableFuture().completeOnTimeout("", CAUSE_MILLIS, TimeUnit.MILLISECONDS),
+                            .toCompletableFuture(), "", CAUSE_LIMIT),
                     String::concat);
         }
         return all;

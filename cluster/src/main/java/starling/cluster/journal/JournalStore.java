@@ -27,7 +27,7 @@ import starling.core.settings.JournalSettings;
  * The database of a node's journal: checked before anything is started on it, so that a damaged one is told in one line.
  * By default a file below {@code data_dir}, by configuration a PostgreSQL server. Any thread.
  */
-public final class JournalStore implements AutoCloseable {
+public final class JournalStore implements JournalStorage {
     private static final Logger LOG = LoggerFactory.getLogger(JournalStore.class);
     private static final String USER = "sa";
     private static final int H2_FILE_IS_LOCKED = 90020;
@@ -142,6 +142,7 @@ public final class JournalStore implements AutoCloseable {
     }
 
     /** What the local actor system needs to write here. */
+    @Override
     public Config config() {
         return config;
     }
@@ -186,7 +187,8 @@ public final class JournalStore implements AutoCloseable {
     }
 
     /** The record with this number was written; noted on the disk once a second at most. False: that is not possible. */
-    synchronized boolean written(long sequence) {
+    @Override
+    public synchronized boolean written(long sequence) {
         latest = sequence;
         long now = System.nanoTime();
         if (markerFile.isPresent() && now - markedNanos >= MARK_INTERVAL_NANOS) {
@@ -214,7 +216,8 @@ public final class JournalStore implements AutoCloseable {
      * Something could not be written or read. A full disk closes the file's database below its connections; what is still
      * asked of one of them after another has opened it again would close that too, without anybody's noticing.
      */
-    synchronized void disconnect() {
+    @Override
+    public synchronized void disconnect() {
         try (Connection closing = connection) {
             connection = null;
         } catch (SQLException e) {

@@ -1,7 +1,5 @@
 package starling.cluster.journal;
 
-import static java.util.Objects.requireNonNull;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +23,7 @@ import starling.core.settings.JournalSettings;
  * a file of its own below {@code data_dir/journal}, or in PostgreSQL. What {@link #write} has returned for survives a killed
  * process. For one thread; every failure gives up the connection, and the next call makes another.
  */
-public final class OutboxStore implements AutoCloseable {
+public final class OutboxStore implements OutboxStorage {
     /** The longest body the embedded database takes. */
     public static final int MAX_BODY_BYTES = 1_000_000;
     private static final Logger LOG = LoggerFactory.getLogger(OutboxStore.class);
@@ -33,23 +31,6 @@ public final class OutboxStore implements AutoCloseable {
     private static final String TABLE = "CREATE TABLE IF NOT EXISTS webhook_outbox(node VARCHAR(300) NOT NULL,"
             + " id BIGINT NOT NULL, lane INTEGER NOT NULL, size INTEGER NOT NULL, body %s NOT NULL, PRIMARY KEY(%s))";
     private static final String USER = "sa";
-
-    /**
-     * One message.
-     *
-     * @param id unique on the node, greater than those before it
-     * @param lane messages of one lane keep their order
-     */
-    public record Entry(long id, int lane, byte[] body) {
-        public Entry {
-            requireNonNull(body, "body");
-        }
-    }
-
-    /** Is told what is stored, oldest first. */
-    public interface Visitor {
-        void entry(long id, int lane, int bytes);
-    }
 
     private interface Connecting {
         Connection connect() throws SQLException;
@@ -108,7 +89,7 @@ public final class OutboxStore implements AutoCloseable {
         }
     }
 
-    /** Goes through everything that is stored. */
+    @Override
     public void scan(Visitor visitor) throws IOException {
         try (PreparedStatement select = connection()
                 .prepareStatement("SELECT id, lane, size FROM webhook_outbox WHERE node = ? ORDER BY id")) {
@@ -124,7 +105,7 @@ public final class OutboxStore implements AutoCloseable {
         }
     }
 
-    /** Adds and removes, both or nothing. */
+    @Override
     public void write(List<Entry> added, List<Long> removed) throws IOException {
         try {
             if (uncertain) {
@@ -173,7 +154,7 @@ public final class OutboxStore implements AutoCloseable {
         }
     }
 
-    /** The body of a stored message; empty: there is none with this id. */
+    @Override
     public Optional<byte[]> read(long id) throws IOException {
         try (PreparedStatement select = connection()
                 .prepareStatement("SELECT body FROM webhook_outbox WHERE id = ? AND node = ?")) {

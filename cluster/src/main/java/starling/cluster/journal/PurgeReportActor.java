@@ -1,11 +1,9 @@
 package starling.cluster.journal;
 
-import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
@@ -17,10 +15,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import starling.cluster.membership.ClusterContext;
 import starling.cluster.membership.ClusterView;
 import starling.cluster.membership.MemberNode;
 import starling.cluster.node.ClusterMessage;
 import starling.cluster.node.NodeName;
+import starling.cluster.node.NodeTransport;
 import starling.core.id.ConnectionId;
 
 /**
@@ -29,7 +29,7 @@ import starling.core.id.ConnectionId;
  */
 public final class PurgeReportActor extends AbstractBehavior<PurgeReportActor.Command> {
     /** Where this actor is found on every node. */
-    public static final String NAME = "purge-report";
+    public static final String PATH = "/system/purge-report";
 
     static final Duration TICK = Duration.ofSeconds(1);
     /** A channel's bookkeeping may notice the loss of a node as late as this: then the nodes are asked again. */
@@ -64,25 +64,27 @@ public final class PurgeReportActor extends AbstractBehavior<PurgeReportActor.Co
 
     private final TimerScheduler<Command> timers;
     private final ClusterView view;
+    private final NodeTransport transport;
     private final LostSessions lost;
     private final VanishedSessions vanished;
     /** Purged here; those in {@code leaving} are members still. */
     private final Map<String, PurgeFindings> purged = new LinkedHashMap<>();
     private final Set<NodeName> leaving = new LinkedHashSet<>();
 
-    private PurgeReportActor(ActorContext<Command> context, TimerScheduler<Command> timers, ClusterView view,
+    private PurgeReportActor(ActorContext<Command> context, TimerScheduler<Command> timers, ClusterContext cluster,
             LostSessions lost, VanishedSessions vanished) {
         super(context);
         this.timers = timers;
-        this.view = view;
+        this.view = cluster.view();
+        this.transport = cluster.transport();
         this.lost = lost;
         this.vanished = vanished;
         timers.startTimerWithFixedDelay(new Tick(), TICK);
     }
 
-    public static Behavior<Command> create(ClusterView view, LostSessions lost, VanishedSessions vanished) {
+    public static Behavior<Command> create(ClusterContext cluster, LostSessions lost, VanishedSessions vanished) {
         return Behaviors.setup(context -> Behaviors
-                .withTimers(timers -> new PurgeReportActor(context, timers, view, lost, vanished)));
+                .withTimers(timers -> new PurgeReportActor(context, timers, cluster, lost, vanished)));
     }
 
     @Override
@@ -123,8 +125,7 @@ public final class PurgeReportActor extends AbstractBehavior<PurgeReportActor.Co
     private Behavior<Command> onAsk(Ask message) {
         for (MemberNode node : view.table().nodes()) {
             if (node.reachable()) {
-                Adapter.toClassic(getContext().getSystem()).actorSelection(path(node.address())).tell(
-                        new Take(message.node().value(), getContext().getSelf()), akka.actor.ActorRef.noSender());
+                transport.tell(node.address(), PATH, new Take(message.node().value(), getContext().getSelf()));
             }
         }
         timers.startSingleTimer("tell " + message.node(), new Tell(message.node()), ANSWERS);
@@ -164,9 +165,5 @@ public final class PurgeReportActor extends AbstractBehavior<PurgeReportActor.Co
                     survivors -> sessions.forEach(session -> session.without(survivors).ifPresent(vanished::publish)));
         }
         return this;
-    }
-
-    private static String path(Address address) {
-        return address + "/system/" + NAME;
     }
 }

@@ -1,21 +1,21 @@
 package starling.cluster.journal;
 
 import akka.actor.typed.ActorRef;
-import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Props;
-import akka.actor.typed.javadsl.AskPattern;
 import akka.persistence.typed.PersistenceId;
 import com.typesafe.config.Config;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import starling.cluster.node.NodeName;
+import starling.cluster.node.NodeTransport;
+import starling.cluster.node.RandomIds;
 import starling.media.port.NodeEvents;
 
 /**
@@ -27,13 +27,15 @@ public final class SessionsJournal {
     private static final Duration FLUSH_LIMIT = Duration.ofSeconds(2);
 
     private final NodeName node;
-    private final JournalStore store;
+    private final JournalStorage store;
     private final OpenSessions open;
     private final VanishedSessions vanished = new VanishedSessions();
-    private volatile ActorSystem<?> system;
+    private final String life;
+    private volatile NodeTransport system;
     private volatile ActorRef<JournalActor.Command> actor;
 
-    public SessionsJournal(NodeName node, JournalStore store, InstantSource clock) {
+    public SessionsJournal(NodeName node, JournalStorage store, InstantSource clock, RandomGenerator random) {
+        this.life = RandomIds.uuid(random);
         this.node = node;
         this.store = store;
         this.open = new OpenSessions(clock);
@@ -68,9 +70,9 @@ public final class SessionsJournal {
      * @param mayReport whether it may be told now: a node that may have been purged must first know that it was not
      * @param failing is told, on any thread and perhaps repeatedly, whether the journal cannot be written
      */
-    public void start(ActorSystem<?> localSystem, BooleanSupplier mayReport, Consumer<Boolean> failing) {
+    public void start(NodeTransport localSystem, BooleanSupplier mayReport, Consumer<Boolean> failing) {
         system = localSystem;
-        actor = localSystem.systemActorOf(
+        actor = localSystem.start(
                 JournalActor.create(persistenceId(node),
                         new JournalWork(node, open, vanished, mayReport, store::written, now -> {
                             if (now) {
@@ -78,8 +80,8 @@ public final class SessionsJournal {
                             }
                             failing.accept(now);
                         }),
-                        UUID.randomUUID().toString()),
-                "sessions-journal", Props.empty());
+                        life),
+                "/system/sessions-journal", Props.empty());
     }
 
     /** This node was purged: another one tells what it had open. */
@@ -106,7 +108,7 @@ public final class SessionsJournal {
 
     /** Completes when everything known by now is written. */
     CompletionStage<JournalActor.Done> flush(Duration limit) {
-        return AskPattern.ask(actor, JournalActor.Flush::new, limit, system.scheduler());
+        return system.ask(actor, JournalActor.Flush::new, limit);
     }
 
     /** After the local actor system has ended. */

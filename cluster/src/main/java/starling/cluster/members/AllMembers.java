@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -66,13 +67,17 @@ public final class AllMembers {
     private final MemberPort here;
     private final Supplier<Optional<MemberCalls>> cluster;
     private final ActorRef<Object> nobody;
+    private final Consumer<MembersActor.EndSession> unconfirmed;
 
     /**
      * @param self this node's name
      * @param cluster the way to the other nodes; empty while this node is in no cluster
      * @param nobody stands as {@code replyTo} in questions that this node answers itself
+     * @param unconfirmed gets each termination whose outcome is unknown
      */
-    public AllMembers(String self, MemberPort here, Supplier<Optional<MemberCalls>> cluster, ActorRef<Object> nobody) {
+    public AllMembers(String self, MemberPort here, Supplier<Optional<MemberCalls>> cluster, ActorRef<Object> nobody,
+            Consumer<MembersActor.EndSession> unconfirmed) {
+        this.unconfirmed = unconfirmed;
         this.self = self;
         this.here = here;
         this.cluster = cluster;
@@ -118,7 +123,13 @@ public final class AllMembers {
     /** Ends the selected connections, also those whose takeover is pending. Fails with a {@link ClusterException} if the outcome is unknown. */
     public CompletionStage<MembersActor.Reached> end(
             Function<ActorRef<MembersActor.Reached>, MembersActor.ToSelected> order) {
-        return isRemoving() ? endEverywhere(order).thenApply(AllMembers::requireSomebody) : endEverywhere(order);
+        return (isRemoving() ? endEverywhere(order).thenApply(AllMembers::requireSomebody) : endEverywhere(order))
+                .whenComplete((reached, failure) -> {
+                    if (failure != null
+                            && order.apply(nobody.narrow()) instanceof MembersActor.EndSession termination) {
+                        unconfirmed.accept(termination);
+                    }
+                });
     }
 
     /** Whether a standby may not know yet that its connections are pending. */
@@ -151,7 +162,8 @@ public final class AllMembers {
     private OrderDelivery deliver(
             Function<ActorRef<MembersActor.Reached>, ? extends MembersActor.Question<MembersActor.Reached>> order) {
         Optional<MemberCalls> others = cluster.get();
-        OrderDelivery delivery = new OrderDelivery(self, others.isPresent(),
+        OrderDelivery delivery = new OrderDelivery(self,
+                others.filter(calls -> !calls.directory().isRemoving()).isPresent(),
                 here.service(OrderPort.class).filter(OrderPort::mayBeReplaced).isPresent());
         delivery.expect(self, order.apply(nobody.narrow()).answer(here));
         others.ifPresent(calls -> calls.others().forEach(

@@ -1,10 +1,7 @@
 package starling.cluster.members;
 
 import akka.actor.typed.ActorRef;
-import akka.actor.typed.ActorSystem;
-import akka.actor.typed.javadsl.AskPattern;
 import akka.cluster.sharding.typed.ShardingEnvelope;
-import akka.cluster.sharding.typed.javadsl.ClusterSharding;
 import akka.cluster.sharding.typed.javadsl.Entity;
 import java.time.Duration;
 import java.util.Optional;
@@ -20,6 +17,7 @@ import starling.cluster.members.ConnectionEntity.Location;
 import starling.cluster.members.ConnectionEntity.Verdict;
 import starling.cluster.membership.ClusterView;
 import starling.cluster.membership.MemberNode;
+import starling.cluster.node.NodeTransport;
 import starling.core.id.ConnectionId;
 
 /** Starts this node's region of {@link ConnectionEntity}, and sends requests to entities on any node. Thread safe. */
@@ -32,7 +30,7 @@ public final class ConnectionDirectory {
     /** A standby may learn of a removal this much later than this node. */
     private static final Duration GOSSIP = Duration.ofSeconds(1);
 
-    private final ActorSystem<?> system;
+    private final NodeTransport transport;
     private final ClusterView view;
     private final Epochs epochs;
     private final Duration timeout;
@@ -50,14 +48,14 @@ public final class ConnectionDirectory {
      * @param timeout for an entity's answer
      * @param takingOver whether takeovers wait for this node's CPU
      */
-    ConnectionDirectory(ActorSystem<?> system, ClusterView view, Epochs epochs,
+    ConnectionDirectory(NodeTransport transport, ClusterView view, Epochs epochs,
             ActorRef<MembersActor.Command> members, Duration timeout, BooleanSupplier takingOver) {
-        this.system = system;
+        this.transport = transport;
         this.view = view;
         this.epochs = epochs;
         this.timeout = timeout;
         Consumer<MembersActor.Command> forward = members::tell;
-        this.region = ClusterSharding.get(system).init(Entity
+        this.region = transport.startRegion(Entity
                 .of(ConnectionEntity.KEY,
                         entity -> ConnectionEntity.create(searchFor(entity.getEntityId()), forward, entity.getShard()))
                 .withStopMessage(new ConnectionEntity.Stop())
@@ -68,8 +66,7 @@ public final class ConnectionDirectory {
                         region.tell(report);
                     }
                 });
-        system.scheduler().scheduleWithFixedDelay(ReportQueue.INTERVAL, ReportQueue.INTERVAL, reports::flush,
-                system.executionContext());
+        transport.every(ReportQueue.INTERVAL, reports::flush);
     }
 
     private ConnectionEntity.Search searchFor(String id) {
@@ -138,8 +135,8 @@ public final class ConnectionDirectory {
             return CompletableFuture.failedStage(new IllegalStateException("no entity for " + connection));
         }
         try {
-            return AskPattern.<ShardingEnvelope<Object>, A>ask(region,
-                    to -> new ShardingEnvelope<>(connection.value(), request.apply(to)), timeout, system.scheduler());
+            return transport.<ShardingEnvelope<Object>, A>ask(region,
+                    to -> new ShardingEnvelope<>(connection.value(), request.apply(to)), timeout);
         } catch (IllegalStateException terminated) { // a migration may outlast the clustered actor system
             return CompletableFuture.failedStage(terminated);
         }

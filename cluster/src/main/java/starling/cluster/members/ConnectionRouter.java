@@ -90,7 +90,7 @@ final class ConnectionRouter {
 
     private <A> CompletionStage<A> ask(MemberNode node, Class<A> type, ConnectionId connection,
             Function<ActorRef<A>, ? extends MembersActor.Question<A>> question) {
-        return calls.ask(node, MembersActor.NAME, type, ANSWER_TIMEOUT, question).exceptionally(silent -> {
+        return calls.ask(node, MembersActor.PATH, type, ANSWER_TIMEOUT, question).exceptionally(silent -> {
             throw new ClusterException(ClusterError.NODE_UNREACHABLE,
                     "the node of connection " + connection + " did not answer");
         });

@@ -52,7 +52,7 @@ import starling.media.streaming.AudioStreamingPort.Subscription;
  */
 public final class MembersActor {
     /** Where this actor is found on every node. */
-    public static final String NAME = "members";
+    public static final String PATH = "/system/members";
     /** One item of a list takes about a kilobyte at most, and a message between nodes 256 of them. */
     public static final int PAGE = 100;
     /** An item of metadata takes 48 kilobytes at most. */

@@ -29,15 +29,18 @@ final class OrderDelivery {
     private static final Reached NOBODY = new Reached(false, 0);
 
     private final String self;
-    private final boolean isMember;
+    private final boolean knowsRemovals;
     private final boolean mayBeReplaced;
     /** By node name. An answer is empty if the node is silent. */
     private final Map<String, CompletableFuture<Optional<Reached>>> answers = new TreeMap<>();
 
-    /** @param mayBeReplaced see {@link OrderPort#mayBeReplaced} */
-    OrderDelivery(String self, boolean isMember, boolean mayBeReplaced) {
+    /**
+     * @param knowsRemovals whether this node is a member, and no removal is under way that some nodes have not seen yet
+     * @param mayBeReplaced see {@link OrderPort#mayBeReplaced}
+     */
+    OrderDelivery(String self, boolean knowsRemovals, boolean mayBeReplaced) {
         this.self = self;
-        this.isMember = isMember;
+        this.knowsRemovals = knowsRemovals;
         this.mayBeReplaced = mayBeReplaced;
     }
 
@@ -88,7 +91,7 @@ final class OrderDelivery {
     /** A node that the cluster has removed is not among them. */
     private List<String> silent(Collection<String> nodes) {
         return nodes.stream().distinct().filter(node -> Optional.ofNullable(answers.get(node))
-                .map(answer -> answer.join().isEmpty()).orElse(!isMember)).toList();
+                .map(answer -> answer.join().isEmpty()).orElse(!knowsRemovals)).toList();
     }
 
     private void require(Collection<String> nodes, List<Reached> all) {

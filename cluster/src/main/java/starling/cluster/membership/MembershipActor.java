@@ -1,12 +1,9 @@
 package starling.cluster.membership;
 
-import akka.actor.ActorSelection;
 import akka.actor.Address;
-import akka.actor.ExtendedActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
@@ -16,18 +13,14 @@ import akka.cluster.ClusterEvent.MemberRemoved;
 import akka.cluster.ClusterEvent.ReachabilityEvent;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
-import akka.cluster.typed.Cluster;
 import akka.cluster.typed.Down;
 import akka.cluster.typed.Join;
 import akka.cluster.typed.JoinSeedNodes;
-import akka.cluster.typed.Subscribe;
-import akka.remote.RemoteActorRefProvider;
 import akka.remote.artery.ThisActorSystemQuarantinedEvent;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
-import scala.Option;
 import starling.cluster.node.ClusterMessage;
 import starling.core.settings.IpLiteral;
 
@@ -37,7 +30,7 @@ import starling.core.settings.IpLiteral;
  */
 public final class MembershipActor extends AbstractBehavior<MembershipActor.Command> {
     /** Where this actor is found on every node. */
-    public static final String NAME = "membership";
+    public static final String PATH = "/user/membership";
 
     /** A report without news is repeated so often, for nodes that missed the last. */
     private static final Duration REPEAT = Duration.ofSeconds(2);
@@ -83,32 +76,28 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
     private final MembershipEvents events;
     private final Members members;
     private final InstantSource clock;
-    private final Cluster cluster;
+    private final Gossip gossip;
     private final ReportPace pace;
 
     private MembershipActor(ActorContext<Command> context, TimerScheduler<Command> timers, ClusterView view,
-            MembershipEvents events, InstantSource clock) {
+            Gossip gossip, MembershipEvents events, InstantSource clock) {
         super(context);
         this.view = view;
         this.events = events;
         this.clock = clock;
-        this.cluster = Cluster.get(context.getSystem());
+        this.gossip = gossip;
         this.members = new Members();
-        cluster.subscriptions().tell(
-                Subscribe.create(context.messageAdapter(MemberEvent.class, MembersChanged::new), MemberEvent.class));
-        cluster.subscriptions().tell(Subscribe.create(
-                context.messageAdapter(ReachabilityEvent.class, MembersChanged::new), ReachabilityEvent.class));
-        Adapter.toClassic(context.getSystem()).eventStream()
-                .subscribe(Adapter.toClassic(context.messageAdapter(ThisActorSystemQuarantinedEvent.class,
-                        Quarantined::new)), ThisActorSystemQuarantinedEvent.class);
+        gossip.subscribe(context.messageAdapter(ClusterDomainEvent.class, MembersChanged::new),
+                context.messageAdapter(ThisActorSystemQuarantinedEvent.class, Quarantined::new));
         Duration tick = context.getSystem().settings().config().getDuration("starling.self-look-interval");
         this.pace = new ReportPace(view.ownFacts(), REPEAT.dividedBy(tick));
         timers.startTimerWithFixedDelay(Tick.class, new Tick(), tick);
     }
 
-    public static Behavior<Command> create(ClusterView view, MembershipEvents events, InstantSource clock) {
+    public static Behavior<Command> create(ClusterView view, Gossip gossip, MembershipEvents events,
+            InstantSource clock) {
         return Behaviors.setup(context -> Behaviors
-                .withTimers(timers -> new MembershipActor(context, timers, view, events, clock)));
+                .withTimers(timers -> new MembershipActor(context, timers, view, gossip, events, clock)));
     }
 
     @Override
@@ -142,41 +131,35 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
     }
 
     private Behavior<Command> onJoinMembers(JoinMembers message) {
-        cluster.manager().tell(new JoinSeedNodes(message.members()));
+        gossip.manage(new JoinSeedNodes(message.members()));
         return this;
     }
 
     private Behavior<Command> onFormAlone(FormAlone message) {
-        cluster.manager().tell(Join.create(cluster.selfMember().address()));
+        gossip.manage(Join.create(gossip.self().address()));
         return this;
     }
 
     private Behavior<Command> onDownMembers(DownMembers message) {
         for (long incarnation : message.incarnations()) {
-            members.addressOf(incarnation).filter(address -> !address.equals(cluster.selfMember().address()))
+            members.addressOf(incarnation).filter(address -> !address.equals(gossip.self().address()))
                     .ifPresent(address -> {
                         getContext().getLog().warn("DOWN | node={} incarnation={}", address.host().get(), incarnation);
-                        cluster.manager().tell(new Down(address));
+                        gossip.manage(new Down(address));
                         if (message.dead().contains(incarnation)) {
-                            breakWith(address, incarnation);
+                            // Akka removes no member that its heartbeats have reached lately, unless it is quarantined.
+                            gossip.quarantine(address, incarnation);
                         }
                     });
         }
         return this;
     }
 
-    /** Akka removes nobody whom its heartbeats still reach, but for those with whom a member has broken for good. */
-    private void breakWith(Address address, long incarnation) {
-        ExtendedActorSystem system = (ExtendedActorSystem) Adapter.toClassic(getContext().getSystem());
-        ((RemoteActorRefProvider) system.provider()).quarantine(address, Option.apply(incarnation),
-                "its process has ended");
-    }
-
     private Behavior<Command> onDownSelf(DownSelf message) {
         if (members.table().nodes().isEmpty()) {
-            getContext().getSystem().terminate();
+            gossip.transport().terminate();
         } else {
-            cluster.manager().tell(new Down(cluster.selfMember().address()));
+            gossip.manage(new Down(gossip.self().address()));
         }
         return this;
     }
@@ -194,7 +177,7 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
             view.removed();
             view.publish(members.table(), members.viewed()); // listeners look at the table
             // At its own end this half sees everybody leave, although they are well.
-            if (!cluster.isTerminated()) {
+            if (!gossip.isTerminated()) {
                 NodeNames.of(removed.member()).ifPresent(name -> events.gone(
                         new NodeRef(name.value(), removed.member().uniqueAddress().longUid())));
                 followName(removed);
@@ -217,8 +200,8 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
         if (getContext().getSystem().settings().config().getBoolean("starling.follow-host-names")
                 && !removed.previousStatus().equals(MemberStatus.exiting())
                 && IpLiteral.parseHost(address.host().get()).isEmpty()
-                && !address.equals(cluster.selfMember().address()) && members.table().byAddress(address).isEmpty()) {
-            RemotingConnections.drop(Adapter.toClassic(getContext().getSystem()), address);
+                && !address.equals(gossip.self().address()) && members.table().byAddress(address).isEmpty()) {
+            gossip.dropConnections(address);
         }
     }
 
@@ -233,7 +216,7 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
     /** Whom this is about may not know of this node; of this node itself nobody may. All others have heard before. */
     private void greet(ClusterDomainEvent event) {
         Member member = event instanceof MemberEvent change ? change.member() : ((ReachabilityEvent) event).member();
-        if (member.uniqueAddress().equals(cluster.selfMember().uniqueAddress())) {
+        if (member.uniqueAddress().equals(gossip.self())) {
             sendReport();
         } else {
             members.table().byAddress(member.address()).ifPresent(node -> tell(node, new Report(view.ownFacts())));
@@ -250,10 +233,6 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
     }
 
     private void tell(MemberNode node, Report report) {
-        selection(node.address()).tell(report, akka.actor.ActorRef.noSender());
-    }
-
-    private ActorSelection selection(Address address) {
-        return Adapter.toClassic(getContext().getSystem()).actorSelection(NodeAddresses.membershipPath(address));
+        gossip.transport().tell(node.address(), PATH, report);
     }
 }

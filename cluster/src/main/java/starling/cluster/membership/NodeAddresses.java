@@ -10,9 +10,4 @@ public record NodeAddresses(String systemName, int port) {
     public Address of(NodeName name) {
         return new Address("akka", systemName, name.address(), port);
     }
-
-    /** The path of a node's {@link MembershipActor}. */
-    public static String membershipPath(Address address) {
-        return address + "/user/" + MembershipActor.NAME;
-    }
 }

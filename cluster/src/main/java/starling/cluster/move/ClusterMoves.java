@@ -1,6 +1,5 @@
 package starling.cluster.move;
 
-import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Props;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -10,10 +9,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import starling.cluster.members.MemberCalls;
 import starling.cluster.members.MembersActor;
+import starling.cluster.membership.ClusterContext;
 import starling.cluster.membership.ClusterView;
 import starling.cluster.membership.MemberNode;
 import starling.cluster.node.ClusterError;
@@ -38,19 +37,21 @@ public final class ClusterMoves {
     private final Destinations destinations;
     private final MoveOrders orders;
 
-    private ClusterMoves(ClusterView view, MemberCalls calls, MemberPort here, LongSupplier nanoClock) {
-        this.view = view;
+    private ClusterMoves(ClusterContext cluster, MemberCalls calls, MemberPort here) {
+        this.view = cluster.view();
         this.calls = calls;
         this.here = here;
-        this.destinations = new OtherNodes(view, calls);
-        this.orders = new MoveOrders(here::moves, destinations, nanoClock, Later.SYSTEM);
+        Later later = cluster.clocks().timers()::after;
+        this.destinations = new OtherNodes(view, calls,
+                new GrantedMoves(view.self().name(), calls.directory(), later, cluster.random()));
+        this.orders = new MoveOrders(here::moves, destinations, cluster.clocks().monotonic(), later);
     }
 
     /** Begins to answer the other nodes, too. */
-    public static ClusterMoves start(ActorSystem<?> system, ClusterView view, MemberCalls calls, MemberPort here,
-            LongSupplier nanoClock) {
-        ClusterMoves moves = new ClusterMoves(view, calls, here, nanoClock);
-        system.systemActorOf(MovesActor.create(view.local(), here, moves::hand), MovesActor.NAME, Props.empty());
+    public static ClusterMoves start(ClusterContext cluster, MemberCalls calls, MemberPort here) {
+        ClusterMoves moves = new ClusterMoves(cluster, calls, here);
+        cluster.transport().start(MovesActor.create(cluster.view().local(), here, moves::hand), MovesActor.PATH,
+                Props.empty());
         return moves;
     }
 
@@ -90,7 +91,7 @@ public final class ClusterMoves {
             } else if (name.equals(node)) {
                 there = OtherNodes.members(count);
             } else if (OtherNodes.members(count) > 0) {
-                parts.put(name, calls.ask(count.node(), MovesActor.NAME, MoveTally.class, ANSWER_LIMIT,
+                parts.put(name, calls.ask(count.node(), MovesActor.PATH, MoveTally.class, ANSWER_LIMIT,
                         to -> new MovesActor.Hand(selection, node, to)).thenApply(Optional::of)
                         .exceptionally(late -> Optional.empty()).toCompletableFuture());
             }

@@ -97,7 +97,7 @@ public record ClusterStandbys(ClusterView view, MemberCalls calls, MemberPort he
     public CompletionStage<MoveAnswer> ask(NodeLife node, StandbyRequest request) {
         return member(node)
                 .map(there -> calls
-                        .ask(there, MovesActor.NAME, MovesActor.Taken.class, TIMEOUT,
+                        .ask(there, MovesActor.PATH, MovesActor.Taken.class, TIMEOUT,
                                 to -> new MovesActor.StandBy(request, to))
                         .thenApply(MovesActor.Taken::answer))
                 .orElseGet(() -> CompletableFuture.failedStage(new IllegalStateException("it has left the cluster")));
@@ -115,7 +115,7 @@ public record ClusterStandbys(ClusterView view, MemberCalls calls, MemberPort he
                 List<ConnectionId> page = List
                         .copyOf(connections.subList(from, Math.min(connections.size(), from + PAGE)));
                 answers.add(calls
-                        .ask(node, MovesActor.NAME, MovesActor.Arrivals.class, TIMEOUT,
+                        .ask(node, MovesActor.PATH, MovesActor.Arrivals.class, TIMEOUT,
                                 to -> new MovesActor.FindArrivals(page, to))
                         .thenAccept(answer -> add(node.name().value(), answer, found)).toCompletableFuture());
             }

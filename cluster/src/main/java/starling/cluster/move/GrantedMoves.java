@@ -3,7 +3,7 @@ package starling.cluster.move;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.random.RandomGenerator;
 import starling.cluster.members.ConnectionDirectory;
 import starling.cluster.members.ConnectionEntity.Location;
 import starling.core.id.ConnectionId;
@@ -18,7 +18,7 @@ import starling.media.move.MoveTarget;
  *
  * @param self this node's name
  */
-record GrantedMoves(String self, ConnectionDirectory directory, Later later) {
+record GrantedMoves(String self, ConnectionDirectory directory, Later later, RandomGenerator random) {
 
     CompletionStage<MoveOutcome> move(MovePort port, ConnectionId connection, MoveTarget target, boolean draining) {
         Optional<Location> here = port.epoch(connection).map(epoch -> new Location(self, epoch));
@@ -26,7 +26,7 @@ record GrantedMoves(String self, ConnectionDirectory directory, Later later) {
             return refused(MoveOutcome.Kind.GONE, "it is not on this node");
         }
         Location from = here.get();
-        long move = ThreadLocalRandom.current().nextLong();
+        long move = random.nextLong();
         CompletionStage<MoveOutcome> outcome = directory.beginMove(connection, move, from)
                 .thenCompose(verdict -> switch (verdict) {
                     case GRANTED -> port.move(connection, target);

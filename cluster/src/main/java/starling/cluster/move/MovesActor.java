@@ -30,7 +30,7 @@ import starling.media.move.StandbyRequest;
  */
 public final class MovesActor {
     /** Where this actor is found on every node. */
-    static final String NAME = "moves";
+    static final String PATH = "/system/moves";
 
     /** Everything this actor understands. */
     public sealed interface Command extends ClusterMessage {}

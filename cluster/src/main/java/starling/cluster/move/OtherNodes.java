@@ -21,7 +21,7 @@ import starling.media.move.MoveRequest;
 import starling.media.move.MoveTarget;
 
 /** The other members of one life of the clustered half, as places to move to. */
-record OtherNodes(ClusterView view, MemberCalls calls) implements Destinations {
+record OtherNodes(ClusterView view, MemberCalls calls, GrantedMoves moves) implements Destinations {
     /** Company is only a preference: a slow node must not hold up every channel. */
     private static final Duration COMPANY_LIMIT = Duration.ofMillis(500);
 
@@ -55,8 +55,7 @@ record OtherNodes(ClusterView view, MemberCalls calls) implements Destinations {
     @Override
     public CompletionStage<MoveOutcome> move(MovePort port, ConnectionId connection, MoveTarget target,
             boolean draining) {
-        return new GrantedMoves(view.self().name(), calls.directory(), Later.SYSTEM).move(port, connection, target,
-                draining);
+        return moves.move(port, connection, target, draining);
     }
 
     @Override
@@ -75,7 +74,7 @@ record OtherNodes(ClusterView view, MemberCalls calls) implements Destinations {
             @Override
             public CompletionStage<MoveAnswer> ask(MoveRequest request, Duration patience) {
                 return view.table().byName(name)
-                        .map(node -> calls.ask(node, MovesActor.NAME, MovesActor.Taken.class, patience,
+                        .map(node -> calls.ask(node, MovesActor.PATH, MovesActor.Taken.class, patience,
                                 to -> new MovesActor.Take(request, to)).thenApply(MovesActor.Taken::answer))
                         .orElseGet(() -> CompletableFuture
                                 .failedStage(new IllegalStateException(name + " has left the cluster")));

@@ -1,11 +1,9 @@
 package starling.cluster.overview;
 
-import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
@@ -14,9 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import starling.cluster.membership.ClusterContext;
 import starling.cluster.membership.ClusterView;
 import starling.cluster.membership.MemberNode;
 import starling.cluster.node.ClusterMessage;
+import starling.cluster.node.NodeTransport;
 
 /**
  * Asks all nodes what they have to tell about themselves, when somebody looks, and answers the others. However many look,
@@ -24,7 +24,7 @@ import starling.cluster.node.ClusterMessage;
  */
 public final class OverviewActor extends AbstractBehavior<OverviewActor.Command> {
     /** Where this actor is found on every node. */
-    public static final String NAME = "overview";
+    public static final String PATH = "/system/overview";
 
     static final Duration PATIENCE = Duration.ofMillis(700);
     static final Duration FRESH = Duration.ofMillis(900);
@@ -51,24 +51,26 @@ public final class OverviewActor extends AbstractBehavior<OverviewActor.Command>
 
     private final TimerScheduler<Command> timers;
     private final ClusterView view;
+    private final NodeTransport transport;
     private final Supplier<NodeOverview> own;
     private final List<ActorRef<Seen>> waiting = new ArrayList<>();
     private final TreeMap<String, NodeOverview> answers = new TreeMap<>();
     private Seen latest;
     private int asked;
 
-    private OverviewActor(ActorContext<Command> context, TimerScheduler<Command> timers, ClusterView view,
+    private OverviewActor(ActorContext<Command> context, TimerScheduler<Command> timers, ClusterContext cluster,
             Supplier<NodeOverview> own) {
         super(context);
         this.timers = timers;
-        this.view = view;
+        this.view = cluster.view();
+        this.transport = cluster.transport();
         this.own = own;
     }
 
     /** @param own tells about this node; called on the actor's thread */
-    public static Behavior<Command> create(ClusterView view, Supplier<NodeOverview> own) {
+    public static Behavior<Command> create(ClusterContext cluster, Supplier<NodeOverview> own) {
         return Behaviors.setup(
-                context -> Behaviors.withTimers(timers -> new OverviewActor(context, timers, view, own)));
+                context -> Behaviors.withTimers(timers -> new OverviewActor(context, timers, cluster, own)));
     }
 
     @Override
@@ -129,8 +131,7 @@ public final class OverviewActor extends AbstractBehavior<OverviewActor.Command>
         for (MemberNode node : view.table().nodes()) {
             if (node.reachable() && !node.ref().equals(view.self())) {
                 asked++;
-                Adapter.toClassic(getContext().getSystem()).actorSelection(path(node.address()))
-                        .tell(new Describe(getContext().getSelf()), akka.actor.ActorRef.noSender());
+                transport.tell(node.address(), PATH, new Describe(getContext().getSelf()));
             }
         }
         timers.startSingleTimer(PatienceElapsed.class, new PatienceElapsed(), PATIENCE);
@@ -149,9 +150,5 @@ public final class OverviewActor extends AbstractBehavior<OverviewActor.Command>
         waiting.forEach(looking -> looking.tell(latest));
         waiting.clear();
         timers.startSingleTimer(Stale.class, new Stale(), FRESH);
-    }
-
-    private static String path(Address address) {
-        return address + "/system/" + NAME;
     }
 }

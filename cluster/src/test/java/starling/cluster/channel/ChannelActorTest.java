@@ -62,6 +62,7 @@ import starling.media.channel.NodeLife;
 import starling.media.channel.PendingTakeovers;
 import starling.media.features.Features;
 import starling.media.port.Branch;
+import starling.media.port.Clocks;
 import starling.testing.VirtualTime;
 
 class ChannelActorTest {
@@ -78,7 +79,8 @@ class ChannelActorTest {
     private final AtomicLong nanos = new AtomicLong(Long.MAX_VALUE - Duration.ofSeconds(1).toNanos());
     private final TestProbe<ChannelActor.PlaceReply> client = kit.createTestProbe();
     private final TestProbe<ClusterSharding.ShardCommand> shard = kit.createTestProbe();
-    private final ChannelsHere here = new ChannelsHere(new LocalRegistry(), Features.ALL, ClientDefaults.STANDARD);
+    private final ChannelsHere here = new ChannelsHere(new LocalRegistry(Clocks.SYSTEM), Features.ALL,
+            ClientDefaults.STANDARD);
     private PlannedView cluster;
     private ActorRef<ChannelActor.Command> channel;
 
@@ -91,7 +93,7 @@ class ChannelActorTest {
         kit.spawn(Behaviors.receiveMessage((BranchesActor.Command question) -> {
             QUESTIONS.add(question);
             return Behaviors.same();
-        }), BranchesActor.NAME);
+        }), "branches");
     }
 
     @AfterAll
@@ -720,7 +722,7 @@ class ChannelActorTest {
     }
 
     private void start() throws InterruptedException {
-        channel = kit.spawn(ChannelActor.create(ROOM, cluster.view(), here, shard.getRef(), nanos::get));
+        channel = kit.spawn(ChannelActor.create(ROOM, cluster.context(kit.system(), nanos::get), here, shard.getRef()));
         for (int i = 0; i < 3; i++) {
             expectQuestion();
         }

@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
@@ -48,7 +49,7 @@ class SessionDeskTest {
         if (news instanceof HubNews.Seats given) {
             seats.computeIfAbsent(node, key -> new ArrayDeque<>()).add(given);
         }
-    });
+    }, new Random());
     private Optional<SessionId> session = Optional.of(SessionId.random(random));
     private boolean known = true;
 

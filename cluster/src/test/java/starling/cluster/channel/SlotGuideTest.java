@@ -22,6 +22,7 @@ import starling.cluster.placement.PlacementRule;
 import starling.core.id.ChannelId;
 import starling.core.member.ChannelCounts;
 import starling.media.actor.LocalRegistry;
+import starling.media.port.Clocks;
 
 class SlotGuideTest {
     private static final ChannelId ROOM = new ChannelId("room");
@@ -34,7 +35,8 @@ class SlotGuideTest {
     private final PlannedView cluster = new PlannedView(new Address("akka", "test"), OTHER,
             PlacementRule.ONE_NODE, nanos::get)
             .node(A, 1, NodeMode.NORMAL, true).node(B, 0, NodeMode.NORMAL, true);
-    private final ChannelsHere here = new ChannelsHere(new LocalRegistry(), Features.ALL, ClientDefaults.STANDARD);
+    private final ChannelsHere here = new ChannelsHere(new LocalRegistry(Clocks.SYSTEM), Features.ALL,
+            ClientDefaults.STANDARD);
     private final List<ChannelActor.Find> passedOn = new ArrayList<>();
     private final TestInbox<ChannelActor.PlaceReply> client = TestInbox.create();
     private final BehaviorTestKit<ChannelActor.Command> guide = BehaviorTestKit

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,7 +47,7 @@ class SpotlightCoordinatorTest {
     private final ConnectionId bob = ConnectionId.random(random, 1);
     private final ConnectionId cem = ConnectionId.random(random, 2);
     private final ChannelBook book = new ChannelBook();
-    private final SessionDesk terms = new SessionDesk(book, (node, news) -> {});
+    private final SessionDesk terms = new SessionDesk(book, (node, news) -> {}, new Random());
     private final List<HubNews> toA = new ArrayList<>();
     private final List<HubNews> toB = new ArrayList<>();
     private long now;

@@ -3,6 +3,7 @@ package starling.cluster.channel;
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import akka.actor.typed.ActorRef;
 import java.util.Optional;
+import java.util.Random;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -11,6 +12,7 @@ import starling.core.terms.ClientDefaults;
 import starling.media.actor.LocalRegistry;
 import starling.media.channel.HubNews;
 import starling.media.features.Features;
+import starling.media.port.Clocks;
 
 /** The features of a coordinator that knows all nodes, without its actor. */
 final class TestCoordinator {
@@ -24,14 +26,14 @@ final class TestCoordinator {
     }
 
     static CoordinatorFeatures of(ChannelBook book, BiConsumer<NodeRef, HubNews> send) {
-        return of(book, new SessionDesk(book, send), send, () -> 0);
+        return of(book, new SessionDesk(book, send, new Random()), send, () -> 0);
     }
 
     /** The reply to a message as another node would get it. */
     static <A> A reply(CoordinatorFeatures features, Function<ActorRef<A>, ChannelActor.Change> message) {
         TestInbox<A> inbox = TestInbox.create();
         RequestMessages.answer(message.apply(inbox.getRef()), features,
-                new ChannelsHere(new LocalRegistry(), Features.ALL, ClientDefaults.STANDARD));
+                new ChannelsHere(new LocalRegistry(Clocks.SYSTEM), Features.ALL, ClientDefaults.STANDARD));
         return inbox.receiveMessage();
     }
 }

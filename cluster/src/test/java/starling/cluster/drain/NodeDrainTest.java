@@ -24,6 +24,7 @@ import starling.cluster.node.NodeUrls;
 import starling.cluster.placement.PlacementRule;
 import starling.media.actor.LocalRegistry;
 import starling.media.move.StandbyPort;
+import starling.media.port.Clocks;
 import starling.media.port.ConnectionLimit;
 
 /** The mode before, during and after; closing itself is tried with whole nodes. */
@@ -32,7 +33,7 @@ class NodeDrainTest {
             new ConnectionLimit(10), Optional.empty(), false, "",
             SharedSettings.of(PlacementRule.GATHER, List.of(), new SecureRandom()));
     private final Deque<Runnable> tasks = new ArrayDeque<>();
-    private final NodeDrain drain = new NodeDrain(local, new LocalRegistry(), Optional::empty, () -> 0,
+    private final NodeDrain drain = new NodeDrain(local, new LocalRegistry(Clocks.SYSTEM), Optional::empty, () -> 0,
             (delay, task) -> tasks.add(task));
 
     @Test
@@ -97,7 +98,7 @@ class NodeDrainTest {
 
     @Test
     void shouldWaitForStandbysOnlyWithAThirdNodeAndUntilTheTimeout() {
-        LocalRegistry registry = new LocalRegistry();
+        LocalRegistry registry = new LocalRegistry(Clocks.SYSTEM);
         registry.provide(StandbyPort.class, (StandbyPort) Proxy.newProxyInstance(getClass().getClassLoader(),
                 new Class<?>[]{StandbyPort.class}, (proxy, method, arguments) -> new StandbyPort.Counts(2, 0)));
         FakeMoves others = new FakeMoves().node("owner", 2, 10);

@@ -13,10 +13,13 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import starling.cluster.ledger.Formation;
@@ -26,6 +29,7 @@ import starling.cluster.link.LinkException;
 import starling.cluster.link.LinkService;
 import starling.cluster.node.NodeName;
 import starling.media.port.Clocks;
+import starling.media.port.Timers;
 
 /** Real {@link MembershipKeeper}s in virtual time. The network and Raft are models, and there is no Akka cluster. */
 final class SeedSimulation {
@@ -93,7 +97,7 @@ final class SeedSimulation {
             keeper = new MembershipKeeper(new NodeName(name), temporary,
                     new Seeds(seeds, disk.joined, () -> disk.joined = true), link, disk,
                     new MembershipKeeperTest.NoHalf(), MembershipKeeperTest.TIMES,
-                    new Clocks(() -> millis * 1_000_000, () -> Instant.EPOCH), random, loop, loop);
+                    new Clocks(() -> millis * 1_000_000, () -> Instant.EPOCH, loop), random);
             keeper.start();
         }
 
@@ -249,14 +253,41 @@ final class SeedSimulation {
     }
 
     /** Starts no thread. The keeper uses none of the futures. */
-    private final class Loop extends ScheduledThreadPoolExecutor {
+    private final class Loop extends ScheduledThreadPoolExecutor implements Timers {
         Loop() {
             super(0);
         }
 
         @Override
+        public ScheduledThreadPoolExecutor thread(ThreadFactory factory) {
+            return this;
+        }
+
+        @Override
+        public Executor background() {
+            return this;
+        }
+
+        @Override
+        public Executor delayed(Duration delay, Executor executor) {
+            return task -> schedule(() -> executor.execute(task), delay.toMillis(), TimeUnit.MILLISECONDS);
+        }
+
+        @Override
+        public <T> CompletableFuture<T> orTimeout(CompletableFuture<T> future, Duration timeout) {
+            after(timeout, () -> future.completeExceptionally(new TimeoutException()));
+            return future;
+        }
+
+        @Override
+        public <T> CompletableFuture<T> completeOnTimeout(CompletableFuture<T> future, T value, Duration timeout) {
+            after(timeout, () -> future.complete(value));
+            return future;
+        }
+
+        @Override
         public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
-            after(unit.toMillis(delay), () -> {
+            SeedSimulation.this.after(unit.toMillis(delay), () -> {
                 if (!isShutdown()) {
                     task.run();
                 }

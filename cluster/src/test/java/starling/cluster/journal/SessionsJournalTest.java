@@ -44,6 +44,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import starling.cluster.Await;
+import starling.cluster.node.AkkaTransport;
 import starling.cluster.node.NodeName;
 import starling.cluster.node.NodeStartException;
 import starling.core.conf.SettingsReader;
@@ -91,14 +92,14 @@ class SessionsJournalTest {
                 Consumer<VanishedSessions> setUp) {
             this.mayReport = new AtomicBoolean(mayReport);
             store = JournalStore.open(settings, dir, NODE);
-            journal = new SessionsJournal(NODE, store, () -> Instant.EPOCH);
+            journal = new SessionsJournal(NODE, store, () -> Instant.EPOCH, new Random());
             journal.vanished().subscribe(told::add);
             setUp.accept(journal.vanished());
             system = ActorSystem.create(Behaviors.empty(), "sfu-node", store.config()
                     .withFallback(ConfigFactory.parseString(akkaSettings))
                     .withFallback(ConfigFactory.parseResources("starling-node.conf"))
                     .withFallback(ConfigFactory.load()));
-            journal.start(system, this.mayReport::get, now -> failing = now);
+            journal.start(new AkkaTransport(system), this.mayReport::get, now -> failing = now);
         }
 
         SessionVanished next() throws InterruptedException {

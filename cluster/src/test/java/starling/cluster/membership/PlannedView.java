@@ -1,13 +1,17 @@
 package starling.cluster.membership;
 
 import akka.actor.Address;
+import akka.actor.typed.ActorSystem;
 import java.security.SecureRandom;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import starling.cluster.node.AkkaTransport;
 import starling.cluster.node.CpuLoad;
 import starling.cluster.node.NodeMembership;
 import starling.cluster.node.NodeMode;
@@ -15,6 +19,7 @@ import starling.cluster.node.NodeName;
 import starling.cluster.node.NodePlaces;
 import starling.cluster.node.NodeUrls;
 import starling.cluster.placement.PlacementRule;
+import starling.media.port.Clocks;
 import starling.media.port.ConnectionLimit;
 
 /** A cluster of the test's making, as one of its nodes sees it. */
@@ -24,6 +29,7 @@ public final class PlannedView {
     private final Map<String, MemberNode> nodes = new TreeMap<>();
     private final PlacementRule rule;
     private final ClusterView view;
+    private long contexts;
 
     /** @param rule of all nodes */
     public PlannedView(Address address, NodeRef self, PlacementRule rule, LongSupplier nanoClock) {
@@ -37,6 +43,12 @@ public final class PlannedView {
 
     public ClusterView view() {
         return view;
+    }
+
+    /** For actors that run in the test's actor system. */
+    public ClusterContext context(ActorSystem<?> system, LongSupplier nanoClock) {
+        return new ClusterContext(view, new AkkaTransport(system), new Clocks(nanoClock, InstantSource.system()),
+                new Random(++contexts));
     }
 
     public static String url(NodeRef node) {

@@ -6,11 +6,14 @@ import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import com.typesafe.config.ConfigFactory;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import starling.cluster.members.MemberCalls;
+import starling.cluster.membership.ClusterContext;
 import starling.cluster.membership.ClusterView;
 import starling.cluster.membership.NodeRef;
 import starling.cluster.membership.PlannedView;
+import starling.cluster.node.AkkaTransport;
 import starling.cluster.node.CpuLoad;
 import starling.cluster.node.NodeMode;
 import starling.cluster.placement.PlacementRule;
@@ -19,6 +22,7 @@ import starling.core.load.LoadLevel;
 import starling.media.actor.LocalRegistry;
 import starling.media.channel.NodeLife;
 import starling.media.move.StandbyNodes;
+import starling.media.port.Clocks;
 
 class ClusterStandbysTest {
     private static final Map<String, String> ON = Map.of("cluster_standby", "true");
@@ -43,8 +47,12 @@ class ClusterStandbysTest {
                     .node(node("blocked"), NodeMode.BLOCK_NEW_CONNECTION, true, ON)
                     .node(node("us_1"), NodeMode.NORMAL, true, ON);
             ClusterView view = cluster.view();
-            LocalRegistry here = new LocalRegistry();
-            StandbyNodes nodes = new ClusterStandbys(view, MemberCalls.start(kit.system(), view, here), here);
+            LocalRegistry here = new LocalRegistry(Clocks.SYSTEM);
+            StandbyNodes nodes = new ClusterStandbys(view,
+                    MemberCalls.start(
+                            new ClusterContext(view, new AkkaTransport(kit.system()), Clocks.SYSTEM, new Random()),
+                            here),
+                    here);
 
             ChannelId room = new ChannelId("room");
             assertEquals(List.of(new NodeLife("ready@127.0.0.1", 1)), nodes.candidates(room, List.of()));

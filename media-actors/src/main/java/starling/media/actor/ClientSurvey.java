@@ -1,5 +1,6 @@
 package starling.media.actor;
 
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -7,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import starling.core.health.ClientWords;
@@ -15,18 +15,19 @@ import starling.core.id.ConnectionId;
 import starling.core.member.Member;
 import starling.core.signaling.ClientWordsReader;
 import starling.media.actor.command.ConnectionCommand;
+import starling.media.port.Timers;
 
 /**
  * Asks clients how it is for them: twice for what {@code getStats()} says, as the difference tells what happens.
  *
  * @param connections the way to their actors; false: there is none
  */
-record ClientSurvey(BiPredicate<ConnectionId, ConnectionCommand> connections) {
+record ClientSurvey(BiPredicate<ConnectionId, ConnectionCommand> connections, Timers timers) {
     /** Of a large channel not all clients are disturbed: what is wrong for many is told by a few. */
     private static final int MAX_ASKED = 50;
-    private static final long BETWEEN_MILLIS = 1_000;
+    private static final Duration BETWEEN = Duration.ofSeconds(1);
     /** A client answers within a round trip, unless its line or its machine is in trouble. */
-    private static final long ANSWER_MILLIS = 1_000;
+    private static final Duration ANSWER = Duration.ofSeconds(1);
     static final Answers NOBODY = new Answers(Map.of());
 
     /** Those of all who were asked. */
@@ -53,9 +54,10 @@ record ClientSurvey(BiPredicate<ConnectionId, ConnectionCommand> connections) {
                 ? CompletableFuture.completedFuture(Optional.<ClientWords>empty())
                 : CompletableFuture
                         .supplyAsync(() -> stats(id),
-                                CompletableFuture.delayedExecutor(BETWEEN_MILLIS, TimeUnit.MILLISECONDS))
+                                timers.delayed(BETWEEN))
                         .thenCompose(asked -> asked)
-                        .thenApplyAsync(then -> then.map(second -> ClientWordsReader.read(first.get(), second))))
+                        .thenApplyAsync(then -> then.map(second -> ClientWordsReader.read(first.get(), second)),
+                                timers.background()))
                 .exceptionally(silent -> Optional.empty());
     }
 
@@ -65,6 +67,6 @@ record ClientSurvey(BiPredicate<ConnectionId, ConnectionCommand> connections) {
         if (!connections.test(id, new ConnectionCommand.AskStats(reply))) {
             reply.complete(Optional.empty());
         }
-        return reply.orTimeout(ANSWER_MILLIS, TimeUnit.MILLISECONDS);
+        return timers.orTimeout(reply, ANSWER);
     }
 }

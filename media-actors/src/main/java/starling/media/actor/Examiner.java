@@ -1,5 +1,6 @@
 package starling.media.actor;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -7,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import starling.core.allocation.PictureReason;
@@ -34,7 +34,7 @@ import starling.media.port.Branch;
 
 /** Finds out once how members of a channel fare: asks their clients, their media, and who decides what they get. */
 final class Examiner {
-    private static final long BRANCH_MILLIS = 1_000;
+    private static final Duration BRANCH_TIMEOUT = Duration.ofSeconds(1);
     /** A track that is to be there is offered and answered by then; for each ten of them it takes a second longer. */
     private static final int OFFERED_SECONDS = 4;
     private static final int TRACKS_PER_SECOND = 10;
@@ -63,7 +63,7 @@ final class Examiner {
                                         judge(row, secondsAgo,
                                                 Optional.ofNullable(flows.get(row.member().connectionId())),
                                                 answers.of(row.member().connectionId()), expected)))
-                                        .toList())));
+                                        .toList(), clients.timers().background())));
     }
 
     /** Is asked last: who has left meanwhile is missed by nobody. */
@@ -72,7 +72,7 @@ final class Examiner {
         if (!branches.test(channel, new BranchCommand.Explain(expected))) {
             expected.complete(ExpectedTracks.NONE);
         }
-        return expected.completeOnTimeout(ExpectedTracks.NONE, BRANCH_MILLIS, TimeUnit.MILLISECONDS);
+        return clients.timers().completeOnTimeout(expected, ExpectedTracks.NONE, BRANCH_TIMEOUT);
     }
 
     private List<Finding> judge(MemberTable.Row row, int secondsAgo, Optional<Supplier<FlowHistory<TrackKey>>> flows,

@@ -1,12 +1,12 @@
 package starling.media.actor;
 
 import akka.actor.typed.ActorRef;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import starling.core.id.ConnectionId;
@@ -16,17 +16,19 @@ import starling.media.move.MoveOutcome;
 import starling.media.move.MovePort;
 import starling.media.move.MoveRequest;
 import starling.media.move.MoveTarget;
+import starling.media.port.Timers;
 
 /** Brings the wish to move, and the steps of other nodes, to the actor of their connection. Thread safe. */
 final class LocalMoves implements MovePort {
     /** For an actor that hangs, and for a step that comes to one that has just ended. */
-    private static final int MOVE_SECONDS = 60;
+    private static final Duration MOVE_TIMEOUT = Duration.ofSeconds(60);
     private static final MoveOutcome GONE = new MoveOutcome(MoveOutcome.Kind.GONE, "it is not on this node");
 
     private record Wish(CompletableFuture<MoveOutcome> reply, ActorRef<?> asked) {}
 
     private final Function<ConnectionId, Optional<ActorRef<ConnectionCommand>>> connections;
     private final MemberTable members;
+    private final Timers timers;
     private final Predicate<ConnectionCommand.MoveStep> newcomers;
     /** Outcomes that are not known yet, and who was asked: a connection that comes back has two actors for a while. */
     private final Set<Wish> awaited = ConcurrentHashMap.newKeySet();
@@ -36,7 +38,8 @@ final class LocalMoves implements MovePort {
      * @param newcomers starts and ends actors for connections that are to come, in order; false if the node has none yet
      */
     LocalMoves(Function<ConnectionId, Optional<ActorRef<ConnectionCommand>>> connections, MemberTable members,
-            Predicate<ConnectionCommand.MoveStep> newcomers) {
+            Predicate<ConnectionCommand.MoveStep> newcomers, Timers timers) {
+        this.timers = timers;
         this.connections = connections;
         this.members = members;
         this.newcomers = newcomers;
@@ -55,7 +58,7 @@ final class LocalMoves implements MovePort {
         } else {
             wish.reply().complete(GONE); // its end may have been told just now
         }
-        return wish.reply().completeOnTimeout(GONE, MOVE_SECONDS, TimeUnit.SECONDS)
+        return timers.completeOnTimeout(wish.reply(), GONE, MOVE_TIMEOUT)
                 .whenComplete((outcome, failure) -> awaited.remove(wish));
     }
 
@@ -76,7 +79,7 @@ final class LocalMoves implements MovePort {
                 ? newcomers.test(step)
                 : tell(step);
         return told
-                ? step.reply().orTimeout(MOVE_SECONDS, TimeUnit.SECONDS)
+                ? timers.orTimeout(step.reply(), MOVE_TIMEOUT)
                 : CompletableFuture.completedStage(MoveAnswer.refused("it does not expect the connection"));
     }
 

@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import starling.core.health.RelayLoss;
@@ -61,11 +60,13 @@ import starling.media.move.Belonging;
 import starling.media.move.MovePort;
 import starling.media.port.Branch;
 import starling.media.port.BranchPort;
+import starling.media.port.Clocks;
 import starling.media.port.NodeEvents;
 import starling.media.port.ResourceAnswer;
 import starling.media.port.ResourceRequest;
 import starling.media.port.RtcReport;
 import starling.media.port.SignalingSocket;
+import starling.media.port.Timers;
 
 /** Which connections and branches live on this node; written by their actors, read from any thread. */
 public final class LocalRegistry implements BranchPort, MemberPort, BranchRegister, NodeEvents {
@@ -73,23 +74,23 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
     private static final int REVIEWED_AT_ONCE = 100;
 
     /** An actor answers at once; one that has just ended does not. */
-    private static final int ENDED_SECONDS = 3;
+    private static final Duration ENDED = Duration.ofSeconds(3);
 
     /** In the luggage of a member that moves. */
     private static final String CREATED = "registry.created";
     private static final String RTC_STATS = "registry.rtc-stats";
 
     private final InstantSource clock;
+    private final Timers timers;
     private final Map<ConnectionId, ActorRef<ConnectionCommand>> connections = new ConcurrentHashMap<>();
     /** Of clients without a WebSocket. */
     private final Map<ConnectionId, SignalingSocket> resources = new ConcurrentHashMap<>();
     private final MemberTable members = new MemberTable();
     private final RtcStatsTable rtcStats = new RtcStatsTable();
     private final Map<ChannelId, Local> branches = new ConcurrentHashMap<>();
-    private final MoveWaits waits = new MoveWaits();
+    private final MoveWaits waits;
     private volatile Optional<ActorRef<NodeCommand>> node = Optional.empty();
-    private final LocalMoves moves = new LocalMoves(id -> Optional.ofNullable(connections.get(id)), members,
-            this::receive);
+    private final LocalMoves moves;
     private volatile MediaNode media;
     private final Map<Class<?>, Object> services = new ConcurrentHashMap<>();
     private final Set<ConnectionId> unlisted = ConcurrentHashMap.newKeySet();
@@ -98,13 +99,11 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
 
     private record Local(Branch branch, ActorRef<BranchCommand> actor, SessionTally tally) {}
 
-    public LocalRegistry() {
-        this(InstantSource.system());
-    }
-
-    /** @param clock tells when connections are established */
-    public LocalRegistry(InstantSource clock) {
-        this.clock = clock;
+    public LocalRegistry(Clocks clocks) {
+        clock = clocks.ofDay();
+        timers = clocks.timers();
+        waits = new MoveWaits(timers);
+        moves = new LocalMoves(id -> Optional.ofNullable(connections.get(id)), members, this::receive, timers);
     }
 
     void nodeStarted(ActorRef<NodeCommand> actor, MediaNode mediaOfNode) {
@@ -360,8 +359,9 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
         CompletableFuture<EncodingWish.Outcome> reply = new CompletableFuture<>();
         boolean here = members.channelOf(wish.receiver()).filter(wish.channel()::equals).isPresent()
                 && tell(wish.receiver(), new StreamChange.Wished(wish, reply));
-        return (here ? reply : CompletableFuture.completedFuture(EncodingWish.Outcome.NO_RECEIVER))
-                .completeOnTimeout(EncodingWish.Outcome.NO_RECEIVER, ENDED_SECONDS, TimeUnit.SECONDS);
+        return here
+                ? timers.completeOnTimeout(reply, EncodingWish.Outcome.NO_RECEIVER, ENDED)
+                : CompletableFuture.completedFuture(EncodingWish.Outcome.NO_RECEIVER);
     }
 
     @Override
@@ -371,7 +371,7 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
                 || !tell(call.receiver(), new StreamChange.Chosen(call.choice(), reply))) {
             reply.complete(ChoiceCall.Outcome.NO_RECEIVER);
         }
-        return reply.completeOnTimeout(ChoiceCall.Outcome.NO_RECEIVER, ENDED_SECONDS, TimeUnit.SECONDS);
+        return timers.completeOnTimeout(reply, ChoiceCall.Outcome.NO_RECEIVER, ENDED);
     }
 
     @Override
@@ -394,7 +394,7 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
     public <R> CompletionStage<R> ask(ChannelId channel, LocalRequest<?, R> request) {
         CompletableFuture<R> reply = new CompletableFuture<>();
         return tell(channel, new BranchCommand.Ask<>(request, reply))
-                ? reply.orTimeout(ENDED_SECONDS, TimeUnit.SECONDS)
+                ? timers.orTimeout(reply, ENDED)
                 : CompletableFuture.completedFuture(request.absent());
     }
 
@@ -476,7 +476,7 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
         Optional<Branch> branch = branch(channel);
         CompletionStage<List<Examined>> present = rows.isEmpty() || branch.isEmpty()
                 ? CompletableFuture.completedStage(List.of())
-                : new Examiner(media, new ClientSurvey(this::tell), this::tell, now).examine(rows, branch.get(),
+                : new Examiner(media, new ClientSurvey(this::tell, timers), this::tell, now).examine(rows, branch.get(),
                         secondsAgo);
         CompletionStage<List<Examined>> written = secondsAgo == 0
                 ? CompletableFuture.completedStage(List.of())
@@ -509,13 +509,13 @@ public final class LocalRegistry implements BranchPort, MemberPort, BranchRegist
                         .flatMap(one -> Stream.ofNullable(flows.get(one.connection()))
                                 .map(flowed -> new Examined(one,
                                         Review.of(one.connection(), flowed.get(), seconds, now))))
-                        .filter(examined -> !examined.findings().isEmpty()).toList());
+                        .filter(examined -> !examined.findings().isEmpty()).toList(), timers.background());
     }
 
     @Override
     public CompletionStage<ConnectionHistory> history(ConnectionId connection) {
         return media.flows(List.of(connection)).thenApplyAsync(flows -> Optional.ofNullable(flows.get(connection))
-                .map(made -> ConnectionHistory.of(made.get())).orElse(ConnectionHistory.NONE));
+                .map(made -> ConnectionHistory.of(made.get())).orElse(ConnectionHistory.NONE), timers.background());
     }
 
     @Override

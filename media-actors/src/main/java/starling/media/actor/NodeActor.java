@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
@@ -110,7 +109,7 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
         this.node = node;
         this.registry = registry;
         Turnstile turnstile = new Turnstile(node.limit().joins(), node.media()::handshakeDelayNanos,
-                context.getExecutionContext());
+                context.getExecutionContext(), node.clocks());
         this.host = new ConnectionHost(node, turnstile, context.getSelf(), this::resume, NodeActor::parts);
         EndOrders orders = new EndOrders();
         this.standbys = node.settings().signaling().standby()
@@ -124,7 +123,7 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
         registry.nodeStarted(context.getSelf(), node.media());
         registry.provide(RecorderPort.class, node.recorder());
         if (node.settings().signaling().moves()) {
-            CompletableFuture.runAsync(MoveForm::warmUp);
+            node.clocks().timers().background().execute(MoveForm::warmUp);
         }
     }
 

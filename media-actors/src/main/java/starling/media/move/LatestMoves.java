@@ -42,4 +42,10 @@ public final class LatestMoves {
         }
         return latest;
     }
+
+    /** Its latest node has died, so whichever node lists it next is right. */
+    public void forget(ConnectionId id) {
+        moves.remove(id);
+        ended.remove(id);
+    }
 }

@@ -10,9 +10,14 @@ import java.util.function.LongSupplier;
  * @param monotonic nanoseconds since whenever, for what takes time
  * @param ofDay for what others are told
  */
-public record Clocks(LongSupplier monotonic, InstantSource ofDay) {
+public record Clocks(LongSupplier monotonic, InstantSource ofDay, Timers timers) {
     /** The machine's. */
     public static final Clocks SYSTEM = new Clocks(System::nanoTime, InstantSource.system());
+
+    /** With the machine's timers. */
+    public Clocks(LongSupplier monotonic, InstantSource ofDay) {
+        this(monotonic, ofDay, SystemTimers.INSTANCE);
+    }
 
     public long nanos() {
         return monotonic.getAsLong();

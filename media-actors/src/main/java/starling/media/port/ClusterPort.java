@@ -42,6 +42,11 @@ public interface ClusterPort {
      */
     boolean serves();
 
+    /** Whether this process has lately been stopped for seconds, so that what it reads now may be older than its removal. */
+    default boolean hasHung() {
+        return false;
+    }
+
     /** Why this node takes no connection of another one at this moment, for operators; empty: it does. */
     default Optional<String> refusesMoves() {
         return serves() ? Optional.empty() : Optional.of("it serves nobody at the moment");

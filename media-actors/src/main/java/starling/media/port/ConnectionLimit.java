@@ -21,7 +21,7 @@ public final class ConnectionLimit {
      */
     public record JoinCounts(int inProgress, int waiting, long refused) {}
 
-    private final JoinQueue joins = new JoinQueue(System::nanoTime);
+    private final JoinQueue joins;
     private final int max;
     private final FairPlaces places;
     private final Optional<YearMonth> lastMonth;
@@ -29,15 +29,16 @@ public final class ConnectionLimit {
 
     /** A limit without an end. */
     public ConnectionLimit(int max) {
-        this(max, Optional.empty(), InstantSource.system());
+        this(max, Optional.empty(), Clocks.SYSTEM);
     }
 
     /** @param lastMonth in which connections are taken, in UTC; empty: they always are */
-    public ConnectionLimit(int max, Optional<YearMonth> lastMonth, InstantSource clock) {
+    public ConnectionLimit(int max, Optional<YearMonth> lastMonth, Clocks clocks) {
+        this.joins = new JoinQueue(clocks.monotonic());
         this.max = max;
         this.places = new FairPlaces(max);
         this.lastMonth = requireNonNull(lastMonth, "lastMonth");
-        this.clock = requireNonNull(clock, "clock");
+        this.clock = clocks.ofDay();
     }
 
     /** Whether the time is over in which connections are taken. Those who are in stay in. */

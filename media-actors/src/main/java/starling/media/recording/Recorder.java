@@ -17,10 +17,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -44,6 +47,7 @@ import starling.media.port.Clocks;
 import starling.media.port.NodeEvents;
 import starling.media.port.RecorderPort;
 import starling.media.port.RecordingCounts;
+import starling.media.port.Threads;
 
 /**
  * Records the members of this node's channels. One thread of its own takes what the loops' taps have copied and writes it: while a disk
@@ -88,13 +92,15 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
     private final AtomicInteger unfinished = new AtomicInteger();
     private final ClosedRecordings closed = new ClosedRecordings();
     private final ArchiveNotices notices = new ArchiveNotices();
-    private final Thread thread = new Thread(this::run, "recorder");
+    private final ScheduledThreadPoolExecutor thread;
+    /** Whether {@link #step} is about to run. It starts as true, so that nothing runs before {@link #launch}. */
+    private final AtomicBoolean awake = new AtomicBoolean(true);
+    private @Nullable Future<?> nextStep;
     private volatile Function<RecordingId, CompletionStage<OtherParts>> others = id -> CompletableFuture
             .completedStage(OtherParts.NONE);
     private volatile SurvivorSearch survivors = SurvivorSearch.NONE;
     private Duration splitVideoWait = Duration.ZERO;
     private int taps;
-    private volatile boolean running = true;
 
     /** @param finishing of one thread */
     Recorder(Path directory, ArchiveMetadata.NodeLabel label, Taps media, RecordingNews news, RecordingMemory memory,
@@ -107,7 +113,8 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
         this.finishing = finishing;
         this.work = WorkDirectory.of(directory, disk);
         this.left = new LeftRecordings(work, news, finishing, closed::add, epochs -> survivors.among(epochs));
-        thread.setDaemon(true);
+        this.thread = clocks.timers().thread(Threads.daemon("recorder"));
+        thread.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
     }
 
     /**
@@ -120,11 +127,20 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
             Clocks clocks, SurvivorSearch survivors, Duration splitVideoWait) {
         Recorder recorder = new Recorder(directory, new ArchiveMetadata.NodeLabel(label, nodeName), media::tap,
                 new RecordingNews(events, clocks), RecordingMemory.ofHeap(Runtime.getRuntime().maxMemory()),
-                WorkFile::new, new FinishingThread());
+                WorkFile::new, finishingThread(clocks));
         recorder.findSurvivorsBy(survivors);
         recorder.waitForPausedVideo(splitVideoWait);
         recorder.launch();
         return recorder;
+    }
+
+    /** The thread exists only while there is work. After its shutdown it drops further tasks. */
+    static ExecutorService finishingThread(Clocks clocks) {
+        ScheduledThreadPoolExecutor files = clocks.timers().thread(Threads.daemon("recorder-files"));
+        files.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
+        files.setKeepAliveTime(10, TimeUnit.SECONDS);
+        files.allowCoreThreadTimeOut(true);
+        return files;
     }
 
     void findSurvivorsBy(SurvivorSearch search) {
@@ -138,7 +154,7 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
 
     void launch() {
         finishLeft();
-        thread.start();
+        thread.execute(this::step);
     }
 
     /** What processes that died have left behind; meanwhile everything else goes on. */
@@ -267,26 +283,19 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
 
     private void order(Runnable order) {
         orders.add(order);
-        LockSupport.unpark(thread);
-    }
-
-    private void run() {
-        while (running || !orders.isEmpty()) {
-            guard(this::turn);
-            sleep();
+        if (awake.compareAndSet(false, true)) {
+            thread.execute(this::step);
         }
     }
 
-    /** Also after a turn that had something: each looks at every tap, and packets wait well. */
-    private void sleep() {
-        if (!orders.isEmpty()) {
-            return;
+    /** Pauses also after a turn that had work: each turn looks at every tap, and packets can wait. */
+    private void step() {
+        awake.set(false);
+        if (nextStep != null) {
+            nextStep.cancel(false);
         }
-        if (byTap.isEmpty() && running) {
-            LockSupport.park();
-        } else {
-            LockSupport.parkNanos(LOOK_NANOS);
-        }
+        guard(this::turn);
+        nextStep = byTap.isEmpty() ? null : thread.schedule(this::step, LOOK_NANOS, TimeUnit.NANOSECONDS);
     }
 
     /** Writes what has come, then does what was ordered, so that nothing is missing at an end. */
@@ -452,10 +461,10 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
         order(() -> {
             List.copyOf(byTap.keySet()).forEach(this::endHere);
             recordings.values().forEach(this::endWithNode);
-            running = false;
         });
+        thread.shutdown();
         try {
-            thread.join(CLOSE_MILLIS);
+            thread.awaitTermination(CLOSE_MILLIS, TimeUnit.MILLISECONDS);
             finishing.shutdown();
             if (finishing.awaitTermination(CLOSE_MILLIS, TimeUnit.MILLISECONDS)) {
                 work.close();

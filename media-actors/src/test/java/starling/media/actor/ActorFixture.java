@@ -136,7 +136,7 @@ public final class ActorFixture {
     private volatile Duration clockSetBy = Duration.ZERO;
     public final RandomGenerator random = RandomGenerator.of("L64X128MixRandom");
     public final ScriptedMediaNode media = new ScriptedMediaNode();
-    public final LocalRegistry registry = new LocalRegistry();
+    public final LocalRegistry registry = new LocalRegistry(Clocks.SYSTEM);
     public final ScriptedCluster cluster = new ScriptedCluster(registry);
     public final NodeCounters counters = new NodeCounters();
     public final Reports reports = new Reports();

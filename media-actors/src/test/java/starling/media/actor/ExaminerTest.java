@@ -33,6 +33,7 @@ import starling.media.actor.command.ExpectedTracks;
 import starling.media.actor.connection.ScriptedMediaNode;
 import starling.media.members.Examined;
 import starling.media.port.Branch;
+import starling.media.port.Clocks;
 
 /** A viewer that gets nothing of a sender, for one reason or the other. */
 class ExaminerTest {
@@ -75,7 +76,8 @@ class ExaminerTest {
     }
 
     private Stream<Finding> findings() {
-        Examiner examiner = new Examiner(media, new ClientSurvey((client, question) -> false), this::answer, NOW);
+        Examiner examiner = new Examiner(media, new ClientSurvey((client, question) -> false, Clocks.SYSTEM.timers()),
+                this::answer, NOW);
         List<Examined> all = examiner.examine(List.of(new MemberTable.Row(viewer, NOW.minusSeconds(61), created, 0)),
                 new Branch(ROOM, SessionId.random(random), 2), 0).toCompletableFuture().join();
         return all.stream().flatMap(one -> one.findings().stream());

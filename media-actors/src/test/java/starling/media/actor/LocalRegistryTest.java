@@ -44,6 +44,7 @@ import starling.media.members.ListedSession;
 import starling.media.members.MemberSelection;
 import starling.media.move.Belonging;
 import starling.media.port.Branch;
+import starling.media.port.Clocks;
 import starling.media.port.MediaMeter;
 import starling.media.port.MovedConnection;
 
@@ -55,7 +56,7 @@ class LocalRegistryTest {
 
     private final ActorFixture fixture = new ActorFixture(kit);
     private Instant now = NOW;
-    private final LocalRegistry registry = new LocalRegistry(() -> now);
+    private final LocalRegistry registry = new LocalRegistry(new Clocks(System::nanoTime, () -> now));
     private final SessionId session = SessionId.random(fixture.random);
     private final TestProbe<BranchCommand> branch = kit.createTestProbe();
     private final List<TestProbe<ConnectionCommand>> inboxes = new ArrayList<>();

@@ -43,7 +43,7 @@ class RecorderThreadsTest {
                     return Optional.of(sender);
                 }, new RecordingNews(events, new Clocks(nanos::get, () -> Instant.EPOCH)),
                 new RecordingMemory(new TapPages(10), 1 << 30),
-                WorkFile::new, new FinishingThread());
+                WorkFile::new, Recorder.finishingThread(Clocks.SYSTEM));
         recorder.launch();
         recorder.begin(new TestRecorder(directory).recording(0, false), sender.member, 0);
         tapped.await();

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import starling.load.media.PayloadStamp;
 import starling.partition.system.Client;
 import starling.partition.system.History;
+import starling.partition.system.Testbed;
 
 /** A voice agent, by the protocol in docs/agents.md. */
 @NullMarked
@@ -76,7 +77,7 @@ final class AgentCaller extends Caller {
         public @Nullable CompletionStage<?> onText(WebSocket socket, CharSequence part, boolean last) {
             text.append(part);
             if (last) {
-                JsonNode message = ClusterProbe.json(text.toString());
+                JsonNode message = Testbed.json(text.toString());
                 text.setLength(0);
                 switch (message.path("type").asText()) {
                     case "redirect" -> {

@@ -7,6 +7,7 @@ import org.jspecify.annotations.NullMarked;
 import starling.load.media.PayloadStamp;
 import starling.partition.system.Client;
 import starling.partition.system.History;
+import starling.partition.system.Testbed;
 
 /** A client of the system test. It sends stamped audio, and writes what it experiences into the history. */
 @NullMarked
@@ -35,9 +36,9 @@ abstract class Caller {
 
     abstract void leave();
 
-    /** The fields of {@code connect} by which the {@link Backend} recognizes it. */
+    /** The fields of {@code connect} by which the backend recognizes it. */
     final ObjectNode credentials() {
-        ObjectNode fields = ClusterProbe.JSON.createObjectNode();
+        ObjectNode fields = Testbed.JSON.createObjectNode();
         fields.putObject("metadata").put("access_token", Integer.toString(number));
         return fields;
     }

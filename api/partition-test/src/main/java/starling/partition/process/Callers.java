@@ -3,22 +3,20 @@ package starling.partition.process;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import starling.load.client.ClientHost;
 import starling.load.client.ClientOptions;
 import starling.partition.system.Client;
 import starling.partition.system.History;
+import starling.partition.system.Testbed;
 
 /** The clients of one run of the system test. Thread safe. */
 @NullMarked
 final class Callers implements AutoCloseable {
-    private static final long JOIN_SECONDS = 40;
-
     private final History history;
     private final HttpClient http;
     private final ClientHost movable = host(true);
@@ -37,22 +35,23 @@ final class Callers implements AutoCloseable {
                 Thread.NORM_PRIORITY);
     }
 
-    /** Waits for the result, and returns whether the client has joined. */
-    boolean join(Client client, NodeFiles node) throws InterruptedException {
+    /** Completes with whether the client has joined. */
+    CompletableFuture<Boolean> join(Client client, NodeFiles node) {
         history.clients.add(client);
         Caller caller = client.kind == Client.Kind.AGENT
                 ? new AgentCaller(history, client, http)
                 : new RtcCaller(history, client, client.kind == Client.Kind.MOVABLE ? movable : fixed, http);
         callers.add(caller);
-        try {
-            caller.join(node).get(JOIN_SECONDS, TimeUnit.SECONDS);
-            client.joined = history.now();
-            return true;
-        } catch (ExecutionException | TimeoutException e) {
-            caller.onEnd(String.valueOf(e.getCause() == null ? e : e.getCause()));
-            caller.leave();
-            return false;
-        }
+        return caller.join(node).copy().orTimeout(Testbed.JOIN_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                .handleAsync((joined, failure) -> {
+                    if (failure == null) {
+                        client.joined = history.now();
+                    } else {
+                        caller.onEnd(String.valueOf(failure.getCause() == null ? failure : failure.getCause()));
+                        caller.leave();
+                    }
+                    return failure == null;
+                });
     }
 
     /** A client keeps sending after its node has closed the WebSocket, so that a node that still forwards is noticed. */

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import starling.partition.system.Testbed;
 
 /**
  * The files of one node of the test, and the addresses they give it.
@@ -48,7 +49,7 @@ record NodeFiles(int number, Path directory, Path tree, Map<String, String> sett
 
     /** The node with this name. */
     static int numberOf(String name) {
-        return Integer.parseInt(name.substring(name.lastIndexOf('.') + 1));
+        return Testbed.numberOf(name);
     }
 
     String signalingUrl() {

@@ -1,10 +1,12 @@
 package starling.partition.process;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.http.HttpClient;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -22,19 +24,23 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import starling.partition.Action;
 import starling.partition.RunLog;
+import starling.partition.system.Backend;
 import starling.partition.system.Client;
 import starling.partition.system.Command;
 import starling.partition.system.Finding;
 import starling.partition.system.History;
 import starling.partition.system.Invariant;
 import starling.partition.system.Scenario;
+import starling.partition.system.SystemRun;
+import starling.partition.system.Testbed;
 import starling.partition.system.Window;
 
 /** Runs the schedules of the system test on one cluster, and reports violations and the windows that were hit. */
 @NullMarked
 final class SystemSchedules {
     private static final PrintStream OUT = System.out;
-    private static final int REGULAR_NODES = 3;
+    private static final String BACKEND_URL = "http://" + ProcessTestbed.BACKEND.getHostString() + ":"
+            + ProcessTestbed.BACKEND.getPort() + "/";
     private static final int SHOWN_LINES = 50;
 
     private final List<NodeFiles> nodes;
@@ -48,7 +54,8 @@ final class SystemSchedules {
     private int broken;
 
     SystemSchedules(List<NodeFiles> plain, String namespaces, Path directory, int slack, Optional<RunLog> log) {
-        String seeds = plain.stream().limit(REGULAR_NODES).map(NodeFiles::name).collect(Collectors.joining(","));
+        String seeds = plain.stream().limit(Testbed.REGULAR_NODES).map(NodeFiles::name)
+                .collect(Collectors.joining(","));
         this.nodes = plain.stream().map(node -> configure(node, seeds)).toList();
         this.namespaces = namespaces;
         this.directory = directory;
@@ -57,12 +64,10 @@ final class SystemSchedules {
         Stream.of(Window.values()).forEach(window -> windows.put(window, 0));
     }
 
-    /** Without affinity and overload protection, a client stays on the node that the schedule has chosen. */
     private static NodeFiles configure(NodeFiles node, String seeds) {
-        Map<String, String> settings = new HashMap<>(Map.of("auth_webhook_url", Backend.URL, "session_webhook_url",
-                Backend.URL, "event_webhook_url", Backend.URL, "event_webhook_outbox", "true", "agents", "true",
-                "cluster_affinity", "false", "overload_protection", "false", "session_idle_lifetime", "2 s"));
-        if (node.number() > REGULAR_NODES) {
+        Map<String, String> settings = new HashMap<>(Testbed.SETTINGS);
+        Stream.of("auth", "session", "event").forEach(kind -> settings.put(kind + "_webhook_url", BACKEND_URL));
+        if (node.number() > Testbed.REGULAR_NODES) {
             settings.putAll(Map.of("cluster_temporary_node", "true", "cluster_seed_nodes", seeds));
         }
         settings.putAll(node.settings());
@@ -71,7 +76,7 @@ final class SystemSchedules {
 
     /** Returns the number of failed schedules. All fail if none hit a window. */
     int run(long firstSeed, int count) throws IOException, InterruptedException {
-        HttpServer server = HttpServer.create(Backend.ADDRESS, 0);
+        HttpServer server = HttpServer.create(ProcessTestbed.BACKEND, 0);
         server.start();
         try {
             for (int done = 0; done < count;) {
@@ -103,13 +108,23 @@ final class SystemSchedules {
     private boolean play(NamespaceCluster cluster, HttpServer server, Scenario scenario)
             throws IOException, InterruptedException, ExecutionException {
         OUT.println(scenario);
-        try (SystemRun run = new SystemRun(cluster, http, scenario, slack)) {
-            server.createContext("/", run.backend);
+        try (ProcessTestbed testbed = new ProcessTestbed(cluster, http)) {
+            SystemRun run = new SystemRun(testbed, scenario, slack);
+            server.createContext("/", exchange -> answer(exchange, run.backend));
             List<Finding> violations = run.run();
             server.removeContext("/");
-            report(scenario, run.history, violations);
+            report(scenario, testbed.history(), violations);
             return violations.stream().map(Finding::invariant)
                     .noneMatch(Set.of(Invariant.CLUSTER_SERVES, Invariant.NOTHING_REMAINS)::contains);
+        }
+    }
+
+    private static void answer(HttpExchange exchange, Backend backend) throws IOException {
+        try (exchange) {
+            Testbed.Answer answer = backend.answer(Testbed.JSON.readTree(exchange.getRequestBody().readAllBytes()));
+            byte[] bytes = answer.body().getBytes(StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(answer.status(), bytes.length);
+            exchange.getResponseBody().write(bytes);
         }
     }
 
@@ -125,7 +140,7 @@ final class SystemSchedules {
                 + history.commands.stream()
                         .collect(Collectors.groupingBy(Command::outcome, TreeMap::new, Collectors.counting())));
         if (log.isPresent()) {
-            ObjectNode line = ClusterProbe.JSON.createObjectNode().put("cluster", "processes, system")
+            ObjectNode line = Testbed.JSON.createObjectNode().put("cluster", "processes, system")
                     .put("seed", scenario.seed()).put("nodes", nodes.size()).put("attempts", history.clients.size())
                     .put("healed_ms", history.rejoined == History.NEVER ? 0 : history.rejoined - history.repaired);
             violations.stream().map(Finding::toString).forEach(line.putArray("violations")::add);

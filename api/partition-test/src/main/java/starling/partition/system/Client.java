@@ -44,6 +44,11 @@ public final class Client {
         this.started = started;
     }
 
+    /** Whether it only receives. */
+    public boolean isViewer() {
+        return name.startsWith(Command.VIEWER);
+    }
+
     /** Returns 0 before it has joined. */
     public int nodeAt(long at) {
         return places.stream().filter(place -> place.at <= at).mapToInt(Place::node).reduce(0, (first, next) -> next);

@@ -16,6 +16,9 @@ public record Command(String channel, Step step, int via, long sent, long answer
     /** The client id of {@link Step#JOIN}. */
     public static final String LATE_JOINER = "late";
 
+    /** The beginning of the client ids of a broadcast's viewers. */
+    public static final String VIEWER = "viewer";
+
     /** What a story can do. */
     public enum Step {
         DISCONNECT_CHANNEL, DISCONNECT, TERMINATE, KICK, BAN, MUTE, UNMUTE, LOCK, FILTER, SET_STATE, START_RECORDING, STOP_RECORDING, MOVE, JOIN, REJOIN, SUBJECT_LEAVES, OTHERS_LEAVE, GUEST_RECONNECTS

@@ -15,13 +15,16 @@ public record CommandJudge(History history) {
     /** The steps whose effect the API can show. */
     public static final Set<Step> STATEFUL = Set.of(Step.MUTE, Step.BAN, Step.LOCK, Step.FILTER, Step.SET_STATE);
 
+    /** The coordinator repeats state that was lost within this time. */
+    private static final long RESEND_MILLIS = 20_000;
+
     public List<Finding> judge() {
         List<Finding> found = new ArrayList<>();
         for (Command command : history.commands) {
             if (command.isConfirmed()) {
                 history.clients.stream().filter(client -> command.ends(client) && client.joined < command.sent())
                         .forEach(client -> survival(command, client).ifPresent(found::add));
-                forbiddenMedia(command).ifPresent(found::add);
+                forbiddenMedia(command).filter(any -> !history.mayBeLost(command)).ifPresent(found::add);
             } else if (command.answer().contains("NotFound")) {
                 overlooked(command).ifPresent(found::add);
             }
@@ -50,7 +53,16 @@ public record CommandJudge(History history) {
         long lifted = history.effective(command.channel())
                 .filter(later -> command.step() == Step.MUTE && later.step() == Step.UNMUTE)
                 .mapToLong(Command::sent).min().orElse(History.NEVER);
+        // A filter does not wait for nodes that are cut off.
+        boolean unreached = command.step() == Step.FILTER && command.sent() < history.rejoined
+                && history.outages.stream()
+                        .anyMatch(outage -> !outage.fault().kills() && outage.fault() != Scenario.Fault.PAUSE);
+        long due = history.rejoined
+                + (history.outages.stream().anyMatch(outage -> outage.fault() == Scenario.Fault.LOSE_MESSAGES)
+                        ? RESEND_MILLIS
+                        : History.GRACE_MILLIS);
         List<History.Packet> forbidden = history.packets.stream()
+                .filter(packet -> !unreached || packet.sent() > due)
                 .filter(packet -> command.blocks(packet.sender(), packet.receiver()) && packet.received() < lifted)
                 .filter(packet -> packet.sent() > command.answered() + History.GRACE_MILLIS
                         || Math.max(packet.sender().started, packet.receiver().started) >= command.answered())
@@ -84,7 +96,7 @@ public record CommandJudge(History history) {
         Set<String> allowed = new TreeSet<>(Set.of("false"));
         for (Command command : history.effective(channel).toList()) {
             if (command.step() == step || (step == Step.MUTE && command.step() == Step.UNMUTE)) {
-                if (command.isConfirmed()) {
+                if (command.isConfirmed() && !history.mayBeLost(command)) {
                     allowed.clear();
                 }
                 allowed.add(Boolean.toString(command.step() == step));

@@ -53,7 +53,7 @@ public record ContinuityJudge(History history, int slack) {
     private Stream<Pair> pairs(long at) {
         List<Client> served = history.clients.stream()
                 .filter(client -> history.isServed(client, at) && !history.mayBeEnded(client)).toList();
-        return served.stream().flatMap(sender -> served.stream()
+        return served.stream().filter(sender -> !sender.isViewer()).flatMap(sender -> served.stream()
                 .filter(receiver -> receiver != sender && receiver.channel.equals(sender.channel)
                         && receiver.kind != Client.Kind.WHIP)
                 .map(receiver -> new Pair(sender, receiver))).filter(pair -> !mayBeBlocked(pair, at));

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -24,6 +25,12 @@ public final class History {
     public static final long NEVER = Long.MAX_VALUE / 2;
     /** Time for a confirmed command or a reported end to reach the media loops. */
     public static final long GRACE_MILLIS = 2_000;
+
+    /** What happens so shortly before a crash may not be stored or sent. */
+    static final long UNSTORED_MILLIS = 500;
+    /** These are confirmed before all nodes have them. */
+    private static final Set<Command.Step> UNREPLICATED = Set.of(Command.Step.FILTER, Command.Step.SET_STATE,
+            Command.Step.START_RECORDING, Command.Step.STOP_RECORDING);
 
     /** An audio packet that arrived. If it is in a recording, the receiver is the sender. */
     public record Packet(Client sender, Client receiver, long sent, long received) {}
@@ -69,11 +76,23 @@ public final class History {
     public volatile long rejoined = NEVER;
 
     private final Collection<Note> notes = new ConcurrentLinkedQueue<>();
-    private final long startNanos = System.nanoTime();
-    private final Instant start = Instant.now();
+    private final LongSupplier nanoClock;
+    private final long startNanos;
+    private final Instant start;
+
+    /** In real time. */
+    public History() {
+        this(System::nanoTime, Instant.now());
+    }
+
+    public History(LongSupplier nanoClock, Instant start) {
+        this.nanoClock = nanoClock;
+        this.startNanos = nanoClock.getAsLong();
+        this.start = start;
+    }
 
     public long now() {
-        return at(System.nanoTime());
+        return at(nanoClock.getAsLong());
     }
 
     public long at(long nanoTime) {
@@ -134,6 +153,21 @@ public final class History {
                 .filter(command -> command.channel().equals(channel) && command.outcome() != Outcome.REFUSED);
     }
 
+    /** Whether the channel's only node has confirmed it, and failed before other nodes had it. */
+    boolean mayBeLost(Command command) {
+        return outages.stream().anyMatch(outage -> outage.fault.stops() && isOnlyOn(command.channel(), outage)
+                && (outage.from > firstFault()
+                        ? command.sent() >= firstFault() && command.sent() <= outage.from // it has no standbys yet
+                        : UNREPLICATED.contains(command.step()) && command.answered() >= outage.from - UNSTORED_MILLIS
+                                && (command.sent() <= outage.from || outage.nodes.contains(command.via()))));
+    }
+
+    /** Whether the outage leaves no participant of the channel on a working node. */
+    private boolean isOnlyOn(String channel, Outage last) {
+        return clients(channel).filter(client -> client.isConnectedAt(last.from)).allMatch(client -> outages.stream()
+                .anyMatch(outage -> outage.from <= last.from && outage.nodes.contains(client.nodeAt(last.from))));
+    }
+
     long firstFault() {
         return outages.isEmpty() ? NEVER : outages.get(0).from;
     }
@@ -141,6 +175,11 @@ public final class History {
     boolean wasKilled(int node, long from, long to) {
         return outages.stream().anyMatch(outage -> outage.fault.kills() && outage.nodes.contains(node)
                 && outage.from >= from && outage.from <= to);
+    }
+
+    /** Whether no fault has hit the node. */
+    public boolean isSpared(int node) {
+        return outages.stream().noneMatch(outage -> outage.nodes.contains(node));
     }
 
     public boolean wasRemoved(int node, long by) {

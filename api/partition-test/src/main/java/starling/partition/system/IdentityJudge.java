@@ -2,6 +2,7 @@ package starling.partition.system;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -58,8 +59,16 @@ public record IdentityJudge(History history, int slack) {
         return history.clients(client.channel).flatMap(other -> other.notices.stream()
                 .filter(notice -> notice.connectionId().equals(client.connectionId)
                         && notice.at() > history.firstFault()
+                        && !isFirstNotice(notice, client, other)
                         && notice.at() < end && !history.wasRemoved(other.nodeAt(notice.at()), end))
                 .map(notice -> "caused " + notice.type() + " at " + other + " at " + notice.at() + " ms"));
+    }
+
+    /** Viewers are announced late, and a client that joins during a takeover may learn of a participant only when that arrives. */
+    private boolean isFirstNotice(Client.Notice notice, Client client, Client other) {
+        return notice.type().equals("connection.created") && (client.isViewer() || other.joined > history.firstFault())
+                && other.notices.stream().filter(each -> each.connectionId().equals(client.connectionId)).findFirst()
+                        .equals(Optional.of(notice));
     }
 
     private static Finding broken(Client client, String what) {

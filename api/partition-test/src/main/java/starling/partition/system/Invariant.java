@@ -26,5 +26,7 @@ public enum Invariant {
     /** Each recording has one report, which names all its files. */
     ONE_RECORDING_REPORT,
     /** When all clients have left, the nodes hold nothing for them. */
-    NOTHING_REMAINS
+    NOTHING_REMAINS,
+    /** No node throws an exception, logs an error, or is removed while it still admits clients. Only the simulation checks it. */
+    NO_DEFECT
 }

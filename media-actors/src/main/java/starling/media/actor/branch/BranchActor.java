@@ -295,7 +295,7 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
     }
 
     private void check() {
-        voice.check(hearing.isAlone());
+        voice.check(!hearing.remote().hasBranches());
         session.gate().check();
     }
 

@@ -171,7 +171,7 @@ final class BranchHearing {
         if (pending.needsReport() || (voice.isDeferred() && orphans.hasOthersThan(here))) {
             voice.attach();
         } else if (orphans.hasOthersThan(here)) {
-            voice.check(remote.isEmpty());
+            voice.check(!remote.hasBranches());
         }
         if (!orphans.isEmpty() || !here.isEmpty()) {
             branch.later(new OrphansDue(), ORPHAN_CHECK);
@@ -232,6 +232,9 @@ final class BranchHearing {
         if (remote.knowsAll()) {
             endSearch();
         }
+        if (remote.hasBranches()) {
+            voice.notAlone();
+        }
         session.onOtherNodes(remote);
         branch.tally().otherNodes(remote.nodeNames());
         features.each(part -> part.received(news));
@@ -283,7 +286,7 @@ final class BranchHearing {
     }
 
     private void attached(HubNews.Attached attached, RemoteMembers.Difference difference) {
-        voice.counted(attached.audience().isPresent());
+        voice.attached(attached.audience().isPresent());
         session.adopt(attached.session());
         boolean audience = arrivals.count(remote.audience());
         told(arrivals.remove(unlisted.keep(difference.left()), session.session(), branch.now()), audience);
@@ -309,7 +312,7 @@ final class BranchHearing {
         if (session.isStaying()) {
             idle();
         } else if (!alone) {
-            voice.check(remote.isEmpty());
+            voice.check(!remote.hasBranches());
         }
     }
 

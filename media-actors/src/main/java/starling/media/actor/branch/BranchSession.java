@@ -200,13 +200,13 @@ final class BranchSession implements SessionGate.Door {
         }
     }
 
-    /** The reporting node also waits for a removed node, which would otherwise revive a session whose end was reported. */
+    /** The reporting node also waits for a removed node, which would otherwise revive a session whose end was reported, or miss its state. */
     private boolean postponesEnd(boolean reportsEnd) {
         if (gate.isBusy()) {
             idleIfEmpty();
             return true;
         }
-        boolean waits = node.settings().signaling().standby() && reportsEnd && members.isEmpty() && !isProvisional()
+        boolean waits = node.settings().signaling().standby() && reportsEnd && members.isEmpty()
                 && register.lostParticipants().mayReturn(channel, session(),
                         name -> node.cluster().standbys().flatMap(nodes -> nodes.memberNamed(name)).isPresent(),
                         branch.now());

@@ -17,6 +17,8 @@ final class BranchVoice {
     /** How soon others hear again of a large channel's audience. */
     static final Duration AUDIENCE_DISTANCE = Duration.ofMillis(500);
 
+    /** Before the first check after an attachment that the coordinator has not answered. Doubles with each. */
+    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration DEFERRAL = Duration.ofSeconds(15);
 
     record CheckDue() implements BranchCommand {}
@@ -31,6 +33,9 @@ final class BranchVoice {
     private final BranchSession session;
     private final PendingParticipants pending;
     private boolean deferred;
+    private boolean checksAlone;
+    /** Zero unless an attachment is unanswered. */
+    private Duration answerTimeout = Duration.ZERO;
     private long nextAttachNanos;
     private long nextAudienceNanos;
 
@@ -48,6 +53,10 @@ final class BranchVoice {
 
     /** Tells everything, at once or as soon as it may be told again. The answer is what the bookkeeping knows of the others. */
     void attach() {
+        if (answerTimeout.isZero()) {
+            answerTimeout = ANSWER_TIMEOUT;
+            armCheck(checksAlone);
+        }
         long wait = nextAttachNanos - branch.now();
         if (wait <= 0) {
             summary();
@@ -113,12 +122,23 @@ final class BranchVoice {
         }
     }
 
-    /** Whether the bookkeeping counts the audience. */
-    void counted(boolean isCounted) {
-        book.counted(isCounted);
+    /** The coordinator has answered. It drops its answers to a rejoined node until it has seen that node's new membership. */
+    void attached(boolean countsAudience) {
+        book.counted(countsAudience);
+        if (!answerTimeout.isZero()) {
+            answerTimeout = Duration.ZERO;
+            armCheck(checksAlone);
+        }
     }
 
-    /** @param alone whether no other node has members */
+    /** The channel is on other nodes, too. */
+    void notAlone() {
+        if (checksAlone) {
+            armCheck(false);
+        }
+    }
+
+    /** @param alone whether no other node has a branch */
     void check(boolean alone) {
         armCheck(alone);
         if (deferred) {
@@ -130,6 +150,10 @@ final class BranchVoice {
     }
 
     void armCheck(boolean alone) {
-        branch.later(new CheckDue(), alone ? LONE_CHECK_INTERVAL : CHECK_INTERVAL);
+        Duration interval = alone ? LONE_CHECK_INTERVAL : CHECK_INTERVAL;
+        boolean sooner = !answerTimeout.isZero() && answerTimeout.compareTo(interval) < 0;
+        branch.later(new CheckDue(), sooner ? answerTimeout : interval);
+        answerTimeout = sooner ? answerTimeout.multipliedBy(2) : answerTimeout;
+        checksAlone = alone;
     }
 }

@@ -80,7 +80,7 @@ public final class ConnectionActor extends Receive<ConnectionCommand> {
         NodeContext node = host.node();
         return Behaviors.setup(context -> Behaviors.withTimers(
                 timers -> new ConnectionActor(context, timers, host, id, protocol, socket, input,
-                        new ConnectionMedia(node.media(), id, context.getSelf(), input, node.clocks().monotonic()))));
+                        new ConnectionMedia(node.media(), id, context.getSelf(), input, node.clocks()))));
     }
 
     /** For a connection that comes from another node, by the actor that has waited for it. */

@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +51,7 @@ import starling.media.engine.MediaNode;
 import starling.media.engine.MediaStats;
 import starling.media.move.Handover;
 import starling.media.move.StandbyRequest;
+import starling.media.port.Clocks;
 import starling.media.port.MediaMeter;
 
 /**
@@ -86,7 +86,7 @@ public final class ConnectionMedia implements MediaEvents, MediaMeter, AudioRepa
     private final ConnectionId id;
     private final ActorRef<ConnectionCommand> owner;
     private final ConnectionInput input;
-    private final LongSupplier nanoClock;
+    private final Clocks clocks;
     private final IceClock ice = new IceClock();
     private volatile Optional<CompletionStage<MediaStats>> last = Optional.empty();
     private volatile Optional<CompletionStage<Optional<FlowHistory<TrackKey>>>> lastFlows = Optional.empty();
@@ -114,12 +114,12 @@ public final class ConnectionMedia implements MediaEvents, MediaMeter, AudioRepa
     private long blockedSinceNanos = Long.MAX_VALUE;
 
     public ConnectionMedia(MediaNode media, ConnectionId id, ActorRef<ConnectionCommand> owner, ConnectionInput input,
-            LongSupplier nanoClock) {
+            Clocks clocks) {
         this.media = media;
         this.id = id;
         this.owner = owner;
         this.input = input;
-        this.nanoClock = nanoClock;
+        this.clocks = clocks;
     }
 
     LocalTransport open(ChannelId channel) {
@@ -184,7 +184,7 @@ public final class ConnectionMedia implements MediaEvents, MediaMeter, AudioRepa
         } else {
             moves().takeOver(id, new MediaCheckpoint(standby.connection().media(), handover.media()), standby.client());
         }
-        ice.resume(handover.ice(), nanoClock.getAsLong());
+        ice.resume(handover.ice(), clocks.nanos());
         RtpLoss loss = handover.signaling().service().loss();
         if (!loss.equals(RtpLoss.NONE)) {
             lose(loss);
@@ -367,7 +367,7 @@ public final class ConnectionMedia implements MediaEvents, MediaMeter, AudioRepa
 
     @Override
     public void iceStateChanged(String previous, String current) {
-        ice.enter(current, nanoClock.getAsLong());
+        ice.enter(current, clocks.nanos());
         owner.tell(new IceStateChanged(previous, current));
     }
 
@@ -435,7 +435,8 @@ public final class ConnectionMedia implements MediaEvents, MediaMeter, AudioRepa
     @Override
     public void flowed(Supplier<FlowHistory<TrackKey>> history) {
         if (lastFlows.isEmpty()) {
-            lastFlows = Optional.of(CompletableFuture.supplyAsync(history).thenApply(Optional::of));
+            lastFlows = Optional
+                    .of(CompletableFuture.supplyAsync(history, clocks.timers().background()).thenApply(Optional::of));
         }
     }
 
@@ -446,7 +447,8 @@ public final class ConnectionMedia implements MediaEvents, MediaMeter, AudioRepa
 
     private CompletionStage<Optional<FlowHistory<TrackKey>>> flowsNow() {
         return media.flows(List.of(id))
-                .thenApplyAsync(flows -> Optional.ofNullable(flows.get(id)).map(Supplier::get));
+                .thenApplyAsync(flows -> Optional.ofNullable(flows.get(id)).map(Supplier::get),
+                        clocks.timers().background());
     }
 
     @Override
@@ -454,7 +456,7 @@ public final class ConnectionMedia implements MediaEvents, MediaMeter, AudioRepa
         if (last.isEmpty()) {
             last = Optional.of(CompletableFuture.completedFuture(stats));
         }
-        ice.enter("closed", nanoClock.getAsLong());
+        ice.enter("closed", clocks.nanos());
         owner.tell(new Ended(reason));
     }
 
@@ -465,7 +467,7 @@ public final class ConnectionMedia implements MediaEvents, MediaMeter, AudioRepa
 
     @Override
     public IceTroubles iceTroubles() {
-        return ice.troubles(nanoClock.getAsLong());
+        return ice.troubles(clocks.nanos());
     }
 
     private CompletionStage<MediaStats> now() {

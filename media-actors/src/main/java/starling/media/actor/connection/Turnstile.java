@@ -1,5 +1,6 @@
 package starling.media.actor.connection;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -10,6 +11,7 @@ import java.util.function.Supplier;
 import starling.core.member.CloseReason;
 import starling.core.signaling.Placement;
 import starling.core.terms.SignalingLimits;
+import starling.media.port.Clocks;
 import starling.media.port.JoinQueue;
 import starling.media.port.SignalingSocket;
 
@@ -30,7 +32,7 @@ public final class Turnstile {
     private final LongSupplier handshakeDelayNanos;
     private final Executor threads;
     private final Executor later;
-    private final LongSupplier nanoClock;
+    private final Clocks clocks;
     /** Whether {@link #turn} will be called. */
     private final AtomicBoolean turning = new AtomicBoolean();
 
@@ -40,19 +42,18 @@ public final class Turnstile {
     private volatile long probeLateNanos;
 
     /** @param threads of the actors; takes tasks in their order */
-    public Turnstile(JoinQueue queue, LongSupplier handshakeDelayNanos, Executor threads) {
-        this(queue, handshakeDelayNanos, threads,
-                CompletableFuture.delayedExecutor(RETRY_NANOS, TimeUnit.NANOSECONDS, threads), System::nanoTime);
+    public Turnstile(JoinQueue queue, LongSupplier handshakeDelayNanos, Executor threads, Clocks clocks) {
+        this(queue, handshakeDelayNanos, threads, clocks.timers().delayed(Duration.ofNanos(RETRY_NANOS), threads),
+                clocks);
     }
 
     /** @param later runs a task on {@code threads} after {@link #RETRY_NANOS} */
-    Turnstile(JoinQueue queue, LongSupplier handshakeDelayNanos, Executor threads, Executor later,
-            LongSupplier nanoClock) {
+    Turnstile(JoinQueue queue, LongSupplier handshakeDelayNanos, Executor threads, Executor later, Clocks clocks) {
         this.queue = queue;
         this.handshakeDelayNanos = handshakeDelayNanos;
         this.threads = threads;
         this.later = later;
-        this.nanoClock = nanoClock;
+        this.clocks = clocks;
         queue.startWith(this::wake);
     }
 
@@ -69,8 +70,9 @@ public final class Turnstile {
         CompletableFuture<Placement> answer = asked.thenCompose(placement -> placement);
         long leftNanos = JOIN_NANOS - socket.ticket().map(queue::waitedNanos).orElse(0L);
         if (leftNanos < SignalingLimits.STANDARD.placed().toNanos()) { // otherwise the protocol's own deadline comes first
-            answer.completeOnTimeout(new Placement.Refused(CloseReason.CHANNEL_UNAVAILABLE), leftNanos,
-                    TimeUnit.NANOSECONDS);
+            var unused = clocks.timers().completeOnTimeout(answer,
+                    new Placement.Refused(CloseReason.CHANNEL_UNAVAILABLE),
+                    Duration.ofNanos(leftNanos));
         }
         // A cancellation does not reach the stages that a future depends on by itself.
         var unused = answer.whenComplete((placement, left) -> {
@@ -100,7 +102,7 @@ public final class Turnstile {
 
     /** The probe comes from a timer, as the pool runs tasks of its own threads before those from outside, such as network input. */
     private long actorDelayNanos() {
-        long now = nanoClock.getAsLong();
+        long now = clocks.nanos();
         if (!probing) {
             if (now - probeDueNanos - probeLateNanos > PROBE_VALID_NANOS) {
                 probeLateNanos = 0;
@@ -108,7 +110,7 @@ public final class Turnstile {
             probing = true;
             probeDueNanos = now + RETRY_NANOS;
             later.execute(() -> {
-                probeLateNanos = nanoClock.getAsLong() - probeDueNanos;
+                probeLateNanos = clocks.nanos() - probeDueNanos;
                 probing = false;
             });
         }

@@ -272,7 +272,11 @@ public final class RemoteMembers {
         branches.remove(life);
         expected.remove(life.node());
         Node node = nodes.get(life.node());
-        return node == null || node.incarnation != life.incarnation() ? List.of() : removeNode(life.node());
+        List<ConnectionId> lost = node == null || node.incarnation != life.incarnation()
+                ? List.of()
+                : removeNode(life.node());
+        lost.forEach(moves::forget); // a client that never followed its takeover is still on its former node
+        return lost;
     }
 
     public boolean isGone(NodeLife life) {

@@ -24,11 +24,11 @@ public final class Whereabouts {
     private final Map<ConnectionId, Integer> found = new ConcurrentHashMap<>();
 
     /** @param self key of this node */
-    Whereabouts(int self) {
+    public Whereabouts(int self) {
         this.self = self;
     }
 
-    int nodeOf(ConnectionId connection) {
+    public int nodeOf(ConnectionId connection) {
         return found.getOrDefault(connection, connection.nodeKey());
     }
 

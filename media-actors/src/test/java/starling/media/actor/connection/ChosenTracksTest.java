@@ -6,6 +6,7 @@ import static starling.media.actor.connection.WantedPicturesTest.BOB;
 import static starling.media.actor.connection.WantedPicturesTest.CLIENT;
 
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +35,7 @@ import starling.core.terms.ClientPreferences;
 import starling.media.actor.command.StreamChange;
 import starling.media.members.ChoiceCall;
 import starling.media.members.EncodingWish;
+import starling.media.port.Clocks;
 
 /** What the media is told of a receiver's choice, beside all else that holds for it. */
 class ChosenTracksTest {
@@ -41,7 +43,8 @@ class ChosenTracksTest {
     private static final Taken SOUND = new Taken(true, false, Optional.empty(), 0);
 
     private final ScriptedMediaNode node = new ScriptedMediaNode();
-    private final ConnectionMedia media = new ConnectionMedia(node, CLIENT, null, null, () -> 0);
+    private final ConnectionMedia media = new ConnectionMedia(node, CLIENT, null, null,
+            new Clocks(() -> 0, InstantSource.system()));
     private final ConnectionStreams streams = new ConnectionStreams(media, () -> Sparing.NONE);
 
     @BeforeEach

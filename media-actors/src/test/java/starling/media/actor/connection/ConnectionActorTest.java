@@ -51,6 +51,7 @@ import starling.media.engine.MediaNode;
 import starling.media.engine.MediaStats;
 import starling.media.members.MemberSelection;
 import starling.media.port.ChannelReport;
+import starling.media.port.Clocks;
 import starling.media.port.ConnectionEnd;
 import starling.media.port.ConnectionLimit;
 import starling.media.port.NodeContext;
@@ -300,7 +301,8 @@ class ConnectionActorTest {
     void shouldTakeNobodyAfterTheLastMonthButKeepThoseWhoAreThere() throws Exception {
         kit.stop(nodeActor);
         AtomicReference<Instant> now = new AtomicReference<>(Instant.parse("2026-01-31T23:59:59.999Z"));
-        node = fixture.node(new ConnectionLimit(LIMIT, Optional.of(YearMonth.of(2026, 1)), now::get));
+        node = fixture.node(
+                new ConnectionLimit(LIMIT, Optional.of(YearMonth.of(2026, 1)), new Clocks(System::nanoTime, now::get)));
         nodeActor = kit.spawn(NodeActor.create(node, fixture.registry));
         Client before = new Client().connected("sendrecv");
 

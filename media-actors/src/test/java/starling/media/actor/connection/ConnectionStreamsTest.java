@@ -6,6 +6,7 @@ import static starling.media.actor.connection.WantedPicturesTest.BOB;
 import static starling.media.actor.connection.WantedPicturesTest.CLIENT;
 
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -24,11 +25,13 @@ import starling.core.sdp.CodecFormat;
 import starling.media.actor.command.StreamChange;
 import starling.media.members.EncodingWish;
 import starling.media.members.PictureWish;
+import starling.media.port.Clocks;
 
 /** When the media hears of another encoding for a client with spotlight: never without need, and never too late. */
 class ConnectionStreamsTest {
     private final ScriptedMediaNode node = new ScriptedMediaNode();
-    private final ConnectionMedia media = new ConnectionMedia(node, CLIENT, null, null, () -> 0);
+    private final ConnectionMedia media = new ConnectionMedia(node, CLIENT, null, null,
+            new Clocks(() -> 0, InstantSource.system()));
     private final ConnectionStreams streams = new ConnectionStreams(media, () -> Sparing.NONE);
     private int heard;
 

@@ -51,6 +51,7 @@ import starling.media.move.MoveOutcome;
 import starling.media.move.MoveRequest;
 import starling.media.move.RecordedMoves;
 import starling.media.port.ChannelReport;
+import starling.media.port.Clocks;
 import starling.media.port.ConnectionLimit;
 
 /** Whatever goes wrong in a move, the call is where it was or where it should be: never in two places, and never silently nowhere. */
@@ -105,8 +106,10 @@ class FailedMoveTest extends TwoNodesAndACall {
         b.fixture.cluster.serves = false;
         List<MovingNode> others = List.of(b, node("full", new ConnectionLimit(0), true, MemberNames.USUAL),
                 node("off", new ConnectionLimit(1), false, MemberNames.USUAL),
-                node("expired", new ConnectionLimit(1, Optional.of(YearMonth.of(1969, 12)),
-                        InstantSource.fixed(Instant.EPOCH)), true, MemberNames.USUAL));
+                node("expired",
+                        new ConnectionLimit(1, Optional.of(YearMonth.of(1969, 12)),
+                                new Clocks(System::nanoTime, InstantSource.fixed(Instant.EPOCH))),
+                        true, MemberNames.USUAL));
 
         others.forEach(other -> assertStayed(REFUSED, lead(a, other), other));
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.net.InetAddress;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,7 @@ import starling.core.limit.JoinPacer;
 import starling.core.member.CloseReason;
 import starling.core.signaling.Placement;
 import starling.media.actor.connection.TestSocket;
+import starling.media.port.Clocks;
 import starling.media.port.JoinQueue;
 import starling.media.port.SignalingSocket;
 
@@ -30,7 +32,7 @@ class TurnstileTest {
     private long handshakeDelayNanos;
     private final JoinQueue queue = new JoinQueue(() -> nowNanos);
     private final Turnstile turnstile = new Turnstile(queue, () -> handshakeDelayNanos, threads::add, later::add,
-            () -> nowNanos);
+            new Clocks(() -> nowNanos, InstantSource.system()));
     private final List<String> begun = new ArrayList<>();
 
     private CompletableFuture<Placement> comes(String who, CompletableFuture<Placement> answer) {

@@ -74,7 +74,7 @@ public final class ArrivalActor extends AbstractBehavior<ConnectionCommand> {
         this.host = host;
         this.id = first.connection();
         this.move = first.move();
-        this.media = new ConnectionMedia(node.media(), id, context.getSelf(), input, node.clocks().monotonic());
+        this.media = new ConnectionMedia(node.media(), id, context.getSelf(), input, node.clocks());
         this.overdue = context.scheduleOnce(PATIENCE, context.getSelf(), new Overdue());
     }
 

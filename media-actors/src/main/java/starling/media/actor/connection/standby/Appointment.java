@@ -13,6 +13,7 @@ import starling.media.move.MoveAnswer;
 import starling.media.move.MoveRequest;
 import starling.media.move.StandbyNodes;
 import starling.media.move.StandbyRequest;
+import starling.media.port.Timers;
 
 /**
  * One node as the standby of one connection.
@@ -35,6 +36,18 @@ record Appointment(StandbyNodes nodes, NodeLife standby, ConnectionId connection
                 throw new IllegalStateException(answer.refusal());
             }
             return answer.body();
+        });
+    }
+
+    /** Releases the standby again if that attempt fails, as long as it does not answer. It would otherwise revive an ended connection if this node died. */
+    void repeatRelease(CompletionStage<?> attempt, Timers timers, int times) {
+        attempt.whenComplete((answer, silence) -> {
+            if (silence != null && times > 0) {
+                timers.after(Duration.ofSeconds(1), () -> repeatRelease(
+                        nodes.ask(standby,
+                                new StandbyRequest(connection, number, StandbyRequest.Step.RELEASE, new byte[0])),
+                        timers, times - 1));
+            }
         });
     }
 

@@ -105,7 +105,7 @@ public final class StandbyActor extends Receive<ConnectionCommand> {
         this.host = host;
         this.id = id;
         this.opening = opening;
-        this.media = new ConnectionMedia(node.media(), id, context.getSelf(), input, node.clocks().monotonic());
+        this.media = new ConnectionMedia(node.media(), id, context.getSelf(), input, node.clocks());
         this.expiry = context.scheduleOnce(WINDOW, context.getSelf(), new Dismissed());
     }
 

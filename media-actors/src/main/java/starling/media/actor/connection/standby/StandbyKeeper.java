@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +57,8 @@ public final class StandbyKeeper implements ConnectionPart {
     /** If this node is cut off, the client may miss these ends and continue on its standby. So they wait for the release, too. */
     private static final Set<CloseReason> DECIDED_HERE = Set.of(CloseReason.DISCONNECTED_API,
             CloseReason.LIFETIME_EXPIRED, CloseReason.CHANNEL_LOCKED);
+    /** After the connection has ended. A standby that none of them reaches expires. */
+    private static final int LAST_RELEASES = 10;
     private static final Duration DOUBT_LIMIT = Duration.ofHours(1);
     /** Once this node is back in the cluster, the others have so long to name a successor. */
     private static final Duration REJOINED = Duration.ofSeconds(30);
@@ -71,6 +74,8 @@ public final class StandbyKeeper implements ConnectionPart {
     private @Nullable Checkpoints checkpoints;
     private Effect.@Nullable Close doubted;
     private @Nullable Runnable afterRelease;
+    /** The latest attempt to release a standby that has keys. */
+    private CompletionStage<?> releasing = CompletableFuture.completedStage(true);
     private int failures;
     private long doubtUntilNanos = Long.MIN_VALUE;
 
@@ -124,7 +129,8 @@ public final class StandbyKeeper implements ConnectionPart {
     }
 
     private boolean isDoubtful(Effect.Close how) {
-        return DOUBTFUL.contains(how.cause())
+        // The goodbye that a client sent to a hung node does not reach a standby that has taken over.
+        return (connection.node().cluster().hasHung() && mayBeReplaced()) || DOUBTFUL.contains(how.cause())
                 || DECIDED_HERE.contains(how.cause())
                 || (how.cause() == CloseReason.CLUSTER_NO_MAJORITY && !connection.media().ice().isConnected());
     }
@@ -269,20 +275,20 @@ public final class StandbyKeeper implements ConnectionPart {
                 runAfterRelease();
             }
         };
-        steps.await(
-                connection.node().cluster().standbys()
-                        .map(nodes -> over.release(nodes, copied.belonging().moves(),
-                                connection.node().cluster()::serves))
-                        .orElseGet(() -> CompletableFuture
-                                .failedStage(new IllegalStateException("this node is no member"))),
-                successor -> {
-                    if (successor.isPresent()) {
-                        leaveTo(successor.get().node(), copied);
-                    } else if (mayBeReplaced()) { // a standby that has restarted may have forgotten its takeover
-                        connection.protocol().editPlan(OfferPlan::withProbe, connection.now());
-                    }
-                    onReleased();
-                }, unknown);
+        CompletionStage<Optional<StandbyNodes.Successor>> released = connection.node().cluster().standbys()
+                .map(nodes -> over.release(nodes, copied.belonging().moves(),
+                        connection.node().cluster()::serves))
+                .orElseGet(() -> CompletableFuture
+                        .failedStage(new IllegalStateException("this node is no member")));
+        releasing = released;
+        steps.await(released, successor -> {
+            if (successor.isPresent()) {
+                leaveTo(successor.get().node(), copied);
+            } else if (mayBeReplaced()) { // a standby that has restarted may have forgotten its takeover
+                connection.protocol().editPlan(OfferPlan::withProbe, connection.now());
+            }
+            onReleased();
+        }, unknown);
     }
 
     private void leaveTo(String successor, MovedConnection copied) {
@@ -325,6 +331,7 @@ public final class StandbyKeeper implements ConnectionPart {
         release();
         steps.cancel();
         if (appointment != null) {
+            appointment.repeatRelease(releasing, connection.node().clocks().timers(), LAST_RELEASES);
             connection.effects().tellChannel(new BranchCommand.StandbyReleased(connection.effects().id()));
         }
     }

@@ -83,7 +83,8 @@ public final class Standbys implements StandbyPort {
     private void warmUp(byte[] checkpoint) {
         if (warmUps < WARM_UPS) {
             warmUps++;
-            var unused = CompletableFuture.runAsync(() -> MoveForm.CHECKPOINT.decompress(checkpoint));
+            var unused = CompletableFuture.runAsync(() -> MoveForm.CHECKPOINT.decompress(checkpoint),
+                    node.clocks().timers().background());
         }
     }
 

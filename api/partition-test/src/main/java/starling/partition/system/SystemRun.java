@@ -1,39 +1,24 @@
-package starling.partition.process;
+package starling.partition.system;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.net.http.HttpClient;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
-import starling.partition.system.Client;
-import starling.partition.system.CommandJudge;
-import starling.partition.system.ContinuityJudge;
-import starling.partition.system.Finding;
-import starling.partition.system.History;
-import starling.partition.system.IdentityJudge;
-import starling.partition.system.Invariant;
-import starling.partition.system.Scenario;
 import starling.partition.system.Scenario.Fault;
 import starling.partition.system.Scenario.SecondFault;
-import starling.partition.system.WebhookJudge;
-import starling.partition.system.Window;
 
 /** Plays one {@link Scenario} on a whole, empty cluster: calls begin, a fault strikes, it is repaired, and all leave. */
 @NullMarked
-final class SystemRun implements AutoCloseable {
+public final class SystemRun {
     private static final int HEAL_SECONDS = 60;
     private static final int STANDBY_SECONDS = 10;
     private static final int AGREE_SECONDS = 20;
@@ -42,43 +27,36 @@ final class SystemRun implements AutoCloseable {
     /** Long enough for forbidden media to show. */
     private static final long WATCH_MILLIS = History.GRACE_MILLIS + 1_000;
 
-    private interface Part {
-        void play(StoryPlayer player) throws InterruptedException;
+    private interface Check {
+        List<Finding> run() throws InterruptedException;
     }
 
-    final History history = new History();
-    final Backend backend;
-    private final NamespaceCluster cluster;
+    public final Backend backend;
+    private final Testbed cluster;
+    private final History history;
     private final Scenario scenario;
     private final int slack;
-    private final ClusterProbe probe;
     private final Faults faults;
-    private final Callers callers;
     private final ContinuityJudge continuity;
     private final List<StoryPlayer> players = new ArrayList<>();
-    private final ScheduledExecutorService threads;
-    private final List<Future<?>> playing = new ArrayList<>();
+    private final List<CompletableFuture<?>> playing = new ArrayList<>();
     private final List<Finding> violations = new ArrayList<>();
 
-    SystemRun(NamespaceCluster cluster, HttpClient http, Scenario scenario, int slack) throws IOException {
+    /** @param slack multiplies the time limits */
+    public SystemRun(Testbed cluster, Scenario scenario, int slack) {
         this.cluster = cluster;
+        this.history = cluster.history();
         this.scenario = scenario;
         this.slack = slack;
-        backend = new Backend(cluster, scenario, history);
-        probe = new ClusterProbe(cluster, history);
-        faults = new Faults(cluster, probe, history);
-        callers = new Callers(history, http);
+        backend = new Backend(cluster, scenario);
+        faults = new Faults(cluster);
         continuity = new ContinuityJudge(history, slack);
-        scenario.channels().forEach(channel -> players.add(new StoryPlayer(channel, cluster, probe, callers, history)));
-        threads = Executors.newScheduledThreadPool(players.size() + 2);
+        scenario.channels().forEach(channel -> players.add(new StoryPlayer(channel, cluster, history)));
     }
 
-    List<Finding> run() throws IOException, InterruptedException, ExecutionException {
-        List<Future<?>> timers = List.of(
-                threads.scheduleAtFixedRate(callers::speak, 0, Caller.PACKET_MILLIS, TimeUnit.MILLISECONDS),
-                threads.scheduleWithFixedDelay(() -> probe.list(faults::isRunning), 1, 1, TimeUnit.SECONDS),
-                threads.scheduleWithFixedDelay(() -> probe.readRemovals(faults::isSpared), 0, 25,
-                        TimeUnit.MILLISECONDS));
+    /** Returns the broken invariants. */
+    public List<Finding> run() throws IOException, InterruptedException {
+        cluster.every(1_000, this::list);
         int home = home();
         playAll(player -> player.begin(home));
         finishSteps();
@@ -97,18 +75,37 @@ final class SystemRun implements AutoCloseable {
         violations.addAll(new CommandJudge(history).judge());
         violations.addAll(new WebhookJudge(history).judge());
         violations.sort(Comparator.comparing(Finding::invariant));
-        for (Future<?> timer : timers) {
-            if (timer.isDone()) {
-                timer.get(); // throws: without its observations the run proves nothing
-            }
-        }
         return violations;
     }
 
+    /** Asks the running nodes for their connections, without waiting. */
+    private void list() {
+        long asked = history.now();
+        cluster.nodes().filter(faults::isRunning).forEach(node -> {
+            var unused = cluster.connections(node)
+                    .thenAccept(ids -> history.listings.add(new History.Listing(node, asked, ids)));
+        });
+    }
+
+    /** The connected nodes, as one node lists them. */
+    private List<JsonNode> members(int node) throws InterruptedException {
+        return Testbed.json(cluster.await(cluster.call(node, "Sora_20211215.ListClusterNodes", "")).body())
+                .findParents("connected").stream().filter(member -> member.path("connected").asBoolean()).toList();
+    }
+
+    /** Whether all nodes are ready, and list each other. */
+    public boolean isWhole() throws InterruptedException {
+        boolean whole = cluster.nodes().allMatch(cluster::isReady);
+        for (int node = 1; whole && node <= cluster.size(); node++) {
+            whole = members(node).size() == cluster.size();
+        }
+        return whole;
+    }
+
     /** The node of the subjects. */
-    private int home() {
-        List<JsonNode> members = new ArrayList<>(probe.members(1));
-        Collections.rotate(members, (int) (scenario.seed() / 3 % cluster.nodes()));
+    private int home() throws InterruptedException {
+        List<JsonNode> members = new ArrayList<>(members(1));
+        Collections.rotate(members, (int) (scenario.seed() / 3 % cluster.size()));
         Comparator<JsonNode> leaderLast = Comparator.comparing(member -> member.path("ledger_leader").asBoolean());
         Comparator<JsonNode> temporaryLast = Comparator.comparing(member -> member.path("temporary_node").asBoolean());
         members.sort(switch (scenario.role()) {
@@ -117,14 +114,15 @@ final class SystemRun implements AutoCloseable {
             case SHARD_COORDINATOR -> Comparator.comparing(member -> member.path("member_since").asText());
             default -> temporaryLast.thenComparing(leaderLast);
         });
-        return NodeFiles.numberOf(members.get(0).path("node_name").asText());
+        return Testbed.numberOf(members.get(0).path("node_name").asText());
     }
 
     private int victim(int home) {
         return switch (scenario.role()) {
             case STANDBY -> standbyOf(home);
-            case RELAY_PARENT -> probe.nodes().filter(node -> !probe.gauges(node, "relay_streams_forwarded").isEmpty())
-                    .findFirst().orElse(home);
+            case RELAY_PARENT ->
+                cluster.nodes().filter(node -> !cluster.gauges(node, "relay_streams_forwarded").isEmpty())
+                        .findFirst().orElse(home);
             default -> home;
         };
     }
@@ -140,7 +138,7 @@ final class SystemRun implements AutoCloseable {
                 && client.nodeAt(now) == node && !history.mayBeEnded(client));
     }
 
-    private void disturb(int victim) throws IOException, InterruptedException, ExecutionException {
+    private void disturb(int victim) throws IOException, InterruptedException {
         Fault fault = scenario.fault();
         int standby = standbyOf(victim);
         open(Window.BEFORE_FAULT, victim);
@@ -149,19 +147,22 @@ final class SystemRun implements AutoCloseable {
             backend.fail();
         }
         faults.inject(fault, victim);
+        if (scenario.second() == SecondFault.STANDBY_OVERLOADED) {
+            faults.inject(Fault.OVERLOAD, standby);
+        }
         open(Window.BEFORE_REMOVAL, victim);
         if (fault == Fault.RESTART) {
             faults.repair();
         }
         for (int seconds = 2; fault == Fault.FLAP && seconds <= 4; seconds += 2) {
-            TimeUnit.SECONDS.sleep(seconds);
+            cluster.sleep(seconds * 1_000L);
             faults.repair();
-            TimeUnit.SECONDS.sleep(1);
+            cluster.sleep(1_000);
             faults.inject(fault, victim);
         }
         holdUntil(() -> !history.removals.isEmpty(), switch (fault) {
             case DRAIN, CUT_CLIENTS -> 1;
-            case CUT_UDP, FLAP -> 5;
+            case CUT_UDP, FLAP, OVERLOAD, LOSE_MESSAGES -> 5;
             default -> fault.stops() ? 20 * slack : 15;
         });
         open(Window.TAKEOVER_PENDING, victim);
@@ -177,26 +178,26 @@ final class SystemRun implements AutoCloseable {
             faults.inject(Fault.KILL, standby);
         }
         if (!fault.kills()) { // a killed node takes that long to start
-            TimeUnit.MILLISECONDS.sleep(WATCH_MILLIS);
+            cluster.sleep(WATCH_MILLIS);
         }
     }
 
-    private boolean recover(int victim) throws IOException, InterruptedException, ExecutionException {
+    private boolean recover(int victim) throws IOException, InterruptedException {
         boolean purges = scenario.fault() == Fault.PURGE && scenario.second() == SecondFault.NONE
-                && !cluster.file(victim).isTemporary();
-        NodeFiles contact = cluster.file(victim % 3 + 1);
+                && victim <= Testbed.REGULAR_NODES;
+        int contact = victim % Testbed.REGULAR_NODES + 1;
         if (purges) {
-            faults.operate(contact.number(), "Sora_20211215.PurgeClusterNode",
-                    "{\"force\":true,\"node_name\":\"" + cluster.file(victim).name() + "\"}");
+            faults.operate(contact, "Sora_20211215.PurgeClusterNode",
+                    "{\"force\":true,\"node_name\":\"" + cluster.name(victim) + "\"}");
         }
         faults.repair();
         boolean whole = expect(history.now(), HEAL_SECONDS, () -> {
             // The node can register only after it has learned that it was purged.
-            if (purges && probe.answers(victim, "health") && !probe.answers(victim, "ready")) {
-                probe.call(victim, "Sora_20211215.RegisterClusterNode",
-                        "{\"contact_node_name\":\"" + contact.name() + "\"}");
+            if (purges && cluster.isHealthy(victim) && !cluster.isReady(victim)) {
+                cluster.await(cluster.call(victim, "Sora_20211215.RegisterClusterNode",
+                        "{\"contact_node_name\":\"" + cluster.name(contact) + "\"}"));
             }
-            return probe.isWhole()
+            return isWhole()
                     ? List.of()
                     : List.of(new Finding(Invariant.CLUSTER_SERVES, "not all nodes are back after the repair"));
         });
@@ -221,15 +222,15 @@ final class SystemRun implements AutoCloseable {
         long from = history.now();
         IdentityJudge identity = new IdentityJudge(history, slack);
         expect(from, AGREE_SECONDS, () -> continuity.silent(history.now()));
-        expect(from, AGREE_SECONDS, () -> players.stream().flatMap(StoryPlayer::checkState).toList());
+        expect(from, AGREE_SECONDS, this::checkState);
         expect(from, AGREE_SECONDS, identity::twoOwners);
-        TimeUnit.MILLISECONDS.sleep(from + WATCH_MILLIS - history.now());
+        cluster.sleep(from + WATCH_MILLIS - history.now());
         long end = history.now() - 1;
         history.note(end, "", "all clients leave");
-        callers.leave(client -> true);
+        cluster.leave(client -> true);
         expect(end, CLEAN_SECONDS, new WebhookJudge(history)::missing);
         expect(end, CLEAN_SECONDS, this::remains);
-        probe.readRecordings();
+        cluster.readRecordings();
         CommandJudge commands = new CommandJudge(history);
         scenario.channels().stream().filter(channel -> channel.story().isLimited())
                 .forEach(channel -> commands.limit(channel.id(), end).ifPresent(violations::add));
@@ -238,7 +239,7 @@ final class SystemRun implements AutoCloseable {
     }
 
     private List<Finding> missingStandbys(Predicate<Client> which) {
-        List<Client> calls = probe.nodes().boxed().flatMap(this::movableOn).filter(which)
+        List<Client> calls = cluster.nodes().boxed().flatMap(this::movableOn).filter(which)
                 .filter(client -> history.isServed(client, Math.min(history.now(), history.rejoined))).toList();
         List<String> without = calls.stream().filter(client -> client.standby == 0)
                 .map(client -> client.channel + ": " + client).toList();
@@ -246,8 +247,8 @@ final class SystemRun implements AutoCloseable {
             return List.of(new Finding(Invariant.STANDBY_TAKES_OVER,
                     without + " have no standby at " + history.now() + " ms"));
         }
-        int ready = probe.nodes()
-                .map(node -> probe.gauges(node, "standby_connections").getOrDefault("standby_connections", 0)).sum();
+        int ready = cluster.nodes()
+                .map(node -> cluster.gauges(node, "standby_connections").getOrDefault("standby_connections", 0)).sum();
         return ready >= calls.size()
                 ? List.of()
                 : List.of(new Finding(Invariant.STANDBY_TAKES_OVER,
@@ -256,9 +257,9 @@ final class SystemRun implements AutoCloseable {
 
     private List<Finding> remains() {
         List<Finding> found = new ArrayList<>();
-        probe.nodes().forEach(node -> {
-            Map<String, Integer> held = probe.gauges(node,
-                    "connections|channels|standby_connections|relay_streams_\\w+|event_webhook_outbox");
+        cluster.nodes().forEach(node -> {
+            Map<String, Integer> held = cluster.gauges(node,
+                    "connections|channels|standby_connections|relay_streams_\\w+|event_webhook_outbox|media_sessions");
             if (!held.isEmpty()) {
                 found.add(new Finding(Invariant.NOTHING_REMAINS,
                         "node " + node + " has " + held + " at " + history.now() + " ms"));
@@ -271,51 +272,52 @@ final class SystemRun implements AutoCloseable {
     private void open(Window window, int victim) {
         boolean answers = window == Window.BEFORE_FAULT || window == Window.AFTER_REJOIN
                 || (faults.isRunning(victim) && !scenario.fault().kills());
-        playAll(player -> {
+        for (StoryPlayer player : players) {
             Scenario.Channel channel = player.channel();
             if (channel.window() == window) {
-                player.play(channel.story().during(), channel.asksFailedNode() && answers
+                int via = channel.asksFailedNode() && answers
                         ? victim
-                        : faults.sparedAfter(victim + (channel.id().hashCode() & 1)));
+                        : faults.sparedAfter(victim + (channel.id().hashCode() & 1));
+                playing.add(cluster.delay(channel.delayMillis())
+                        .thenCompose(due -> player.play(channel.story().during(), via)));
             }
-        });
-    }
-
-    private void playAll(Part part) {
-        players.forEach(player -> playing.add(threads.submit(() -> {
-            part.play(player);
-            return player;
-        })));
-    }
-
-    private void finishSteps() throws InterruptedException, ExecutionException {
-        while (!playing.isEmpty()) {
-            playing.remove(0).get();
         }
+    }
+
+    private void playAll(Function<StoryPlayer, CompletableFuture<?>> part) {
+        players.forEach(player -> playing.add(part.apply(player)));
+    }
+
+    private void finishSteps() throws InterruptedException {
+        while (!playing.isEmpty()) {
+            cluster.await(playing.remove(0));
+        }
+    }
+
+    private List<Finding> checkState() throws InterruptedException {
+        List<Finding> found = new ArrayList<>();
+        for (StoryPlayer player : players) {
+            found.addAll(player.checkState());
+        }
+        return found;
     }
 
     /** Lets a fault last until something has happened, or for some seconds. */
     private void holdUntil(BooleanSupplier happened, int seconds) throws InterruptedException {
         long deadline = history.now() + seconds * 1_000L;
         while (!happened.getAsBoolean() && history.now() < deadline) {
-            TimeUnit.MILLISECONDS.sleep(10);
+            cluster.sleep(10);
         }
     }
 
     /** Waits until a check finds nothing. What it still finds at the deadline is recorded. */
-    private boolean expect(long from, int seconds, Supplier<List<Finding>> check) throws InterruptedException {
-        List<Finding> found = check.get();
+    private boolean expect(long from, int seconds, Check check) throws InterruptedException {
+        List<Finding> found = check.run();
         while (!found.isEmpty() && history.now() < from + seconds * 1_000L * slack) {
-            TimeUnit.MILLISECONDS.sleep(400);
-            found = check.get();
+            cluster.sleep(400);
+            found = check.run();
         }
         violations.addAll(found);
         return found.isEmpty();
-    }
-
-    @Override
-    public void close() throws IOException {
-        threads.shutdownNow();
-        callers.close();
     }
 }

@@ -1,54 +1,41 @@
-package starling.partition.process;
+package starling.partition.system;
 
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
-import starling.partition.Action;
-import starling.partition.system.History;
 import starling.partition.system.Scenario.Fault;
 
 /** Injects the faults of one run and repairs them. Only the queries are thread safe. */
 @NullMarked
 final class Faults {
-    private interface Repair {
-        void run() throws IOException, InterruptedException;
-    }
-
-    private final NamespaceCluster cluster;
-    private final ClusterProbe probe;
+    private final Testbed cluster;
     private final History history;
-    private final List<Repair> repairs = new ArrayList<>();
+    private final List<Testbed.Repair> repairs = new ArrayList<>();
     private final Set<Integer> stopped = ConcurrentHashMap.newKeySet();
 
-    Faults(NamespaceCluster cluster, ClusterProbe probe, History history) {
+    Faults(Testbed cluster) {
         this.cluster = cluster;
-        this.probe = probe;
-        this.history = history;
+        this.history = cluster.history();
     }
 
     boolean isRunning(int node) {
         return !stopped.contains(node);
     }
 
-    boolean isSpared(int node) {
-        return history.outages.stream().noneMatch(outage -> outage.nodes().contains(node));
-    }
-
     /** The first node after this one that no fault has hit. */
     int sparedAfter(int node) {
-        return probe.nodes().map(step -> (node + step - 1) % cluster.nodes() + 1).filter(this::isSpared).findFirst()
+        return cluster.nodes().map(step -> (node + step - 1) % cluster.size() + 1).filter(history::isSpared).findFirst()
                 .orElseThrow();
     }
 
     void inject(Fault fault, int node) throws IOException, InterruptedException {
         Set<Integer> nodes = select(other -> other == node
-                || (fault == Fault.CUT_SITE && cluster.file(other).region().equals(cluster.file(node).region())));
+                || (fault == Fault.CUT_SITE && other % 3 == node % 3));
         Set<Integer> peers = switch (fault) {
             case UNPLUG, ISOLATE, CUT_SITE, FLAP -> select(other -> !nodes.contains(other));
             case CUT_PAIR, CUT_ONE_WAY, CUT_UDP -> Set.of(sparedAfter(node));
@@ -57,20 +44,22 @@ final class Faults {
         history.outages.add(new History.Outage(fault, nodes, peers, history.now()));
         history.note(history.now(), "", fault + " of nodes " + nodes + (peers.isEmpty() ? "" : " from " + peers));
         switch (fault) {
-            case KILL, RESTART, PURGE -> stop(node, new Action.Kill(node), new Action.Start(node));
-            case PAUSE -> stop(node, new Action.Pause(node), new Action.Resume(node));
+            case KILL, RESTART, PURGE -> stop(node, cluster.kill(node));
+            case PAUSE -> stop(node, cluster.pause(node));
+            case OVERLOAD -> repairs.add(cluster.overload(node));
+            case LOSE_MESSAGES -> repairs.add(cluster.loseMessages(node));
             case DRAIN -> {
                 operate(node, "Starling_20261123.StartDrain", "{\"move\":true}");
                 repairs.add(() -> operate(node, "Starling_20261123.CancelDrain", ""));
             }
-            case CUT_CLIENTS -> cutClients(node);
-            case CUT_ONE_WAY -> drop(node, "INPUT", "-s", hosts(peers), "all");
+            case CUT_CLIENTS -> repairs.add(cluster.cutClients(node));
+            case CUT_ONE_WAY -> repairs.add(cluster.cut(node, peers, Testbed.Cut.INBOUND));
             default -> {
                 for (int inside : nodes) {
-                    cut(inside, hosts(peers), fault == Fault.CUT_UDP ? "udp" : "all");
+                    repairs.add(cluster.cut(inside, peers, fault == Fault.CUT_UDP ? Testbed.Cut.UDP : Testbed.Cut.ALL));
                 }
                 if (fault == Fault.UNPLUG) {
-                    cutClients(node);
+                    repairs.add(cluster.cutClients(node));
                 }
             }
         }
@@ -79,14 +68,14 @@ final class Faults {
     /** Pauses a node for less time than the cluster needs to remove it. */
     void stall(int node) throws IOException, InterruptedException {
         inject(Fault.PAUSE, node);
-        TimeUnit.SECONDS.sleep(2);
+        cluster.sleep(2_000);
         repairs.remove(repairs.size() - 1).run();
         history.note(history.now(), "", "node " + node + " resumes");
     }
 
     /** Makes an operator's call. */
-    void operate(int node, String target, String body) {
-        ClusterProbe.Answer answer = probe.call(node, target, body);
+    void operate(int node, String target, String body) throws InterruptedException {
+        Testbed.Answer answer = cluster.await(cluster.call(node, target, body));
         history.note(history.now(), "", target + " " + body + " on node " + node + ": "
                 + (answer.status() == 200 ? "done" : answer.body()));
     }
@@ -101,36 +90,15 @@ final class Faults {
         }
     }
 
-    private void stop(int node, Action fault, Action repair) throws IOException, InterruptedException {
+    private void stop(int node, Testbed.Repair restart) {
         stopped.add(node);
-        cluster.perform(fault);
         repairs.add(() -> {
-            cluster.perform(repair);
+            restart.run();
             stopped.remove(node);
         });
     }
 
-    /** The API, the backend and WebSockets still work. */
-    private void cutClients(int node) throws IOException, InterruptedException {
-        cut(node, Backend.ADDRESS.getHostString(), "udp");
-    }
-
-    private void cut(int node, String hosts, String protocol) throws IOException, InterruptedException {
-        drop(node, "INPUT", "-s", hosts, protocol);
-        drop(node, "OUTPUT", "-d", hosts, protocol);
-    }
-
-    private void drop(int node, String chain, String side, String hosts, String protocol)
-            throws IOException, InterruptedException {
-        cluster.iptables(node, "-A", chain, side, hosts, "-p", protocol, "-j", "DROP");
-        repairs.add(() -> cluster.iptables(node, "-D", chain, side, hosts, "-p", protocol, "-j", "DROP"));
-    }
-
-    private String hosts(Set<Integer> nodes) {
-        return nodes.stream().map(node -> cluster.file(node).host()).collect(Collectors.joining(","));
-    }
-
     private Set<Integer> select(IntPredicate which) {
-        return probe.nodes().filter(which).boxed().collect(Collectors.toSet());
+        return cluster.nodes().filter(which).boxed().collect(Collectors.toSet());
     }
 }

@@ -1,0 +1,66 @@
+package starling.partition.simulation;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import starling.partition.system.Finding;
+import starling.partition.system.History;
+import starling.partition.system.Invariant;
+import starling.partition.system.Scenario;
+import starling.partition.system.SystemRun;
+import starling.partition.system.Testbed;
+
+/**
+ * One schedule of the system test on a simulated cluster.
+ *
+ * @param timing seeds the delays, the losses and the nodes' own randomness
+ */
+record Simulation(Scenario scenario, SimulatedCluster.Shape shape, long timing) {
+    private static final long START_MILLIS = 60_000;
+
+    record Result(List<Finding> findings, History history) {}
+
+    static Simulation of(long seed) {
+        SplittableRandom random = new SplittableRandom(seed).split();
+        return new Simulation(Scenario.simulated(seed),
+                new SimulatedCluster.Shape(3 + random.nextInt(3), Testbed.REGULAR_NODES, random.nextInt(5) == 0),
+                random.nextLong());
+    }
+
+    Result play() {
+        return play(false);
+    }
+
+    /** The same run, with the messages between nodes and the nodes' informational logs in its history. */
+    Result trace() {
+        return play(true);
+    }
+
+    private Result play(boolean details) {
+        try (SimulatedCluster cluster = new SimulatedCluster(shape, timing)) {
+            History history = cluster.history();
+            SystemRun run = new SystemRun(cluster, scenario, 1);
+            cluster.backend = run.backend::answer;
+            cluster.details = details;
+            while (!run.isWhole() && history.now() < START_MILLIS) {
+                cluster.sleep(500);
+            }
+            List<Finding> findings = new ArrayList<>(history.now() < START_MILLIS
+                    ? run.run()
+                    : List.of(new Finding(Invariant.CLUSTER_SERVES, "the cluster has not formed")));
+            findings.addAll(0, cluster.defects);
+            return new Result(findings, history);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            throw new IllegalStateException("a simulation never waits", e);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return scenario + ", " + shape.nodes() + " nodes" + (shape.regions() ? " in regions" : "");
+    }
+}
