@@ -38,7 +38,8 @@ class ArchitectureTest {
 
     /** The real machine, what the simulation replaces by models, and what only names log lines and directories. */
     private static final Pattern NOT_SIMULATED = Pattern.compile("^[^<]*<starling.(" + String.join("|",
-            "media.port.(Clocks|SystemTimers|Threads|ConnectionLimit.<init>\\(int\\))", "media.recording.WorkDirectory",
+            "media.port.(Clocks|SystemTimers|Threads|ConnectionLimit.<init>\\(int\\))",
+            "media.recording.(WorkDirectory|MediaWriter)",
             "cluster.(link|ledger|trust|ProcessPlatform|SleepingScheduler|Repetition|node.AkkaTransport|journal.JournalStore)",
             "api.operation.RpcDispatcher",
             "api.webhook.(Auth|(Session|Stats)Webhook|Webhook(s|Client|Signer|Delivery)|ChannelWebhooks.awaitIdle)")

@@ -45,7 +45,7 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
     /** A branch that has said nothing for so long is asked whether it still is one: branches speak once a minute. */
     static final Duration VERIFICATION = Duration.ofSeconds(90);
     /** The same if there are several, which speak every 15 s. The others wait for its end, and it may not know of them. */
-    private static final Duration SHARED_VERIFICATION = Duration.ofSeconds(16);
+    private static final Duration SHARED_VERIFICATION = Duration.ofSeconds(20);
     private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration TICK = Duration.ofMillis(250);
     /** So long it is new: a node that has just joined may not know of all others yet. */
@@ -262,7 +262,8 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
             closed(node);
         } else if (news instanceof BranchNews.OfSession ofSession && book.branch(node)
                 .filter(held -> held.life() == ofSession.life()).isPresent()) {
-            home.session(desk.heard(node, ofSession, decides(), home.session()));
+            home.session(desk.heard(node, ofSession,
+                    ofSession instanceof BranchNews.SeatsWanted ? !roll.isOpen() : decides(), home.session()));
             checkReports();
         }
         features.received(node, news);
@@ -329,7 +330,7 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
     }
 
     private void checkReports() {
-        if (awaitsReports && !roll.isOpen() && (desk.knowsAllBranches() || now() - reportsDueNanos >= 0)) {
+        if (awaitsReports && !roll.isOpen() && (desk.hasReportsOf(view::relays) || now() - reportsDueNanos >= 0)) {
             awaitsReports = false;
             settle();
             changes.settle();

@@ -182,8 +182,9 @@ final class SessionDesk {
         send.accept(node, new HubNews.Seats(branch.life, branch.report, given, refused));
     }
 
-    boolean knowsAllBranches() {
-        return unreported().findAny().isEmpty();
+    /** A node that does not relay may never send one. */
+    boolean hasReportsOf(Predicate<NodeRef> nodes) {
+        return unreported().noneMatch(held -> nodes.test(held.node()));
     }
 
     /** The nodes that have sent their summary but not yet the report with their seats. */

@@ -580,6 +580,7 @@ class ChannelActorTest {
         application.expectNoMessage(A_WHILE);
 
         opened(B, atB);
+        reported(B, atB, SessionTerms.NONE, List.of());
 
         assertEquals(Optional.of(FilterChange.Problem.ALREADY_EXISTS), application.receiveMessage().problem());
         application.receiveSeveralMessages(Changes.MAX_WAITING - 1);
@@ -762,6 +763,8 @@ class ChannelActorTest {
         found(A, Optional.empty());
         client.expectNoMessage(A_WHILE);
         restored(C, branch, List.of(ConnectionId.random(new Random(1), 1)));
+        caller.expectNoMessage(A_WHILE);
+        reported(C, branch, SessionTerms.NONE, List.of());
 
         assertEquals(Optional.of(branch.session()), client.expectMessageClass(ChannelActor.Placed.class).session());
         ModerationChanged locked = caller.receiveMessage();

@@ -462,6 +462,7 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
             List.copyOf(byTap.keySet()).forEach(this::endHere);
             recordings.values().forEach(this::endWithNode);
         });
+        thread.execute(this::step); // another thread may be about to, which would be too late
         thread.shutdown();
         try {
             thread.awaitTermination(CLOSE_MILLIS, TimeUnit.MILLISECONDS);

@@ -31,6 +31,8 @@ public final class Client {
     public volatile String connectionId = "";
     /** The standby node of the latest offer, or 0. */
     public volatile int standby;
+    /** The same when the first fault struck. */
+    volatile int standbyAtFault;
     public volatile long joined = History.NEVER;
     /** When it left of its own accord. */
     public volatile long left = History.NEVER;

@@ -16,7 +16,7 @@ public record CommandJudge(History history) {
     public static final Set<Step> STATEFUL = Set.of(Step.MUTE, Step.BAN, Step.LOCK, Step.FILTER, Step.SET_STATE);
 
     /** The coordinator repeats state that was lost within this time. */
-    private static final long RESEND_MILLIS = 20_000;
+    private static final long RESEND_MILLIS = 25_000;
 
     public List<Finding> judge() {
         List<Finding> found = new ArrayList<>();

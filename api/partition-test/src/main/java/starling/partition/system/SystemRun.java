@@ -146,6 +146,7 @@ public final class SystemRun {
         if (scenario.backendFails()) {
             backend.fail();
         }
+        history.clients.forEach(client -> client.standbyAtFault = client.standby);
         faults.inject(fault, victim);
         if (scenario.second() == SecondFault.STANDBY_OVERLOADED) {
             faults.inject(Fault.OVERLOAD, standby);

@@ -122,6 +122,10 @@ final class GossipModel implements Gossip, Comparable<GossipModel> {
         return statuses.get(member) == Status.UP;
     }
 
+    boolean isStopping() {
+        return stopping;
+    }
+
     /** It has the shard coordinators. */
     Optional<GossipModel> oldest() {
         return oldest;

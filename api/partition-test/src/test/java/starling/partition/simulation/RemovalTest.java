@@ -47,7 +47,8 @@ class RemovalTest {
                                 .ifPresent(member -> served.put(member, cluster.history().now()))));
                 cluster.onRemoval = member -> {
                     long ago = cluster.history().now() - served.getOrDefault(member, 0L);
-                    if (member.transport().host.isAlive() && ago < MARGIN_MILLIS) {
+                    // A member that leaves has stopped serving by itself.
+                    if (member.transport().host.isAlive() && !member.isStopping() && ago < MARGIN_MILLIS) {
                         broken.add("node " + member.node() + " is removed " + ago + " ms after it has served");
                     }
                 };

@@ -230,7 +230,7 @@ class JudgesTest {
 
     private ObjectNode webhook(String type, long at) {
         ObjectNode body = new ObjectMapper().createObjectNode().put("type", type).put("recording_id", "R")
-                .put("connection_id", subject.connectionId);
+                .put("connection_id", subject.connectionId).put("node_name", "node-01@10.77.0.1");
         history.webhooks.put(type + at, new History.Webhook(at, body));
         return body;
     }

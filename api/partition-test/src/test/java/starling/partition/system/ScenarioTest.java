@@ -2,6 +2,7 @@ package starling.partition.system;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.EnumSet;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -13,8 +14,14 @@ import starling.partition.system.Scenario.Fault;
 class ScenarioTest {
     @Test
     void shouldPlayEveryFaultInTwentyConsecutiveSeeds() {
-        assertEquals(Set.of(Fault.values()),
+        assertEquals(EnumSet.complementOf(EnumSet.of(Fault.OVERLOAD, Fault.LOSE_MESSAGES)),
                 LongStream.range(-7, 13).mapToObj(Scenario::random).map(Scenario::fault).collect(Collectors.toSet()));
+    }
+
+    @Test
+    void shouldSimulateEveryFaultWithinTheSeedsOfCi() {
+        assertEquals(Set.of(Fault.values()), LongStream.range(0, 1_000).mapToObj(Scenario::simulated)
+                .map(Scenario::fault).collect(Collectors.toSet()));
     }
 
     /** ShortSchedulesTest names these seeds. */

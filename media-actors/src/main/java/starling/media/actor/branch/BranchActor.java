@@ -97,12 +97,12 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
         session.begin();
         // The first summary ends the coordinator's wait for this node, so it must already have the restored state.
         register.takeover(id).ifPresent(moves.copies()::restore);
+        voice.armCheck(true);
         if (session.isProvisional() && register.hasTakeoverBacklog()) {
             voice.defer();
         } else {
             voice.summary();
         }
-        voice.armCheck(true);
         hearing.begin();
         armUpdates();
     }

@@ -207,6 +207,7 @@ final class BranchSession implements SessionGate.Door {
             return true;
         }
         boolean waits = node.settings().signaling().standby() && reportsEnd && members.isEmpty()
+                && (!isProvisional() || !features.revisions().isEmpty())
                 && register.lostParticipants().mayReturn(channel, session(),
                         name -> node.cluster().standbys().flatMap(nodes -> nodes.memberNamed(name)).isPresent(),
                         branch.now());

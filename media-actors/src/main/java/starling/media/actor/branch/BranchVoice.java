@@ -33,7 +33,7 @@ final class BranchVoice {
     private final BranchSession session;
     private final PendingParticipants pending;
     private boolean deferred;
-    private boolean checksAlone;
+    private boolean checksAlone = true;
     /** Zero unless an attachment is unanswered. */
     private Duration answerTimeout = Duration.ZERO;
     private long nextAttachNanos;
@@ -53,10 +53,6 @@ final class BranchVoice {
 
     /** Tells everything, at once or as soon as it may be told again. The answer is what the bookkeeping knows of the others. */
     void attach() {
-        if (answerTimeout.isZero()) {
-            answerTimeout = ANSWER_TIMEOUT;
-            armCheck(checksAlone);
-        }
         long wait = nextAttachNanos - branch.now();
         if (wait <= 0) {
             summary();
@@ -93,6 +89,10 @@ final class BranchVoice {
                         .tell(page.behind(features.admissionRevision(), features.revisions()).with(takeovers)));
         session.gate().report();
         features.each(LocalPart::attached);
+        if (answerTimeout.isZero() && session.isShared()) {
+            answerTimeout = ANSWER_TIMEOUT;
+            armCheck(checksAlone);
+        }
     }
 
     void changes() {

@@ -1,0 +1,105 @@
+package starling.partition.system;
+
+import static starling.partition.system.History.UNSTORED_MILLIS;
+
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import starling.partition.system.Command.Step;
+import starling.partition.system.History.Outage;
+import starling.partition.system.History.Webhook;
+
+/** The webhooks that may be missing, repeated or early, as docs/webhooks.md and the promises in docs/cluster.md state. */
+@NullMarked
+record WebhookLosses(History history) {
+    boolean mayLackStart(Client client) {
+        return crashedAfter(client, client.joined) || crashedAfter(client, Math.min(client.left, client.ended))
+                || isUnknownAtPurge(client);
+    }
+
+    boolean mayLackEnd(Client client) {
+        return mayLackStart(client) || lostItsSuccessor(client)
+                || client.places.stream().anyMatch(place -> !place.takeover() && crashedAfter(client, place.at()));
+    }
+
+    boolean mayLackSessionEnd(String channel) {
+        return endedAroundCrash(channel, Step.TERMINATE) || history.clients(channel).allMatch(this::isUnknownAtPurge);
+    }
+
+    boolean mayLackReport(String channel) {
+        return crashes().count() > 1 || endedAroundCrash(channel, Step.STOP_RECORDING);
+    }
+
+    /** The report was written while the file's node was cut off. */
+    boolean mayLackFile(Webhook report, History.Archive file) {
+        return report.at() < history.rejoined && history.outages.stream().anyMatch(outage -> !outage.fault().stops()
+                && history.wasRemoved(file.sender().nodeAt(outage.from()), report.at()));
+    }
+
+    /** A restarted node reports a recording that it cannot know to have continued. */
+    boolean mayRepeatReport(List<Webhook> reports) {
+        return reports.stream().anyMatch(report -> history.wasKilled(nodeOf(report), 0, report.at()))
+                && (history.outages.size() > 1
+                        || history.effective(reports.get(0).text("channel_id")).anyMatch(history::mayBeLost));
+    }
+
+    /** NODE-DOWN can follow an end that the journal had not stored yet, or come from both owner and standby. */
+    boolean mayRepeatEnd(Client client, List<Webhook> ends) {
+        Predicate<Webhook> nodeDown = end -> end.text("reason").equals("NODE-DOWN");
+        Webhook first = ends.get(0);
+        // A webhook that was in flight arrives after the crash, so the client's own end counts, too.
+        boolean unstored = crashedAfter(client, first.at())
+                || history.wasKilled(nodeOf(first), first.at(), first.at() + UNSTORED_MILLIS)
+                || (!nodeDown.test(first) && crashedAfter(client, Math.min(client.left, client.ended)));
+        return (ends.size() == 2 && lostItsSuccessor(client))
+                || (ends.stream().skip(1).allMatch(nodeDown)
+                        && (unstored || (crashes().count() > 1 && nodeDown.test(first))));
+    }
+
+    /** When a reported end takes effect. A termination that was not confirmed reaches the other nodes after the repair. */
+    long effectiveAt(Webhook end) {
+        boolean unconfirmed = end.text("type").equals("session.destroyed") && history.effective(end.text("channel_id"))
+                .anyMatch(command -> command.step() == Step.TERMINATE && !command.isConfirmed());
+        return unconfirmed ? Math.max(end.at(), history.rejoined) : end.at();
+    }
+
+    /** A crash loses the events that are not stored yet. */
+    private boolean crashedAfter(Client client, long at) {
+        return history.wasKilled(client.nodeAt(at), at, at + UNSTORED_MILLIS);
+    }
+
+    /** Other nodes know only the listed participants of the channels that they have, and only until those channels end. */
+    private boolean isUnknownAtPurge(Client client) {
+        int node = client.nodeAt(History.NEVER);
+        return crashes().anyMatch(crash -> crash.fault() == Scenario.Fault.PURGE && crash.nodes().contains(node)
+                && client.joined < crash.from()
+                && (client.isViewer() || history.mayBeEnded(client) || history.clients(client.channel)
+                        .noneMatch(other -> other.isConnectedAt(crash.from()) && other.nodeAt(crash.from()) != node)));
+    }
+
+    /** An owner that still runs cannot learn whether its standby has reported the end before it crashed. */
+    private boolean lostItsSuccessor(Client client) {
+        return history.wasKilled(client.standbyAtFault, history.firstFault(), History.NEVER)
+                && history.outages.stream()
+                        .anyMatch(outage -> !outage.fault().kills() && outage.from() == history.firstFault()
+                                && outage.nodes().contains(client.nodeAt(outage.from())));
+    }
+
+    /** One of the channel's nodes reports such an end. That is lost if the node has crashed unnoticed, or does so before it has sent it. */
+    private boolean endedAroundCrash(String channel, Step end) {
+        return history.effective(channel).filter(command -> command.step() == end)
+                .anyMatch(command -> crashes().filter(crash -> crash.from() <= command.answered() + UNSTORED_MILLIS)
+                        .anyMatch(crash -> history.clients(channel).map(client -> client.nodeAt(crash.from()))
+                                .anyMatch(node -> crash.nodes().contains(node)
+                                        && !history.wasRemoved(node, command.sent() - UNSTORED_MILLIS))));
+    }
+
+    private Stream<Outage> crashes() {
+        return history.outages.stream().filter(outage -> outage.fault().kills());
+    }
+
+    private static int nodeOf(Webhook webhook) {
+        return Testbed.numberOf(webhook.text("node_name"));
+    }
+}
