@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import starling.cluster.node.ClusterMessage;
 import starling.core.settings.IpLiteral;
 
@@ -141,7 +142,7 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
     }
 
     private Behavior<Command> onDownMembers(DownMembers message) {
-        for (long incarnation : message.incarnations()) {
+        for (long incarnation : new TreeSet<>(message.incarnations())) {
             members.addressOf(incarnation).filter(address -> !address.equals(gossip.self().address()))
                     .ifPresent(address -> {
                         getContext().getLog().warn("DOWN | node={} incarnation={}", address.host().get(), incarnation);

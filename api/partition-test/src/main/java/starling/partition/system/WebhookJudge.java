@@ -51,7 +51,7 @@ public record WebhookJudge(History history) {
         for (Client client : history.clients) {
             Stream<Webhook> sessionEnds = of(client, "connection.created").stream().flatMap(
                     created -> history.webhooks("session.destroyed", "session_id", created.text("session_id")).stream())
-                    .filter(end -> !end.text("reason").equals("SESSION-MERGED"));
+                    .filter(end -> !end.text("reason").equals("SESSION-MERGED") && !losses().mayBeRevived(end));
             Stream.concat(of(client, "connection.destroyed").stream(), sessionEnds)
                     .forEach(end -> history.mediaAfter(client, losses().effectiveAt(end) + History.GRACE_MILLIS)
                             .filter(packet -> !history.cannotKnow(client.nodeAt(packet.sent()), end.at(),

@@ -19,8 +19,7 @@ record WebhookLosses(History history) {
     }
 
     boolean mayLackEnd(Client client) {
-        return mayLackStart(client) || lostItsSuccessor(client)
-                || client.places.stream().anyMatch(place -> !place.takeover() && crashedAfter(client, place.at()));
+        return mayLackStart(client) || lostItsSuccessor(client) || arrivedJustBeforeCrash(client);
     }
 
     boolean mayLackSessionEnd(String channel) {
@@ -37,11 +36,13 @@ record WebhookLosses(History history) {
                 && history.wasRemoved(file.sender().nodeAt(outage.from()), report.at()));
     }
 
-    /** A restarted node reports a recording that it cannot know to have continued. */
+    /** A restarted node reports a recording that it cannot know to have continued. So does a revived session. */
     boolean mayRepeatReport(List<Webhook> reports) {
-        return reports.stream().anyMatch(report -> history.wasKilled(nodeOf(report), 0, report.at()))
-                && (history.outages.size() > 1
-                        || history.effective(reports.get(0).text("channel_id")).anyMatch(history::mayBeLost));
+        return history.webhooks("session.destroyed", "channel_id", reports.get(0).text("channel_id")).stream()
+                .anyMatch(this::mayBeRevived)
+                || (reports.stream().anyMatch(report -> history.wasKilled(nodeOf(report), 0, report.at()))
+                        && (history.outages.size() > 1
+                                || history.effective(reports.get(0).text("channel_id")).anyMatch(history::mayBeLost)));
     }
 
     /** NODE-DOWN can follow an end that the journal had not stored yet, or come from both owner and standby. */
@@ -62,6 +63,23 @@ record WebhookLosses(History history) {
         boolean unconfirmed = end.text("type").equals("session.destroyed") && history.effective(end.text("channel_id"))
                 .anyMatch(command -> command.step() == Step.TERMINATE && !command.isConfirmed());
         return unconfirmed ? Math.max(end.at(), history.rejoined) : end.at();
+    }
+
+    /** The majority ends a session whose participants it has lost together with their standbys, although their node may still run it. */
+    boolean mayBeRevived(Webhook end) {
+        return end.text("reason").equals("SESSION-IDLE") && end.at() < history.rejoined
+                && history.clients(end.text("channel_id"))
+                        .anyMatch(client -> history.wasRemoved(client.nodeAt(history.firstFault()), end.at())
+                                && history.wasRemoved(client.standbyAtFault, end.at()));
+    }
+
+    /** The client may not have followed the migration yet. */
+    private boolean arrivedJustBeforeCrash(Client client) {
+        return client.places.stream().anyMatch(place -> !place.takeover() && crashedAfter(client, place.at()))
+                || (client.kind == Client.Kind.MOVABLE && history.effective(client.channel)
+                        .anyMatch(command -> command.step() == Step.MOVE
+                                && history.wasKilled(command.via(), command.sent(),
+                                        command.answered() + UNSTORED_MILLIS)));
     }
 
     /** A crash loses the events that are not stored yet. */

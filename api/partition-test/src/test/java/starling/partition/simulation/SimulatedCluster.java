@@ -53,7 +53,7 @@ final class SimulatedCluster implements Testbed, AutoCloseable {
     static final String DETAILS = "detail";
     /** Arrays, actor references, and sets or maps, whose order can differ between JVMs. */
     private static final Pattern UNREPEATABLE = Pattern.compile(
-            "\\[B@\\w+|Actor\\[[^]]*]|(?<=(memberships|pending)=)\\[[^]]*]|(?<=(settings|revisions|epochs)=)\\{[^}]*}");
+            "\\[B@\\w+|Actor\\[[^]]*]|(?<=(memberships|pending)=)\\[[^]]*]|(?<=(settings|states|epochs)=)\\{[^}]*}");
     private static final Map<String, NodeSettings> SETTINGS_BY_TEXT = new ConcurrentHashMap<>();
     private static final Configuration FILES = Configuration.unix().toBuilder().setBlockSize(1_024).build();
 
