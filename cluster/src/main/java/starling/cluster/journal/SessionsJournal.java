@@ -1,5 +1,7 @@
 package starling.cluster.journal;
 
+import static java.util.Objects.requireNonNull;
+
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Props;
 import akka.persistence.typed.PersistenceId;
@@ -11,6 +13,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import starling.cluster.node.NodeName;
@@ -31,8 +34,8 @@ public final class SessionsJournal {
     private final OpenSessions open;
     private final VanishedSessions vanished = new VanishedSessions();
     private final String life;
-    private volatile NodeTransport system;
-    private volatile ActorRef<JournalActor.Command> actor;
+    private volatile @Nullable NodeTransport system;
+    private volatile @Nullable ActorRef<JournalActor.Command> actor;
 
     public SessionsJournal(NodeName node, JournalStorage store, InstantSource clock, RandomGenerator random) {
         this.life = RandomIds.uuid(random);
@@ -108,7 +111,7 @@ public final class SessionsJournal {
 
     /** Completes when everything known by now is written. */
     CompletionStage<JournalActor.Done> flush(Duration limit) {
-        return system.ask(actor, JournalActor.Flush::new, limit);
+        return requireNonNull(system).ask(requireNonNull(actor), JournalActor.Flush::new, limit);
     }
 
     /** After the local actor system has ended. */

@@ -14,10 +14,7 @@ final class NodeLog extends UnsynchronizedAppenderBase<ILoggingEvent> {
     private static final ThreadLocal<Consumer<ILoggingEvent>> READER = ThreadLocal.withInitial(() -> line -> {});
 
     static {
-        LoggerContext context;
-        synchronized (LoggerFactory.class) { // another thread may be initializing it
-            context = (LoggerContext) LoggerFactory.getILoggerFactory();
-        }
+        LoggerContext context = context();
         context.reset();
         NodeLog log = new NodeLog();
         log.start();
@@ -25,6 +22,13 @@ final class NodeLog extends UnsynchronizedAppenderBase<ILoggingEvent> {
         root.setLevel(Level.INFO);
         root.addAppender(log);
         context.getLogger(LogFiles.CALLS).setLevel(Level.OFF);
+    }
+
+    @SuppressWarnings("LockOnNonEnclosingClassLiteral") // SLF4J holds it while another thread initializes it
+    private static LoggerContext context() {
+        synchronized (LoggerFactory.class) {
+            return (LoggerContext) LoggerFactory.getILoggerFactory();
+        }
     }
 
     static void readBy(Consumer<ILoggingEvent> reader) {
