@@ -23,7 +23,7 @@
     <!-- The nodes run as processes of their own, from what that module packs. -->
     <dependency><groupId>starling</groupId><artifactId>api</artifactId><scope>test</scope></dependency>
     <!-- The disks of the simulated nodes. -->
-    <dependency><groupId>com.google.jimfs</groupId><artifactId>jimfs</artifactId><version>1.3.2</version><scope>test</scope></dependency>
+    <dependency><groupId>com.google.jimfs</groupId><artifactId>jimfs</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
   </dependencies>

@@ -16,6 +16,8 @@
     <dependency><groupId>starling</groupId><artifactId>media-actors</artifactId></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><scope>provided</scope></dependency>
+    <!-- For scripts/lint, which in CI reads the tests of api/partition-test before Maven has listed that module's libraries. -->
+    <dependency><groupId>com.google.jimfs</groupId><artifactId>jimfs</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>
