@@ -14,6 +14,8 @@ import org.jspecify.annotations.NullMarked;
 public record IdentityJudge(History history, int slack) {
     /** Listings, a second apart, in which a migrating connection may be on both nodes. */
     private static final int SHARED_LISTINGS = 3;
+    /** The source waits 2 s for each of three attempts to have the handover confirmed. */
+    private static final int SHARED_LISTINGS_WITH_LOSS = 7;
 
     /** The connections that two nodes have in their latest listings. */
     public List<Finding> twoOwners() {
@@ -36,7 +38,8 @@ public record IdentityJudge(History history, int slack) {
                         && !history.wasRemoved(listing.node(), end))
                 .collect(Collectors.groupingBy(History.Listing::asked)).values().stream()
                 .filter(owners -> owners.size() > 1).map(owners -> owners.get(0).asked()).sorted().toList();
-        return shared.size() > SHARED_LISTINGS * slack
+        boolean lossy = history.outages.stream().anyMatch(outage -> outage.fault() == Scenario.Fault.LOSE_MESSAGES);
+        return shared.size() > (lossy ? SHARED_LISTINGS_WITH_LOSS : SHARED_LISTINGS) * slack
                 ? Stream.of("is listed by two nodes at " + shared + " ms")
                 : client.places.stream().filter(place -> client.forbiddenNodes.contains(place.node()))
                         .map(place -> "is on node " + place.node() + ", outside its regions");
