@@ -15,7 +15,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import starling.api.webhook.SessionMetadata;
 import starling.cluster.members.AllMembers;
-import starling.cluster.members.MembersActor;
 import starling.core.id.ChannelId;
 import starling.core.id.SessionId;
 import starling.core.member.Notify;
@@ -79,7 +78,7 @@ record SessionCalls(Owner owner, AllMembers members) {
         ChannelId channel = Ids.channel(parameters);
         SessionId session = Ids.session(parameters);
         return owner.check(channel)
-                .thenCompose(here -> members.end(to -> new MembersActor.EndSession(channel, session, to)))
+                .thenCompose(here -> members.terminate(channel, session))
                 .thenApply(reached -> {
                     if (!reached.found()) {
                         throw Ids.noSession(parameters);

@@ -123,13 +123,16 @@ public final class AllMembers {
     /** Ends the selected connections, also those whose takeover is pending. Fails with a {@link ClusterException} if the outcome is unknown. */
     public CompletionStage<MembersActor.Reached> end(
             Function<ActorRef<MembersActor.Reached>, MembersActor.ToSelected> order) {
-        return (isRemoving() ? endEverywhere(order).thenApply(AllMembers::requireSomebody) : endEverywhere(order))
-                .whenComplete((reached, failure) -> {
-                    if (failure != null
-                            && order.apply(nobody.narrow()) instanceof MembersActor.EndSession termination) {
-                        unconfirmed.accept(termination);
-                    }
-                });
+        return isRemoving() ? endEverywhere(order).thenApply(AllMembers::requireSomebody) : endEverywhere(order);
+    }
+
+    /** Ends a session as {@link #end} does. If the outcome is unknown, this node goes on trying. */
+    public CompletionStage<MembersActor.Reached> terminate(ChannelId channel, SessionId session) {
+        return end(to -> new MembersActor.EndSession(channel, session, to)).whenComplete((reached, failure) -> {
+            if (failure != null) {
+                unconfirmed.accept(new MembersActor.EndSession(channel, session, nobody.narrow()));
+            }
+        });
     }
 
     /** Whether a standby may not know yet that its connections are pending. */

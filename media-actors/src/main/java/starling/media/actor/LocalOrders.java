@@ -56,19 +56,20 @@ record LocalOrders(NodeContext node, LocalRegistry registry, EndOrders log,
         EndOrder order = missed.order();
         ChannelId channel = order.selection().channel();
         Duration age = Duration.ofMillis(missed.ageMillis());
-        if (log.since(channel, node.clocks().nanos() - age.plus(SKEW).toNanos()).contains(order)) {
-            return; // not missed
-        }
+        long orderedNanos = node.clocks().nanos() - age.toNanos();
         if (order.session().isPresent()) {
             SessionId session = order.session().get();
-            long orderedNanos = node.clocks().nanos() - age.toNanos();
-            registry.endSession(channel, session);
-            // A rejoining node may merge into the channel's next session before it has fetched the order.
-            if (registry.tally(channel).filter(tally -> tally.hasMergedSince(session, orderedNanos)).isPresent()) {
+            // A rejoining node may merge into the channel's next session before the order, or a repetition of it, takes effect.
+            if (registry.endSession(channel, session)
+                    || registry.tally(channel).filter(tally -> tally.hasMergedSince(session, orderedNanos))
+                            .isPresent()) {
                 registry.olderThan(channel, age)
                         .forEach(member -> registry.tell(member.connectionId(), ConnectionCommand.of(order)));
             }
             return;
+        }
+        if (log.since(channel, orderedNanos - SKEW.toNanos()).contains(order)) {
+            return; // not missed
         }
         registry.tell(channel, new BranchCommand.Ordered(missed));
         registry.branch(channel).ifPresent(branch -> registry.olderThan(channel, age)

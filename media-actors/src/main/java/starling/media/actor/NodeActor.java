@@ -11,6 +11,7 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
+import starling.core.json.JsonText;
 import starling.core.media.LocalTransport;
 import starling.core.member.CloseReason;
 import starling.core.signaling.AgentSession;
@@ -77,6 +79,8 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
 
     private static final class Channel {
         private final ActorRef<BranchCommand> actor;
+        /** The connections that are about to arrive by a migration or a takeover. */
+        private final Map<ConnectionId, ActorRef<ConnectionCommand>> expected = new LinkedHashMap<>(0);
         private long joins;
         /** The session is to end with the last of its connections, and takes no others. */
         private boolean ending;
@@ -233,6 +237,9 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
             arrivals.arrived(arrive.moved().member().connectionId());
         }
         Channel channel = channels.get(step.channel());
+        if (channel != null && step instanceof MemberMove.Forget forget) {
+            channel.expected.remove(forget.id());
+        }
         if (step instanceof MemberMove.Arrive arrive
                 && !takes(channel, arrive.moved().member().connectionId())) {
             arrive.connection().tell(new ConnectionCommand.Ended(CloseReason.CHANNEL_UNAVAILABLE));
@@ -262,13 +269,15 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
             return;
         }
         registry.connectionExpected(expect.id(), expect.connection());
+        channel.expected.put(expect.id(), expect.connection());
         channel.joins++;
         channel.actor.tell(expect);
     }
 
-    /** Nobody is here twice, and nobody comes into a session that ends. */
+    /** A session that is ending takes only those it has expected. They are disconnected already, and only this node can report their end. */
     private boolean takes(@Nullable Channel channel, ConnectionId id) {
-        return channel != null && !channel.ending && registry.channelOf(id).isEmpty();
+        return channel != null && (channel.expected.remove(id) != null || !channel.ending)
+                && registry.channelOf(id).isEmpty();
     }
 
     private Behavior<NodeCommand> onJoinChannel(NodeCommand.JoinChannel message) {
@@ -309,6 +318,7 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
         if (channel != null && current) {
             channel.ending = true;
             registry.disconnect(MemberSelection.all(message.channel()), "");
+            channel.expected.values().forEach(actor -> actor.tell(new ConnectionCommand.Disconnect(JsonText.NONE)));
             endWithoutMembers(message.channel());
         }
         return this;
@@ -317,7 +327,7 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
     /** What a session's connections have to tell of their end comes before the session's own. */
     private void endWithoutMembers(ChannelId id) {
         Channel channel = channels.get(id);
-        if (channel != null && channel.ending && !registry.hasMembers(id)) {
+        if (channel != null && channel.ending && channel.expected.isEmpty() && !registry.hasMembers(id)) {
             channels.remove(id);
             channel.actor.tell(new BranchCommand.Stop());
         }

@@ -128,6 +128,22 @@ class StandbyConnectionTest extends TwoNodesAndACall {
     }
 
     @Test
+    void shouldReportTheEndOfAConnectionThatArrivesAsItsSessionIsTerminated() throws InterruptedException {
+        callWithStandby();
+        cluster.remove(a);
+        run(1_000);
+
+        b.whileBusy(() -> {
+            b.registry.endSession(MovingNode.ROOM, MovingNode.SESSION);
+            b.media.events(id).clientTurned();
+        });
+        run(1_000);
+
+        assertEquals(1, reports(b, ChannelReport.ConnectionDestroyed.class));
+        assertEquals(Optional.empty(), b.registry.branch(MovingNode.ROOM));
+    }
+
+    @Test
     void shouldSurviveTwoCrashesWithoutALeaveOrAJoin() throws InterruptedException {
         a.migrationState = Map.of("ticket", "digest");
         callWithStandby();

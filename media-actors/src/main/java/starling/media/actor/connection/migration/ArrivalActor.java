@@ -93,6 +93,7 @@ public final class ArrivalActor extends AbstractBehavior<ConnectionCommand> {
                 .onMessage(NotReached.class, this::onNotReached)
                 .onMessage(ConnectionCommand.Move.class, this::onMove)
                 .onMessage(ConnectionCommand.Ended.class, ended -> refuse(ended.reason().text()))
+                .onMessage(ConnectionCommand.Disconnect.class, order -> refuse("its session is terminated"))
                 .onMessage(ConnectionCommand.ShutDown.class, stop -> refuse("it stops"))
                 .onMessage(ConnectionMedia.Ended.class, ended -> refuse("its media has ended: " + ended.reason()))
                 .onMessage(Overdue.class, this::onOverdue)

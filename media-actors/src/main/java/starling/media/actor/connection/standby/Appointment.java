@@ -44,11 +44,14 @@ record Appointment(StandbyNodes nodes, NodeLife standby, ConnectionId connection
         attempt.whenComplete((answer, silence) -> {
             if (silence != null && times > 0) {
                 timers.after(Duration.ofSeconds(1), () -> repeatRelease(
-                        nodes.ask(standby,
-                                new StandbyRequest(connection, number, StandbyRequest.Step.RELEASE, new byte[0])),
+                        askRelease(nodes, standby),
                         timers, times - 1));
             }
         });
+    }
+
+    private CompletionStage<MoveAnswer> askRelease(StandbyNodes by, NodeLife node) {
+        return by.ask(node, new StandbyRequest(connection, number, StandbyRequest.Step.RELEASE, new byte[0]));
     }
 
     /** Whether owner and standby both are still the members that they were. */
@@ -72,7 +75,7 @@ record Appointment(StandbyNodes nodes, NodeLife standby, ConnectionId connection
                     .failedStage(new IllegalStateException("a node that is being removed sees all others leave"));
         }
         CompletionStage<MoveAnswer> released = present
-                ? now.ask(there.get(), new StandbyRequest(connection, number, StandbyRequest.Step.RELEASE, new byte[0]))
+                ? askRelease(now, there.get())
                 : CompletableFuture.completedStage(MoveAnswer.DONE);
         if (!wasRemoved) { // which a takeover needs
             return released.thenApply(answer -> {
