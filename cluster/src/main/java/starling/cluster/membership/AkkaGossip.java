@@ -62,7 +62,7 @@ public record AkkaGossip(AkkaTransport transport, Cluster cluster) implements Go
     @Override
     public void quarantine(Address address, long incarnation) {
         ((RemoteActorRefProvider) classic().provider()).quarantine(address, Option.apply(incarnation),
-                "its process has ended");
+                "it is down");
     }
 
     @Override

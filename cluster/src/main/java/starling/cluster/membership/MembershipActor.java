@@ -13,6 +13,7 @@ import akka.cluster.ClusterEvent.MemberRemoved;
 import akka.cluster.ClusterEvent.ReachabilityEvent;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
+import akka.cluster.UniqueAddress;
 import akka.cluster.typed.Down;
 import akka.cluster.typed.Join;
 import akka.cluster.typed.JoinSeedNodes;
@@ -179,6 +180,7 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
             view.publish(members.table(), members.viewed()); // listeners look at the table
             // At its own end this half sees everybody leave, although they are well.
             if (!gossip.isTerminated()) {
+                fence(removed);
                 NodeNames.of(removed.member()).ifPresent(name -> events.gone(
                         new NodeRef(name.value(), removed.member().uniqueAddress().longUid())));
                 followName(removed);
@@ -193,6 +195,15 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
         view.publish(members.table(), members.viewed());
         greet(message.event());
         return this;
+    }
+
+    /** Akka would deliver a downed member's messages for five more seconds, in which its coordinators would contradict their successors. */
+    private void fence(MemberRemoved removed) {
+        UniqueAddress member = removed.member().uniqueAddress();
+        if (!removed.previousStatus().equals(MemberStatus.exiting())
+                && !member.address().equals(gossip.self().address())) {
+            gossip.quarantine(member.address(), member.longUid());
+        }
     }
 
     /** A downed member with a host name may return at another address. If it is back already, its connections are in use. */

@@ -39,6 +39,8 @@ import starling.partition.system.Testbed;
 final class GossipModel implements Gossip, Comparable<GossipModel> {
     private static final long TICK = 200 * MILLI;
     private static final long JOIN_RETRY = 3 * SECOND;
+    /** Akka's {@code quarantine-removed-node-after}. Until then, or until its address joins again, a removed member still gets answers. */
+    private static final long QUARANTINE_DELAY = 5 * SECOND;
     private static final Version VERSION = new Version("0.0.0");
 
     /** A merge keeps the later one. */
@@ -195,7 +197,7 @@ final class GossipModel implements Gossip, Comparable<GossipModel> {
 
     @Override
     public void quarantine(Address address, long incarnation) {
-        present().filter(member -> member.serial == incarnation).forEach(quarantined::add);
+        statuses.keySet().stream().filter(member -> member.serial == incarnation).forEach(quarantined::add);
     }
 
     @Override
@@ -307,8 +309,11 @@ final class GossipModel implements Gossip, Comparable<GossipModel> {
     private void publish() {
         statuses.forEach((member, status) -> {
             Status before = published.put(member, status);
-            if (status == Status.REMOVED) {
-                quarantined.add(member);
+            if (status == Status.REMOVED && before != status) {
+                transport.host.post(QUARANTINE_DELAY, () -> quarantined.add(member));
+            } else if (before == null) {
+                statuses.keySet().stream().filter(earlier -> earlier.node == member.node && !isPresent(earlier))
+                        .forEach(quarantined::add);
             }
             if (before != status && (before != null || status != Status.REMOVED)) {
                 changes.tell(switch (status) {
