@@ -196,13 +196,13 @@ final class NodeRecording {
 
     /** What other nodes have to say. Where one is silent, whom it has recorded has failed, unless it is back and tells of the files. */
     void add(OtherParts others) {
-        // The others may have ended the recording while this node was cut off.
+        others.parts().forEach(this::add);
+        // The others may have ended the recording while this node was cut off. Their report suffices if it names every file.
         Set<Stay> named = others.parts().stream().filter(RecordingPart::reported)
                 .flatMap(part -> Stream.concat(part.archives().stream(), part.failed().stream()))
                 .map(entry -> Stay.of(JsonText.parse(entry).orElseThrow().tree())).collect(Collectors.toSet());
         reported |= others.parts().stream().anyMatch(RecordingPart::reported)
                 && Stream.concat(archives.stream(), failed.stream()).map(Stay::of).allMatch(named::contains);
-        others.parts().forEach(this::add);
         elsewhere.removeIf(each -> others.nodes()
                 .contains(new NodeLife(each.path("node_name").asText(), each.path("node_life").asLong())));
     }

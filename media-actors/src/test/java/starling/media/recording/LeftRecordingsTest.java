@@ -144,6 +144,33 @@ class LeftRecordingsTest {
     }
 
     @Test
+    void shouldWriteASecondReportIfTheFirstLacksTheFileOfAThirdNode() throws IOException {
+        RecordingPart first = new RecordingPart(List.of(), List.of("{\"connection_id\":\"" + sender.id() + "\"}"), true,
+                true);
+        RecordingPart third = new RecordingPart(
+                List.of("{\"connection_id\":\"" + killed.sender(Codec.OPUS).id() + "\"}"), List.of(), true);
+        killed.recorder
+                .collectFrom(id -> CompletableFuture.completedStage(new OtherParts(Set.of(), List.of(first, third))));
+
+        killed.recorder.close(recording, true);
+        killed.turn();
+
+        assertEquals(List.of("archive.started", "archive.available", "recording.report"), killed.types());
+    }
+
+    @Test
+    void shouldTellAStandbyThatHasMissedTheStopThatTheReportIsWritten() {
+        killed.recorder.mayContinue(recording, sender.member.connectionId(), 0);
+        killed.recorder.close(recording, true);
+        killed.turn();
+
+        CompletionStage<RecordingPart> part = killed.recorder.part(recording.order().id(), 0);
+        killed.turn();
+
+        assertTrue(part.toCompletableFuture().join().reported());
+    }
+
+    @Test
     void shouldWriteNoSecondReportAfterAHangUnlessTheFirstLacksAConnection() throws IOException {
         TestRecorder other = new TestRecorder(Files.createDirectory(temporary.resolve("other")));
         other.recorder.collectFrom(id -> CompletableFuture
