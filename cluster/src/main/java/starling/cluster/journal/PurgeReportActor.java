@@ -32,8 +32,11 @@ public final class PurgeReportActor extends AbstractBehavior<PurgeReportActor.Co
     public static final String PATH = "/system/purge-report";
 
     static final Duration TICK = Duration.ofSeconds(1);
-    /** A channel's bookkeeping may notice the loss of a node as late as this: then the nodes are asked again. */
-    static final Duration SECOND_TIME = Duration.ofSeconds(70);
+    /**
+     * When the nodes are asked. Local channels first wait for takeovers, and all forget a node that has registered again. A coordinator may notice the loss
+     * of a node only a minute later.
+     */
+    private static final List<Integer> ASK_SECONDS = List.of(1, 4, 7, 10, 13, 70);
     /** The answers to one question are here after so long. */
     static final Duration ANSWERS = Duration.ofSeconds(2);
     private static final int MAX_PURGES = 100;
@@ -114,8 +117,8 @@ public final class PurgeReportActor extends AbstractBehavior<PurgeReportActor.Co
         leaving.removeIf(node -> {
             boolean gone = view.table().byName(node.value()).isEmpty();
             if (gone) {
-                timers.startSingleTimer("first " + node, new Ask(node), TICK);
-                timers.startSingleTimer("second " + node, new Ask(node), SECOND_TIME);
+                ASK_SECONDS.forEach(seconds -> timers.startSingleTimer(seconds + " " + node, new Ask(node),
+                        Duration.ofSeconds(seconds)));
             }
             return gone;
         });
