@@ -196,9 +196,10 @@ final class ClusterSystem {
         return RequestMessages.ask(channel, request, view.self(), here, new RequestMessages.Sender() {
             @Override
             public <A> CompletionStage<A> ask(Function<ActorRef<A>, ChannelActor.Command> message) {
-                return transport.ask(channels,
+                // The timeout of an ask never fires if this actor system ends first.
+                return context.clocks().timers().orTimeout(transport.ask(channels,
                         (ActorRef<A> replyTo) -> new ShardingEnvelope<>(channel.value(), message.apply(replyTo)),
-                        DELIVERY_LIMIT);
+                        DELIVERY_LIMIT).toCompletableFuture(), DELIVERY_LIMIT.plusSeconds(1));
             }
         });
     }
@@ -218,7 +219,10 @@ final class ClusterSystem {
     }
 
     private void send(BranchNews news) {
-        channels.tell(new ShardingEnvelope<>(news.channel().value(), new ChannelActor.BranchSays(view.self(), news)));
+        boolean awaitsRemoval = news instanceof BranchNews.Summary
+                && here.branches().awaitsRestore(news.channel(), view.servingMemberships());
+        channels.tell(new ShardingEnvelope<>(news.channel().value(),
+                new ChannelActor.BranchSays(view.self(), news, awaitsRemoval)));
     }
 
     /** Completes when the system has ended, for whatever reason. */

@@ -245,6 +245,8 @@ final class MessageExamples {
                 new ChannelActor.BranchSays(NODE,
                         new BranchNews.Check(BRANCH.channel(), 5, 7, 2, COUNTS, -9, AUDIENCE, true)),
                 new ChannelActor.BranchSays(NODE, new BranchNews.Closed(BRANCH.channel(), 5)),
+                new ChannelActor.BranchSays(NODE, new BranchNews.Summary(BRANCH.channel(), 1, 1, BRANCH.session(), 0,
+                        COUNTS, NewsPage.ONLY, List.of()), true),
                 new ChannelActor.BranchSays(NODE, new BranchNews.Filters(BRANCH.channel(), 5, 6, "[{}]")),
                 new ChannelActor.ChangeFilters(NODE, FilterChange.delete("default"), asker()),
                 new FiltersChanged(true, Optional.of(FilterChange.Problem.NOT_FOUND), new HubNews.Filters(5, 6, "[]")),

@@ -1,7 +1,6 @@
 package starling.cluster.channel;
 
 import akka.actor.typed.ActorRef;
-import java.util.stream.Collectors;
 import starling.cluster.membership.ClusterContext;
 import starling.cluster.membership.ClusterView;
 import starling.cluster.membership.MemberNode;
@@ -27,8 +26,7 @@ final class BranchMail {
     /** Does the node have a branch? */
     void ask(MemberNode node) {
         send(node, new BranchesActor.FindBranch(id, self,
-                view.table().nodes().stream().filter(MemberNode::serving).map(member -> member.ref().incarnation())
-                        .collect(Collectors.toSet())));
+                view.servingMemberships()));
     }
 
     /** Lost if the node is no member. */

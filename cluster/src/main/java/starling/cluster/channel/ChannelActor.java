@@ -10,6 +10,7 @@ import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import akka.cluster.sharding.typed.javadsl.ClusterSharding;
 import akka.cluster.sharding.typed.javadsl.EntityTypeKey;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +47,6 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
     static final Duration VERIFICATION = Duration.ofSeconds(90);
     /** The same if there are several, which speak every 15 s. The others wait for its end, and it may not know of them. */
     private static final Duration SHARED_VERIFICATION = Duration.ofSeconds(20);
-    private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration TICK = Duration.ofMillis(250);
     /** So long it is new: a node that has just joined may not know of all others yet. */
     private static final Duration YOUTH = Duration.ofSeconds(10);
@@ -74,8 +74,17 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
     public record Find(ChannelId channel, NodeRef contacted, boolean redirected,
             ActorRef<PlaceReply> replyTo) implements Command, ClusterMessage {}
 
-    /** The branch on this node tells something. */
-    public record BranchSays(NodeRef node, BranchNews news) implements Command, ClusterMessage {}
+    /**
+     * The branch on this node tells something.
+     *
+     * @param awaitsRemoval whether a summary may lack pending takeovers, because the node has not seen a removal yet. It then answers no roll call
+     */
+    public record BranchSays(NodeRef node, BranchNews news,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean awaitsRemoval) implements Command, ClusterMessage {
+        public BranchSays(NodeRef node, BranchNews news) {
+            this(node, news, false);
+        }
+    }
 
     /** The answer to {@link BranchesActor.FindBranch} of a node without one; a branch sends its summary instead. */
     public record NoBranch(NodeRef node) implements Command, ClusterMessage {}
@@ -140,6 +149,7 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
     private final RollCall roll;
     private final PlaceQueue waiting;
     private final Changes<Change> changes = new Changes<>(this::change);
+    private final PendingReplies replies;
     private final BranchMail mail;
     private final BranchStreams streams;
     private final AudienceDesk audience;
@@ -147,9 +157,6 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
     private final CoordinatorFeatures features;
     private final long youngUntilNanos;
     private long tickNanos;
-    /** Whether the roll call has ended, but a session report that follows a summary is still missing. */
-    private boolean awaitsReports;
-    private long reportsDueNanos;
 
     private ChannelActor(ActorContext<Command> context, TimerScheduler<Command> timers, ChannelId id,
             ClusterContext cluster, ChannelsHere here, ActorRef<ClusterSharding.ShardCommand> shard) {
@@ -159,6 +166,7 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
         this.view = cluster.view();
         this.here = here;
         this.mail = new BranchMail(context.getSelf(), id, cluster);
+        this.replies = new PendingReplies(id, book, cluster);
         this.shard = shard;
         this.nanoClock = cluster.clocks().monotonic();
         this.streams = new BranchStreams(book, mail::tell, view::relays, cluster.random());
@@ -224,7 +232,7 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
             switch (book.attach(node, summary, now)) {
                 case COMPLETE -> {
                     predecessor.ifPresent(this::replaced);
-                    attached(node, now);
+                    attached(node, !message.awaitsRemoval(), now);
                     audience.changed(); // of the branch that was there before, perhaps
                     audience.heard(node, summary.audience());
                 }
@@ -262,8 +270,7 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
             closed(node);
         } else if (news instanceof BranchNews.OfSession ofSession && book.branch(node)
                 .filter(held -> held.life() == ofSession.life()).isPresent()) {
-            home.session(desk.heard(node, ofSession,
-                    ofSession instanceof BranchNews.SeatsWanted ? !roll.isOpen() : decides(), home.session()));
+            home.session(desk.heard(node, ofSession, !roll.isOpen(), roll.isSettled(), home.session()));
             checkReports();
         }
         features.received(node, news);
@@ -305,7 +312,7 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
     }
 
     private void settle() {
-        home.session().ifPresent(session -> desk.settle(decides(), session));
+        home.session(home.session().map(session -> desk.settle(roll.isSettled(), session)));
     }
 
     private Behavior<Command> onNoBranch(NoBranch message) {
@@ -319,19 +326,13 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
 
     private Behavior<Command> onChange(Change message) {
         removeGone();
-        changes.add(message, decides());
+        changes.add(message, roll.isSettled());
         armFeatures();
         return this;
     }
 
-    /** Without all session reports, a session could be opened twice, and a recording could stop while no node is chosen to report it. */
-    private boolean decides() {
-        return !roll.isOpen() && !awaitsReports;
-    }
-
     private void checkReports() {
-        if (awaitsReports && !roll.isOpen() && (desk.hasReportsOf(view::relays) || now() - reportsDueNanos >= 0)) {
-            awaitsReports = false;
+        if (roll.settle(() -> desk.hasReportsOf(view::relays), now())) {
             settle();
             changes.settle();
             armFeatures();
@@ -341,9 +342,17 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
     /** All branches are known. */
     private void change(Change message) {
         Optional<SessionTerms> before = desk.terms();
-        RequestMessages.answer(message, features, here);
-        if (!desk.terms().equals(before)) {
+        long revisions = features.revisions();
+        Runnable reply = RequestMessages.answer(message, features, here);
+        boolean termsChanged = !desk.terms().equals(before);
+        if (termsChanged) {
             settle();
+        }
+        // The caller delivers moderation itself, also to standbys, and needs the reply for that.
+        if ((termsChanged || features.revisions() != revisions) && !(message instanceof ChangeModeration)) {
+            replies.add(reply);
+        } else {
+            reply.run();
         }
     }
 
@@ -363,7 +372,7 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
     private Behavior<Command> onTick(Tick message) {
         long now = now();
         removeGone();
-        if (decides() && waiting.isEmpty() && book.isEmpty() && home.claimNanos() <= 0) {
+        if (roll.isSettled() && waiting.isEmpty() && book.isEmpty() && home.claimNanos() <= 0) {
             shard.tell(new ClusterSharding.Passivate<>(getContext().getSelf()));
             return this;
         }
@@ -393,7 +402,7 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
     /** While somebody waits: soon; else when the claim ends, or a node may be gone. */
     private void armTick() {
         Duration delay = TICK;
-        if (decides() && waiting.isEmpty()) {
+        if (roll.isSettled() && waiting.isEmpty()) {
             delay = young()
                     ? YOUNG_LOOK
                     : book.isEmpty()
@@ -412,15 +421,22 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
     }
 
     /** A branch is known as it is. */
-    private void attached(NodeRef node, long now) {
+    private void attached(NodeRef node, boolean answersRollCall, long now) {
         // Of this one more is known here than of the cluster.
         removeGone(other -> !other.equals(node) && view.table().byRef(other).isEmpty());
         ChannelBook.Held held = book.branch(node).orElseThrow();
         features.attached(held);
-        home.attached(held, roll.isOpen()).ifPresent(apart -> getContext().getLog().warn("channel {} has members on {}"
-                + " although it lives on {}: they stay apart until they connect again", id, node.name(), apart.name()));
+        replies.attached(held);
+        Optional<SessionId> proposed = home.session();
+        home.attached(held, roll.isOpen(), desk.isOpening())
+                .ifPresent(apart -> getContext().getLog().warn("channel {} has members on {}"
+                        + " although it lives on {}: they stay apart until they connect again", id, node.name(),
+                        apart.name()));
+        home.session().filter(session -> !proposed.equals(Optional.of(session))).ifPresent(desk::used);
         home.changed(held.knowsMoves());
-        roll.answered(node);
+        if (answersRollCall) {
+            roll.answered(node);
+        }
         streams.attach(held, home.sessionOf(held), roll.pending(), desk.toldBesides(node), now);
         streams.listing(held, now);
         answerWaiting();
@@ -439,9 +455,6 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
         features.closed();
         streams.empty(node);
         desk.gone(node);
-        if (book.isEmpty()) {
-            desk.over(home.session());
-        }
         home.closed(node);
         audienceChanged();
         settle();
@@ -449,12 +462,10 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
     }
 
     private void answerWaiting() {
-        if (roll.close()) {
+        if (roll.close(now())) {
             streams.complete(true);
             audienceChanged();
             features.closed();
-            awaitsReports = true;
-            reportsDueNanos = now() + REPORT_TIMEOUT.toNanos();
         }
         checkReports();
         waiting.answer(this::decide);
@@ -487,7 +498,6 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
             streams.close(lost.node());
             features.closed();
             desk.gone(lost.node());
-            desk.over(Optional.empty());
             List<ConnectionId> members = book.lostWith(lost);
             boolean vacated = home.hasSeenMoves() && !book.isEmpty() && lost.connections() == 0 && members.isEmpty();
             if (!vacated && view.table().byName(lost.node().name()).isEmpty()) {

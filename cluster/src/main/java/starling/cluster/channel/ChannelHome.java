@@ -115,10 +115,11 @@ final class ChannelHome {
      * A branch is known as it is.
      *
      * @param asking whether others may have more to say: the largest is the home then
+     * @param opening whether a node has been asked to begin the session, whose summary may still have an earlier id
      * @return the home if the branch stays apart from it, because their nodes exchange no media
      */
-    Optional<NodeRef> attached(ChannelBook.Held held, boolean asking) {
-        if (session.isEmpty() || book.branches().size() == 1) {
+    Optional<NodeRef> attached(ChannelBook.Held held, boolean asking, boolean opening) {
+        if (session.isEmpty() || (book.branches().size() == 1 && !opening)) {
             session = Optional.of(held.session());
         }
         Optional<ChannelBook.Held> atHome = node == null ? Optional.empty() : book.branch(node);

@@ -110,6 +110,11 @@ final class CoordinatorFeatures implements Coordinator {
         }
     }
 
+    /** Grows with each change of any state. */
+    long revisions() {
+        return replicas.values().stream().mapToLong(Replica::revision).sum();
+    }
+
     /** The revision of the state that decides who may enter. */
     long admissionRevision() {
         Replica<?> admission = replicas.get(StateMessages.ADMISSION);

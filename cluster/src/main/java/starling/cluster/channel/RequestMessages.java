@@ -86,42 +86,45 @@ public final class RequestMessages {
         return answer.thenApply(found -> (Optional<R>) found);
     }
 
-    /** Answers a message in the coordinator. */
-    static void answer(ChannelActor.Change message, CoordinatorFeatures features, ChannelsHere here) {
+    /** Carries out a request in the coordinator. Returns the task that sends the reply. */
+    static Runnable answer(ChannelActor.Change message, CoordinatorFeatures features, ChannelsHere here) {
         if (message instanceof ChannelActor.ChangeFilters old) {
             Optional<FilterChange.Outcome> outcome = features.answer(new ChangeFilters(old.change()));
             FeatureState now = features.state(LocalFilters.STATE).snapshot();
             NodeLife contacted = new NodeLife(old.contacted().name(), old.contacted().incarnation());
             long life = features.locals().stream().filter(local -> local.node().equals(contacted))
                     .mapToLong(Coordinator.Local::life).findFirst().orElse(0);
-            old.replyTo().tell(new FiltersChanged(outcome.isPresent(), outcome.flatMap(FilterChange.Outcome::problem),
-                    new HubNews.Filters(life, now.revision(), now.text())));
+            return reply(old.replyTo(),
+                    new FiltersChanged(outcome.isPresent(), outcome.flatMap(FilterChange.Outcome::problem),
+                            new HubNews.Filters(life, now.revision(), now.text())));
         } else if (message instanceof ChannelActor.ChangeRecording old) {
-            old.replyTo()
-                    .tell(features.answer(new ChangeRecording(old.change()))
-                            .map(done -> new RecordingChanged(true, done.problem(), done.before()))
-                            .orElse(new RecordingChanged(false, Optional.empty(), "")));
+            return reply(old.replyTo(), features.answer(new ChangeRecording(old.change()))
+                    .map(done -> new RecordingChanged(true, done.problem(), done.before()))
+                    .orElse(new RecordingChanged(false, Optional.empty(), "")));
         } else if (message instanceof ChannelActor.ChangeStreaming old) {
             Optional<Boolean> before = features.answer(new StreamAudio(old.on()));
-            old.replyTo().tell(new StreamingChanged(before.isPresent(), before.orElse(false)));
+            return reply(old.replyTo(), new StreamingChanged(before.isPresent(), before.orElse(false)));
         } else if (message instanceof ChannelActor.ChangeModeration old) {
-            old.replyTo().tell(features.answer(new ChangeModeration(old.change()))
+            return reply(old.replyTo(), features.answer(new ChangeModeration(old.change()))
                     .map(done -> new ModerationChanged(Optional.of(done.session()), done.problem(), done.moderated(),
                             done.nodes()))
                     .orElse(new ModerationChanged(Optional.empty(), Optional.empty(), Moderated.NONE, List.of())));
         } else if (message instanceof ChannelActor.ChangeSpotlight old) {
-            old.replyTo().tell(new SpotlightChanged(
+            return reply(old.replyTo(), new SpotlightChanged(
                     features.answer(new ChangeSpotlight(old.change())).orElse(SpotlightChange.Outcome.NO_CHANNEL)));
-        } else if (message instanceof ChannelActor.Request tagged) {
-            here.requestTypes().filter(type -> type.tag().equals(tagged.tag())).findFirst()
-                    .flatMap(type -> FeatureJson.read(tagged.json(), type.request()))
-                    .ifPresentOrElse(
-                            request -> tagged.replyTo()
-                                    .tell(new ChannelActor.Answer(features.answer(request).map(FeatureJson::write))),
-                            () -> LOG.warn(
-                                    "CHANNEL-REQUEST-DROPPED | tag={} cannot be read (expected: a sender of this version)",
-                                    tagged.tag()));
         }
+        ChannelActor.Request tagged = (ChannelActor.Request) message;
+        return here.requestTypes().filter(type -> type.tag().equals(tagged.tag())).findFirst()
+                .flatMap(type -> FeatureJson.read(tagged.json(), type.request()))
+                .map(request -> reply(tagged.replyTo(),
+                        new ChannelActor.Answer(features.answer(request).map(FeatureJson::write))))
+                .orElse(() -> LOG.warn(
+                        "CHANNEL-REQUEST-DROPPED | tag={} cannot be read (expected: a sender of this version)",
+                        tagged.tag()));
+    }
+
+    private static <A> Runnable reply(ActorRef<A> to, A answer) {
+        return () -> to.tell(answer);
     }
 
     private static Optional<?> found(boolean found, Object answer) {

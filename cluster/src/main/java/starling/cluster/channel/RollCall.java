@@ -1,7 +1,9 @@
 package starling.cluster.channel;
 
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import starling.cluster.membership.ClusterView;
@@ -11,9 +13,14 @@ import starling.cluster.membership.NodeRef;
 
 /** Which members have said whether they have a branch of a channel. Part of {@link ChannelActor}. */
 final class RollCall {
+    private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(2);
+
     private final ClusterView view;
     private final Set<NodeRef> answered = new HashSet<>();
     private boolean open = true;
+    /** Whether all have answered, but a session report that follows a summary may still be missing. */
+    private boolean awaitsReports;
+    private long reportsDueNanos;
 
     RollCall(ClusterView view) {
         this.view = view;
@@ -60,9 +67,25 @@ final class RollCall {
     }
 
     /** Closes it if nobody is missing; true if that is so now and was not before. */
-    boolean close() {
-        boolean closes = open && missing().findAny().isEmpty();
-        open &= !closes;
-        return closes;
+    boolean close(long nowNanos) {
+        if (!open || missing().findAny().isPresent()) {
+            return false;
+        }
+        open = false;
+        awaitsReports = true;
+        reportsDueNanos = nowNanos + REPORT_TIMEOUT.toNanos();
+        return true;
+    }
+
+    /** Without all session reports, a session could be opened twice, and a recording could stop while no node is chosen to report it. */
+    boolean isSettled() {
+        return !open && !awaitsReports;
+    }
+
+    /** Returns whether the wait for the session reports ends now. */
+    boolean settle(BooleanSupplier hasReports, long nowNanos) {
+        boolean ends = awaitsReports && !open && (hasReports.getAsBoolean() || nowNanos - reportsDueNanos >= 0);
+        awaitsReports &= !ends;
+        return ends;
     }
 }

@@ -59,7 +59,10 @@ final class SessionDesk {
     private final Map<ConnectionId, Integer> holders = new HashMap<>();
     private Optional<SessionTerms> terms = Optional.empty();
     private Optional<NodeRef> opener = Optional.empty();
-    private Optional<SessionId> over = Optional.empty();
+    /** The node that was last chosen to report the session. */
+    private Optional<NodeRef> reporter = Optional.empty();
+    /** An id that may have begun before. A node or standby may still continue it, but none may begin it again. */
+    private Optional<SessionId> used = Optional.empty();
 
     SessionDesk(ChannelBook book, BiConsumer<NodeRef, HubNews> send, RandomGenerator random) {
         this.random = random;
@@ -70,15 +73,16 @@ final class SessionDesk {
     /**
      * A branch that is known has told something.
      *
-     * @param known whether all branches are
+     * @param known whether all branches are, which is enough to count seats
+     * @param settled whether their session reports are known, too
      * @param session the channel's
      * @return the channel's session from now on
      */
-    Optional<SessionId> heard(NodeRef node, BranchNews.OfSession news, boolean known, Optional<SessionId> session) {
+    Optional<SessionId> heard(NodeRef node, BranchNews.OfSession news, boolean known, boolean settled,
+            Optional<SessionId> session) {
         Optional<SessionId> next = session;
         if (news instanceof BranchNews.SessionState state && reported(node, state)) {
-            next = state.standing().phase() == SessionPhase.WAITING && session.equals(over) ? another() : session;
-            next.ifPresent(id -> settle(known, id));
+            next = session.map(id -> settle(settled, id));
         } else if (news instanceof BranchNews.SessionFailed failed) {
             next = failed(node, failed) ? Optional.of(tellNext()) : session;
         } else if (news instanceof BranchNews.SeatsWanted wanted && known) {
@@ -89,13 +93,9 @@ final class SessionDesk {
         return next;
     }
 
-    /** The session that ended last: a client that was sent here while it lived does not begin it again. */
-    void over(Optional<SessionId> session) {
-        over = session;
-    }
-
-    private Optional<SessionId> another() {
-        return Optional.of(SessionId.random(random));
+    /** The id is not one that this coordinator has just proposed. */
+    void used(SessionId session) {
+        used = Optional.of(session);
     }
 
     /** Whether all pages are there. */
@@ -149,7 +149,7 @@ final class SessionDesk {
 
     /** Whoever waited for the session is refused; who waits from now on reports again. */
     private SessionId tellNext() {
-        SessionId next = another().orElseThrow();
+        SessionId next = SessionId.random(random);
         opener = Optional.empty();
         branches.forEach((node, branch) -> {
             branch.phase = SessionPhase.IDLE;
@@ -236,6 +236,10 @@ final class SessionDesk {
         }
     }
 
+    boolean isOpening() {
+        return opener.isPresent();
+    }
+
     /** Empty until the session has begun. */
     Optional<SessionTerms> terms() {
         return terms;
@@ -250,13 +254,11 @@ final class SessionDesk {
      * Decides what is to be decided, and tells those who wait or know other terms.
      *
      * @param known whether all branches are
-     * @param session the channel's
+     * @param current the channel's session
+     * @return the channel's session from now on
      */
-    void settle(boolean known, SessionId session) {
-        if (known && terms.isEmpty() && opener.isEmpty()) {
-            opener = branches.entrySet().stream().filter(each -> each.getValue().phase == SessionPhase.WAITING)
-                    .map(Map.Entry::getKey).findFirst();
-        }
+    SessionId settle(boolean known, SessionId current) {
+        SessionId session = known && terms.isEmpty() && opener.isEmpty() ? chooseOpener(current) : current;
         branches.forEach((node, branch) -> {
             boolean outdated = branch.phase == SessionPhase.OPEN
                     && terms.filter(now -> !branch.terms.updatedBy(now).equals(branch.terms)).isPresent();
@@ -267,6 +269,19 @@ final class SessionDesk {
         if (known && terms.isPresent()) {
             chooseTeller();
         }
+        return session;
+    }
+
+    /** Returns the id to begin with. A node with connections still has the session, and only its report is missing. */
+    private SessionId chooseOpener(SessionId current) {
+        opener = branches.entrySet().stream().filter(each -> each.getValue().phase == SessionPhase.WAITING)
+                .map(Map.Entry::getKey).findFirst();
+        if (opener.isEmpty() || book.branches().stream().anyMatch(held -> held.connections() > 0)) {
+            return current;
+        }
+        SessionId session = used.equals(Optional.of(current)) ? SessionId.random(random) : current;
+        used(session);
+        return session;
     }
 
     /** Whether another branch tells of the session. */
@@ -290,14 +305,16 @@ final class SessionDesk {
                 .map(Map.Entry::getKey).findFirst();
     }
 
-    /** There is one, and of two that a partition has left the first by name. The next one is who knows most of the session. */
+    /** There is one. Of two after a partition the present one stays, because a change leaves a moment without any. The next one knows most of the session. */
     private void chooseTeller() {
         Optional<NodeRef> teller = branches.entrySet().stream().filter(each -> each.getValue().teller)
-                .map(Map.Entry::getKey).min(Comparator.comparing(NodeRef::name));
+                .map(Map.Entry::getKey).min(Comparator.comparing((NodeRef node) -> !reporter.equals(Optional.of(node)))
+                        .thenComparing(NodeRef::name));
         if (teller.isEmpty()) {
             teller = firstOpen(branch -> branch.heir).or(() -> firstOpen(branch -> branch.resigned))
                     .or(() -> firstOpen(branch -> true));
         }
+        reporter = teller;
         NodeRef chosen = teller.orElse(null);
         branches.forEach((node, branch) -> {
             boolean tells = node.equals(chosen);

@@ -7,11 +7,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 import starling.cluster.formation.ViewedMember;
 import starling.cluster.node.NodeMembership;
 import starling.cluster.node.NodePlaces;
@@ -177,6 +179,12 @@ public final class ClusterView {
         synchronized (pending) {
             pending.reported(node, nanoClock.getAsLong());
         }
+    }
+
+    /** The incarnations of the members that are up. A node that is downed is not among them, although it is not removed yet. */
+    public Set<Long> servingMemberships() {
+        return table().nodes().stream().filter(MemberNode::serving).map(member -> member.ref().incarnation())
+                .collect(Collectors.toSet());
     }
 
     /** Whether a failed node awaits its removal. One whose process has exited is downed before it counts as unreachable. */

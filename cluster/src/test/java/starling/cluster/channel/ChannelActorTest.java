@@ -3,11 +3,13 @@ package starling.cluster.channel;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.sharding.typed.javadsl.ClusterSharding;
@@ -30,6 +32,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import starling.cluster.members.MembersActor;
 import starling.cluster.membership.NodeRef;
 import starling.cluster.membership.PlannedView;
 import starling.cluster.node.NodeMode;
@@ -76,6 +81,9 @@ class ChannelActorTest {
     private static VirtualTime time;
     private static final BlockingQueue<BranchesActor.Command> QUESTIONS = new LinkedBlockingQueue<>();
 
+    /** The questions to other nodes that are not answered yet. */
+    private static final BlockingQueue<MembersActor.Count> PROBES = new LinkedBlockingQueue<>();
+
     private final AtomicLong nanos = new AtomicLong(Long.MAX_VALUE - Duration.ofSeconds(1).toNanos());
     private final TestProbe<ChannelActor.PlaceReply> client = kit.createTestProbe();
     private final TestProbe<ClusterSharding.ShardCommand> shard = kit.createTestProbe();
@@ -94,6 +102,10 @@ class ChannelActorTest {
             QUESTIONS.add(question);
             return Behaviors.same();
         }), "branches");
+        kit.system().systemActorOf(Behaviors.receiveMessage((MembersActor.Count probe) -> {
+            PROBES.add(probe);
+            return Behaviors.same();
+        }), "members", Props.empty());
     }
 
     @AfterAll
@@ -116,6 +128,51 @@ class ChannelActorTest {
     void stopChannel() {
         kit.stop(channel);
         QUESTIONS.clear();
+        PROBES.clear();
+    }
+
+    private static void answerProbe() throws InterruptedException {
+        PROBES.poll(10, TimeUnit.SECONDS).replyTo().tell(new MembersActor.Reached(true, 1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldConfirmAChangeOnlyWhenANodeOfTheChannelHasIt(boolean takeover) throws Exception {
+        TestProbe<FiltersChanged> application = kit.createTestProbe();
+        startWithStandbys();
+        Branch branch = branch(1);
+        opened(B, branch);
+        channel.tell(new ChannelActor.ChangeFilters(A,
+                FilterChange.create(FilterReader.parse("[{}]").orElseThrow().filters().get(0)), application.getRef()));
+        application.expectNoMessage(A_WHILE);
+
+        if (takeover) {
+            PROBES.clear();
+            cluster.remove(B);
+            restored(C, branch, List.of());
+        }
+        answerProbe();
+
+        assertEquals(Optional.empty(), application.receiveMessage().problem());
+    }
+
+    /** The previous coordinator gave the client this id, and died with the session's node. */
+    @Test
+    void shouldNotBeginASessionWithAnIdThatItHasNotProposed() throws Exception {
+        planCluster(PlacementRule.GATHER);
+        startKnown();
+        Branch joining = branch(0);
+
+        opened(B, joining);
+        channel.tell(new ChannelActor.BranchSays(B,
+                new BranchNews.SessionState(ROOM, life(joining), 1, joining.session(),
+                        new BranchNews.Standing(BranchNews.SessionPhase.WAITING, SessionTerms.NONE, false), List.of(),
+                        NewsPage.ONLY)));
+        SessionId fresh = last(HubNews.OpenSession.class).session();
+        opened(B, joining);
+
+        assertNotEquals(joining.session(), fresh);
+        assertEquals(fresh, last(HubNews.Attached.class).session(), "a late summary must not bring the old id back");
     }
 
     @Test
@@ -599,6 +656,7 @@ class ChannelActorTest {
         channel.tell(new ChannelActor.ChangeSpotlight(A, SpotlightChange.number(3), application.getRef()));
 
         found(C, Optional.empty());
+        answerProbe();
 
         assertEquals(SpotlightChange.Outcome.DONE, application.receiveMessage().outcome());
         toBranch(HubNews.Attached.class);
@@ -771,6 +829,23 @@ class ChannelActorTest {
         assertEquals(List.of(C.name()), locked.nodes());
         assertEquals(Set.of(new ClientId("pending")),
                 Moderation.parse(locked.moderated().text()).orElseThrow().rulings().keySet());
+    }
+
+    @Test
+    void shouldGoOnWaitingForANodeThatReportsBeforeItHasSeenARemoval() throws Exception {
+        startWithStandbys();
+        Branch branch = branch(0);
+        opened(B, branch);
+        cluster.remove(B);
+        place(A, false);
+        found(A, Optional.empty());
+
+        channel.tell(new ChannelActor.BranchSays(C, summary(branch), true));
+        assertEquals(Set.of(C.name()), last(HubNews.Attached.class).pending(), "C must not end the session");
+        client.expectNoMessage(A_WHILE);
+
+        opened(C, branch);
+        client.expectMessageClass(ChannelActor.Placed.class);
     }
 
     @Test

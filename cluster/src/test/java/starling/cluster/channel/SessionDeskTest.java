@@ -102,7 +102,7 @@ class SessionDeskTest {
         Optional<SessionId> before = session;
         sent();
 
-        session = desk.heard(A, new BranchNews.SessionFailed(ROOM, LIFE), known, session);
+        session = desk.heard(A, new BranchNews.SessionFailed(ROOM, LIFE), known, known, session);
 
         assertEquals(List.of("a SessionFailed", "b SessionFailed"), sent());
         assertNotEquals(before, session);
@@ -111,9 +111,21 @@ class SessionDeskTest {
     }
 
     @Test
+    void shouldGiveTheNextOpenerAnotherIdThanTheLostOne() {
+        Optional<SessionId> first = session;
+        says(A, SessionPhase.WAITING);
+        says(B, SessionPhase.WAITING);
+        assertEquals(first, session);
+
+        desk.gone(A);
+
+        assertNotEquals(first.orElseThrow(), desk.settle(known, session.orElseThrow()));
+    }
+
+    @Test
     void shouldNotBeginASessionAgainThatIsOver() {
         Optional<SessionId> ended = session;
-        desk.over(ended);
+        desk.used(ended.orElseThrow());
 
         says(A, SessionPhase.WAITING);
 
@@ -180,7 +192,7 @@ class SessionDeskTest {
         assertFalse(desk.toldBesides(B));
 
         says(A, 1, SessionPhase.OPEN, SessionTerms.NONE, true);
-        assertEquals(List.of("b Teller false"), sent());
+        assertEquals(List.of("a Teller false"), sent());
     }
 
     @Test
@@ -188,10 +200,10 @@ class SessionDeskTest {
         ConnectionId held = id();
         known = false;
         desk.heard(A, new BranchNews.SessionState(ROOM, LIFE, 7, session.orElseThrow(),
-                new BranchNews.Standing(SessionPhase.OPEN, TWO, true), List.of(held), new NewsPage(0, 2)), known,
+                new BranchNews.Standing(SessionPhase.OPEN, TWO, true), List.of(held), new NewsPage(0, 2)), known, known,
                 session);
         desk.heard(A, new BranchNews.SessionState(ROOM, LIFE, 7, session.orElseThrow(),
-                new BranchNews.Standing(SessionPhase.OPEN, TWO, true), List.of(id()), new NewsPage(1, 2)), known,
+                new BranchNews.Standing(SessionPhase.OPEN, TWO, true), List.of(id()), new NewsPage(1, 2)), known, known,
                 session);
         known = true;
         says(B, 3, SessionPhase.OPEN, TWO, false);
@@ -199,7 +211,7 @@ class SessionDeskTest {
 
         wants(B, 3, late);
         assertEquals(List.of(late), seats.get(B).remove().refused());
-        desk.heard(A, new BranchNews.SeatLeft(ROOM, LIFE, held), known, session);
+        desk.heard(A, new BranchNews.SeatLeft(ROOM, LIFE, held), known, known, session);
         wants(B, 3, late);
         assertEquals(List.of(late), seats.get(B).remove().given());
         wants(B, 3, late);
@@ -244,14 +256,14 @@ class SessionDeskTest {
                 }
                 case 2 -> inside.get(node).stream().findAny().ifPresent(id -> {
                     inside.get(node).remove(id);
-                    desk.heard(node, new BranchNews.SeatLeft(ROOM, LIFE, id), known, session);
+                    desk.heard(node, new BranchNews.SeatLeft(ROOM, LIFE, id), known, known, session);
                 });
                 default -> {
                     reports.merge(node, 1L, Long::sum);
                     desk.heard(node, new BranchNews.SessionState(ROOM, LIFE, reports.get(node),
                             session.orElseThrow(),
                             new BranchNews.Standing(SessionPhase.OPEN, terms, node.equals(A)),
-                            List.copyOf(inside.get(node)), NewsPage.ONLY), known, session);
+                            List.copyOf(inside.get(node)), NewsPage.ONLY), known, known, session);
                 }
             }
             assertTrue(inside.get(A).size() + inside.get(B).size() <= 5, "seed " + seed + ", step " + step);
@@ -275,11 +287,11 @@ class SessionDeskTest {
 
     private void says(NodeRef node, long report, SessionPhase phase, SessionTerms terms, boolean teller) {
         session = desk.heard(node, new BranchNews.SessionState(ROOM, LIFE, report, session.orElseThrow(),
-                new BranchNews.Standing(phase, terms, teller), List.of(), NewsPage.ONLY), known, session);
+                new BranchNews.Standing(phase, terms, teller), List.of(), NewsPage.ONLY), known, known, session);
     }
 
     private void wants(NodeRef node, long report, ConnectionId connection) {
-        desk.heard(node, new BranchNews.SeatsWanted(ROOM, LIFE, report, List.of(connection)), known, session);
+        desk.heard(node, new BranchNews.SeatsWanted(ROOM, LIFE, report, List.of(connection)), known, known, session);
     }
 
     private void attach(NodeRef node, int members) {

@@ -33,7 +33,7 @@ final class TestCoordinator {
     static <A> A reply(CoordinatorFeatures features, Function<ActorRef<A>, ChannelActor.Change> message) {
         TestInbox<A> inbox = TestInbox.create();
         RequestMessages.answer(message.apply(inbox.getRef()), features,
-                new ChannelsHere(new LocalRegistry(Clocks.SYSTEM), Features.ALL, ClientDefaults.STANDARD));
+                new ChannelsHere(new LocalRegistry(Clocks.SYSTEM), Features.ALL, ClientDefaults.STANDARD)).run();
         return inbox.receiveMessage();
     }
 }
