@@ -42,8 +42,14 @@ public record CommandJudge(History history) {
                         && !history.cannotKnow(listing.node(), command.answered(), listing.asked()))
                 .filter(listing -> listing.node() == client.nodeAt(listing.asked()))
                 .map(listing -> "is listed by node " + listing.node() + " at " + listing.asked());
+        Stream<String> inChannel = history.effective(client.channel)
+                .filter(list -> list.step() == Step.LIST && list.sent() > due
+                        && list.answer().contains(client.connectionId)
+                        && client.places.stream()
+                                .noneMatch(place -> history.cannotKnow(place.node(), command.answered(), list.sent())))
+                .map(list -> "is listed in its channel at " + list.sent());
         boolean removed = history.wasRemoved(client.nodeAt(History.NEVER), command.answered());
-        return Stream.concat(listed, media).reduce((first, last) -> last)
+        return Stream.concat(Stream.concat(inChannel, listed), media).reduce((first, last) -> last)
                 .map(what -> new Finding(Invariant.ENDED_STAYS_ENDED, client.channel + ": " + client + " " + what
                         + " ms, after " + command + (removed ? "; that node had been removed" : "")));
     }
@@ -55,12 +61,12 @@ public record CommandJudge(History history) {
                 .mapToLong(Command::sent).min().orElse(History.NEVER);
         // A filter does not wait for nodes that are cut off.
         boolean unreached = command.step() == Step.FILTER && command.sent() < history.rejoined
-                && history.outages.stream()
-                        .anyMatch(outage -> !outage.fault().kills() && outage.fault() != Scenario.Fault.PAUSE);
+                && history.outages.stream().anyMatch(outage -> !outage.fault().kills());
         long due = history.rejoined
-                + (history.outages.stream().anyMatch(outage -> outage.fault() == Scenario.Fault.LOSE_MESSAGES)
-                        ? RESEND_MILLIS
-                        : History.GRACE_MILLIS);
+                + (history.outages.stream().anyMatch(outage -> outage.fault() == Scenario.Fault.LOSE_MESSAGES
+                        || (!outage.peers().isEmpty() && history.removals.isEmpty()))
+                                ? RESEND_MILLIS
+                                : History.GRACE_MILLIS);
         List<History.Packet> forbidden = history.packets.stream()
                 .filter(packet -> !unreached || packet.sent() > due)
                 .filter(packet -> command.blocks(packet.sender(), packet.receiver()) && packet.received() < lifted)

@@ -26,6 +26,8 @@ public final class History {
     /** Time for a confirmed command or a reported end to reach the media loops. */
     public static final long GRACE_MILLIS = 2_000;
 
+    /** Long enough for forbidden media to show. */
+    static final int WATCH_MILLIS = (int) GRACE_MILLIS + 1_000;
     /** What happens so shortly before a crash may not be stored or sent. */
     static final long UNSTORED_MILLIS = 500;
     /** These are confirmed before all nodes have them. */
@@ -127,9 +129,10 @@ public final class History {
         return client.isConnectedAt(at) && !wasKilled(client.nodeAt(at), since, at);
     }
 
-    /** Whether a command has ended it, or may have. */
+    /** Whether a command has ended it, or may have. One that finds nobody still reaches a removed node when that returns. */
     public boolean mayBeEnded(Client client) {
-        return effective(client.channel).anyMatch(command -> command.ends(client));
+        return commands.stream().anyMatch(command -> command.ends(client) && (command.outcome() != Outcome.REFUSED
+                || cannotKnow(client.nodeAt(command.sent()), command.answered(), command.answered())));
     }
 
     Stream<Webhook> webhooks(String type) {
@@ -191,9 +194,17 @@ public final class History {
         return decided < rejoined && wasRemoved(node, decided) && at < rejoined + GRACE_MILLIS;
     }
 
-    /** The same for a packet that passed only such nodes. */
+    /** The same for a packet that passed only such nodes, or the node of a client that has missed its takeover. */
     boolean cannotKnow(Packet packet, long decided) {
-        return cannotKnow(packet.sender.nodeAt(packet.sent), decided, packet.sent)
-                && cannotKnow(packet.receiver.nodeAt(packet.sent), decided, packet.sent);
+        List<Client> unaware = Stream.of(packet.sender, packet.receiver)
+                .filter(client -> cannotKnow(client.nodeAt(packet.sent), decided, packet.sent)).toList();
+        return unaware.size() == 2 || unaware.stream().anyMatch(this::missedTakeover);
+    }
+
+    /** Whether its standby has taken it over and ended it, before the client had followed. */
+    private boolean missedTakeover(Client client) {
+        return client.nodeAt(NEVER) != client.standbyAtFault
+                && webhooks("connection.destroyed", "connection_id", client.connectionId).stream()
+                        .anyMatch(end -> Testbed.numberOf(end.text("node_name")) == client.standbyAtFault);
     }
 }

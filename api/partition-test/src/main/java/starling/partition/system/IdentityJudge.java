@@ -45,9 +45,9 @@ public record IdentityJudge(History history, int slack) {
                         .map(place -> "is on node " + place.node() + ", outside its regions");
     }
 
-    /** Across a partition, which two faults can also cause, clients do see each other leave and join. */
+    /** Across a partition, which two faults or a node that returns with the client can also cause, clients do see each other leave and join. */
     private Stream<String> changed(Client client, long end) {
-        boolean partitioned = history.outages.size() > 1
+        boolean partitioned = history.outages.size() > 1 || history.wasRemoved(client.nodeAt(end), end)
                 || history.outages.stream().anyMatch(outage -> !outage.fault().stops() && !outage.peers().isEmpty());
         if (partitioned || client.places.size() < 2 || client.name.equals(Command.LATE_JOINER)
                 || !history.isServed(client, end) || history.mayBeEnded(client)) {
@@ -62,7 +62,7 @@ public record IdentityJudge(History history, int slack) {
         return history.clients(client.channel).flatMap(other -> other.notices.stream()
                 .filter(notice -> notice.connectionId().equals(client.connectionId)
                         && notice.at() > history.firstFault()
-                        && !isFirstNotice(notice, client, other)
+                        && !isFirstNotice(notice, client, other) && !movedDuringTakeover(notice, client, other)
                         && notice.at() < end && !history.wasRemoved(other.nodeAt(notice.at()), end))
                 .map(notice -> "caused " + notice.type() + " at " + other + " at " + notice.at() + " ms"));
     }
@@ -72,6 +72,13 @@ public record IdentityJudge(History history, int slack) {
         return notice.type().equals("connection.created") && (client.isViewer() || other.joined > history.firstFault())
                 && other.notices.stream().filter(each -> each.connectionId().equals(client.connectionId)).findFirst()
                         .equals(Optional.of(notice));
+    }
+
+    /** The target of a migration may not know a participant whose takeover is pending, and announces it again. */
+    private boolean movedDuringTakeover(Client.Notice notice, Client client, Client other) {
+        return notice.type().equals("connection.created") && other.places.stream().skip(1).anyMatch(
+                place -> !place.takeover() && place.at() > history.firstFault()
+                        && client.isTakenOverAfter(place.at() - History.GRACE_MILLIS));
     }
 
     private static Finding broken(Client client, String what) {

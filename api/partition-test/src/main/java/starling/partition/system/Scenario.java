@@ -1,17 +1,15 @@
 package starling.partition.system;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Random;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.NullMarked;
 
 /** The seeded plan of one run of the system test. It names roles, which the run resolves to nodes. */
 @NullMarked
-public record Scenario(long seed, Fault fault, Role role, SecondFault second, boolean backendFails,
+public record Scenario(long seed, Fault fault, Role role, SecondFault second, boolean backendFails, Repair repair,
         List<Channel> channels) {
-    /** Each channel begins with a subject and a peer, which can move, and a guest, which cannot. */
+    /** Each channel begins with a subject, a peer, and a guest that cannot move. */
     public static final int FIRST_CLIENTS = 3;
 
     /** Channels hardly affect each other, so many small schedules find more than a few large ones. */
@@ -21,6 +19,13 @@ public record Scenario(long seed, Fault fault, Role role, SecondFault second, bo
             Fault.CUT_PAIR, Fault.KILL, Fault.ISOLATE, Fault.PAUSE, Fault.DRAIN, Fault.PURGE, Fault.CUT_UDP,
             Fault.KILL, Fault.PAUSE, Fault.CUT_SITE, Fault.RESTART, Fault.FLAP, Fault.UNPLUG, Fault.CUT_ONE_WAY,
             Fault.KILL, Fault.CUT_CLIENTS);
+
+    /** Most bugs are in the return of a node that has kept running, and in commands that meet a removal. */
+    private static final List<Fault> SIMULATED_FAULTS = weighted(
+            List.of(Fault.values()), List.of(Fault.KILL, Fault.PAUSE, Fault.UNPLUG, Fault.ISOLATE, Fault.CUT_PAIR),
+            List.of(Fault.KILL, Fault.PAUSE, Fault.UNPLUG, Fault.ISOLATE, Fault.CUT_SITE));
+    private static final List<Window> SIMULATED_WINDOWS = weighted(List.of(Window.values()),
+            List.of(Window.BEFORE_REMOVAL, Window.BEFORE_REMOVAL, Window.TAKEOVER_PENDING));
 
     /** What happens to the chosen node; docs/testing.md describes each. */
     public enum Fault {
@@ -46,6 +51,15 @@ public record Scenario(long seed, Fault fault, Role role, SecondFault second, bo
         NONE, STANDBY_STALLS, STANDBY_DIES, SUCCESSOR_DIES, STANDBY_OVERLOADED
     }
 
+    /** When the fault is repaired: some time after one of the three windows that it opens. */
+    public record Repair(Window after, int delayMillis) {
+        static Repair usual(Fault fault) {
+            // A killed node takes so long to start that forbidden media shows meanwhile.
+            return new Repair(fault == Fault.RESTART ? Window.BEFORE_REMOVAL : Window.AFTER_TAKEOVER,
+                    fault.kills() ? 0 : History.WATCH_MILLIS);
+        }
+    }
+
     /** Where a channel's first clients are, relative to the subject's node. */
     public enum Layout {
         ONE_NODE, SUBJECT_FIRST, PEER_FIRST, GUEST_WITH_SUBJECT
@@ -54,15 +68,17 @@ public record Scenario(long seed, Fault fault, Role role, SecondFault second, bo
     /**
      * One channel of the run.
      *
+     * @param first the kind of the subject and the peer. Unless they can move, the channel has no standbys
      * @param restricted whether the subject may use only two regions, if there are regions
      * @param asksFailedNode whether commands go to the failed node, if it runs
      * @param viewers clients that only receive, spread over the nodes
      * @param delayMillis from the opening of its window to its steps
      */
-    public record Channel(String id, Story story, Window window, Layout layout, Client.Kind guest, Client.Kind late,
+    public record Channel(String id, Story story, Window window, Layout layout, Client.Kind first, Client.Kind guest,
+            Client.Kind late,
             boolean restricted, boolean asksFailedNode, int viewers, int delayMillis) {
         public Channel with(Story other, int otherViewers, int otherDelayMillis) {
-            return new Channel(id, other, window, layout, guest, late, restricted, asksFailedNode, otherViewers,
+            return new Channel(id, other, window, layout, first, guest, late, restricted, asksFailedNode, otherViewers,
                     otherDelayMillis);
         }
     }
@@ -86,28 +102,50 @@ public record Scenario(long seed, Fault fault, Role role, SecondFault second, bo
                     ? pick(random, Story.ENDING)
                     : others.remove(random.nextInt(others.size()));
             channels.add(new Channel("seed" + seed + "-" + channels.size(), story, window,
-                    pick(random, List.of(Layout.values())),
+                    pick(random, List.of(Layout.values())), Client.Kind.MOVABLE,
                     pick(random, List.of(Client.Kind.WEBSOCKET, Client.Kind.WHIP, Client.Kind.AGENT)),
                     pick(random, List.of(Client.Kind.values())), random.nextInt(4) == 0, random.nextInt(4) == 0, 0, 0));
         }
-        return new Scenario(seed, fault, role, second, random.nextInt(5) == 0, channels);
+        return new Scenario(seed, fault, role, second, random.nextInt(5) == 0, Repair.usual(fault), channels);
     }
 
-    /** Some channels of the same seed's scenario, with what only the simulation has: broadcasts, overload and lost messages. */
+    /** Adds what only the simulation has: broadcasts, overload, lost messages, and repairs at any moment. */
     public static Scenario simulated(long seed) {
         Scenario plain = random(seed);
         SplittableRandom random = new SplittableRandom(~seed);
-        Fault fault = random.nextInt(8) == 0 ? pick(random, List.of(Fault.OVERLOAD, Fault.LOSE_MESSAGES)) : plain.fault;
-        SecondFault second = !fault.stops()
-                ? SecondFault.NONE
-                : random.nextInt(8) == 0 ? SecondFault.STANDBY_OVERLOADED : plain.second;
-        List<Channel> chosen = new ArrayList<>(plain.channels);
-        Collections.shuffle(chosen, new Random(random.nextLong()));
-        List<Channel> channels = chosen.stream().limit(SIMULATED_CHANNELS).map(channel -> channel.with(channel.story,
-                !channel.story.isLimited() && random.nextInt(12) == 0 ? 3 + random.nextInt(4) : 0,
-                channel.window == Window.BEFORE_FAULT ? 0 : random.nextInt(pick(random, List.of(1, 30, 300, 3_000)))))
-                .toList();
-        return new Scenario(seed, fault, plain.role, second, plain.backendFails, channels);
+        Fault fault = pick(random, SIMULATED_FAULTS);
+        SecondFault second = fault.stops() && random.nextInt(3) == 0
+                ? pick(random, List.of(SecondFault.values()))
+                : SecondFault.NONE;
+        Repair repair = fault.kills() || fault == Fault.DRAIN || fault == Fault.FLAP || second != SecondFault.NONE
+                ? Repair.usual(fault)
+                : pick(random, List.of(Repair.usual(fault), new Repair(Window.BEFORE_REMOVAL, random.nextInt(8_000)),
+                        new Repair(Window.TAKEOVER_PENDING, random.nextInt(3_000)),
+                        new Repair(Window.AFTER_TAKEOVER, random.nextInt(12_000))));
+        return new Scenario(seed, fault, plain.role, second, plain.backendFails, repair,
+                plain.channels.stream().limit(SIMULATED_CHANNELS).map(channel -> simulated(channel, random)).toList());
+    }
+
+    private static Channel simulated(Channel plain, SplittableRandom random) {
+        Story story = random.nextInt(5) < 2
+                ? pick(random, pick(random, Story.ENDING).variants())
+                : pick(random, Story.OTHERS);
+        Window window = pick(random, SIMULATED_WINDOWS);
+        return new Channel(plain.id, story, window,
+                pick(random, weighted(List.of(Layout.values()), List.of(Layout.ONE_NODE))),
+                random.nextInt(4) == 0 ? Client.Kind.WEBSOCKET : Client.Kind.MOVABLE, plain.guest, plain.late,
+                plain.restricted, random.nextInt(3) == 0,
+                !story.isLimited() && random.nextInt(12) == 0 ? 3 + random.nextInt(4) : 0,
+                window == Window.BEFORE_FAULT ? 0 : random.nextInt(pick(random, List.of(1, 30, 300, 3_000))));
+    }
+
+    @SafeVarargs
+    private static <T> List<T> weighted(List<T>... lists) {
+        List<T> all = new ArrayList<>();
+        for (List<T> list : lists) {
+            all.addAll(list);
+        }
+        return all;
     }
 
     private static <T> T pick(SplittableRandom random, List<T> from) {
@@ -117,6 +155,9 @@ public record Scenario(long seed, Fault fault, Role role, SecondFault second, bo
     @Override
     public String toString() {
         return "seed " + seed + ": " + fault + " of " + role + (second == SecondFault.NONE ? "" : ", then " + second)
-                + (backendFails ? ", the backend fails" : "");
+                + (backendFails ? ", the backend fails" : "")
+                + (repair.equals(Repair.usual(fault))
+                        ? ""
+                        : ", repaired " + repair.delayMillis + " ms after " + repair.after);
     }
 }

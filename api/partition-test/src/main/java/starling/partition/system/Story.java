@@ -47,6 +47,12 @@ public record Story(List<Command.Step> before, List<Command.Step> during, List<C
             new Story(List.of(START_RECORDING, OTHERS_LEAVE), List.of(SET_STATE), List.of(JOIN)),
             new Story(List.of(SET_STATE), List.of(GUEST_RECONNECTS), List.of()));
 
+    /** One of {@link #ENDING} as it is, called again as the manual advises, and followed by a client that begins the next session. */
+    List<Story> variants() {
+        Command.Step end = during.get(0);
+        return List.of(this, new Story(before, List.of(end, end), after), new Story(before, List.of(end, JOIN), after));
+    }
+
     public boolean isLimited() {
         return equals(LIMITED);
     }

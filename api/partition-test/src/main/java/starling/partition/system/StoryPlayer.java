@@ -29,7 +29,7 @@ record StoryPlayer(Scenario.Channel channel, Testbed cluster, History history) {
         List<Supplier<CompletableFuture<?>>> steps = new ArrayList<>();
         steps.add(() -> joinSubject(home));
         steps.add(layout == Layout.PEER_FIRST ? 0 : 1,
-                () -> join("peer", Client.Kind.MOVABLE, layout == Layout.ONE_NODE ? home : next));
+                () -> join("peer", channel.first(), layout == Layout.ONE_NODE ? home : next));
         steps.add(() -> join(GUEST, channel.guest(),
                 layout == Layout.ONE_NODE || layout == Layout.GUEST_WITH_SUBJECT ? home : third));
         IntStream.range(0, channel.viewers()).forEach(viewer -> steps.add(() -> join(Command.VIEWER + viewer,
@@ -40,7 +40,7 @@ record StoryPlayer(Scenario.Channel channel, Testbed cluster, History history) {
     }
 
     private CompletableFuture<?> joinSubject(int home) {
-        Client subject = new Client(channel.id(), Command.SUBJECT, Client.Kind.MOVABLE, history.now());
+        Client subject = new Client(channel.id(), Command.SUBJECT, channel.first(), history.now());
         if (channel.restricted() && !cluster.region(home).isEmpty()) {
             subject.forbiddenNodes = cluster.nodes().filter(node -> node % 3 == (home + 1) % 3).boxed()
                     .collect(Collectors.toSet());
@@ -60,6 +60,9 @@ record StoryPlayer(Scenario.Channel channel, Testbed cluster, History history) {
             history.commands.add(command);
             history.note(sent, channel.id(),
                     command + (answer.status() == 200 && step != Step.MOVE ? "" : " " + answer.body()));
+            if (command.isConfirmed() && history.clients.stream().anyMatch(command::ends)) {
+                var unused = cluster.delay(History.GRACE_MILLIS + 100).thenCompose(due -> play(Step.LIST, via));
+            }
         });
     }
 
@@ -94,6 +97,7 @@ record StoryPlayer(Scenario.Channel channel, Testbed cluster, History history) {
             case START_RECORDING -> call(via, "Sora_20231220.StartRecording", body());
             case STOP_RECORDING -> call(via, "Sora_20231220.StopRecording", body());
             case MOVE -> call(via, "Starling_20261225.MoveChannel", body().put("node_name", cluster.name(via)));
+            case LIST -> call(via, "Sora_20201013.ListChannelConnections", body());
             case JOIN -> join(Command.LATE_JOINER, channel.late(), via);
             case REJOIN -> join(Command.SUBJECT, channel.late(), via);
             case SUBJECT_LEAVES -> leave(Command.SUBJECT::equals);

@@ -24,8 +24,9 @@ public final class SystemRun {
     private static final int AGREE_SECONDS = 20;
     /** A node needs up to 30 s to drop a silent client. */
     private static final int CLEAN_SECONDS = 40;
-    /** Long enough for forbidden media to show. */
-    private static final long WATCH_MILLIS = History.GRACE_MILLIS + 1_000;
+
+    /** A repaired fault that has not led to a removal or a takeover by then never will. */
+    private static final int AFTERMATH_MILLIS = 4_000;
 
     private interface Check {
         List<Finding> run() throws InterruptedException;
@@ -41,6 +42,7 @@ public final class SystemRun {
     private final List<StoryPlayer> players = new ArrayList<>();
     private final List<CompletableFuture<?>> playing = new ArrayList<>();
     private final List<Finding> violations = new ArrayList<>();
+    private long repairAt = History.NEVER;
 
     /** @param slack multiplies the time limits */
     public SystemRun(Testbed cluster, Scenario scenario, int slack) {
@@ -152,9 +154,6 @@ public final class SystemRun {
             faults.inject(Fault.OVERLOAD, standby);
         }
         open(Window.BEFORE_REMOVAL, victim);
-        if (fault == Fault.RESTART) {
-            faults.repair();
-        }
         for (int seconds = 2; fault == Fault.FLAP && seconds <= 4; seconds += 2) {
             cluster.sleep(seconds * 1_000L);
             faults.repair();
@@ -164,7 +163,7 @@ public final class SystemRun {
         holdUntil(() -> !history.removals.isEmpty(), switch (fault) {
             case DRAIN, CUT_CLIENTS -> 1;
             case CUT_UDP, FLAP, OVERLOAD, LOSE_MESSAGES -> 5;
-            default -> fault.stops() ? 20 * slack : 15;
+            default -> fault.stops() ? 20 * slack : 25;
         });
         open(Window.TAKEOVER_PENDING, victim);
         if (scenario.second() == SecondFault.STANDBY_STALLS) {
@@ -178,9 +177,7 @@ public final class SystemRun {
         if (scenario.second() == SecondFault.SUCCESSOR_DIES) {
             faults.inject(Fault.KILL, standby);
         }
-        if (!fault.kills()) { // a killed node takes that long to start
-            cluster.sleep(WATCH_MILLIS);
-        }
+        cluster.sleep(repairAt - history.now());
     }
 
     private boolean recover(int victim) throws IOException, InterruptedException {
@@ -225,13 +222,14 @@ public final class SystemRun {
         expect(from, AGREE_SECONDS, () -> continuity.silent(history.now()));
         expect(from, AGREE_SECONDS, this::checkState);
         expect(from, AGREE_SECONDS, identity::twoOwners);
-        cluster.sleep(from + WATCH_MILLIS - history.now());
+        cluster.sleep(from + History.WATCH_MILLIS - history.now());
         long end = history.now() - 1;
         history.note(end, "", "all clients leave");
         cluster.leave(client -> true);
         expect(end, CLEAN_SECONDS, new WebhookJudge(history)::missing);
         expect(end, CLEAN_SECONDS, this::remains);
         cluster.readRecordings();
+        expect(end, CLEAN_SECONDS, new WebhookJudge(history)::unreportedFiles);
         CommandJudge commands = new CommandJudge(history);
         scenario.channels().stream().filter(channel -> channel.story().isLimited())
                 .forEach(channel -> commands.limit(channel.id(), end).ifPresent(violations::add));
@@ -269,8 +267,11 @@ public final class SystemRun {
         return found;
     }
 
-    /** Starts the steps that are aimed at a window. */
+    /** Starts the steps that are aimed at a window, and the time to the repair. */
     private void open(Window window, int victim) {
+        if (window == scenario.repair().after()) {
+            repairAt = history.now() + scenario.repair().delayMillis();
+        }
         boolean answers = window == Window.BEFORE_FAULT || window == Window.AFTER_REJOIN
                 || (faults.isRunning(victim) && !scenario.fault().kills());
         for (StoryPlayer player : players) {
@@ -303,10 +304,14 @@ public final class SystemRun {
         return found;
     }
 
-    /** Lets a fault last until something has happened, or for some seconds. */
-    private void holdUntil(BooleanSupplier happened, int seconds) throws InterruptedException {
-        long deadline = history.now() + seconds * 1_000L;
+    /** Lets a fault last until something has happened, or for some seconds, and repairs it meanwhile if that is due. */
+    private void holdUntil(BooleanSupplier happened, int seconds) throws IOException, InterruptedException {
+        long deadline = Math.min(history.now() + seconds * 1_000L,
+                scenario.fault().kills() ? History.NEVER : repairAt + AFTERMATH_MILLIS);
         while (!happened.getAsBoolean() && history.now() < deadline) {
+            if (history.now() >= repairAt && history.repaired == History.NEVER) {
+                faults.repair();
+            }
             cluster.sleep(10);
         }
     }

@@ -40,7 +40,7 @@ public record WebhookJudge(History history) {
         return found;
     }
 
-    /** What was reported twice, too early or incompletely. */
+    /** What was reported twice or too early. */
     public List<Finding> judge() {
         List<Finding> found = new ArrayList<>();
         once("connection.created", "connection_id", Invariant.WEBHOOK_LEDGER, found);
@@ -62,6 +62,12 @@ public record WebhookJudge(History history) {
                                     broken(client.channel,
                                             client + " has media until " + last + " ms, after " + end))));
         }
+        return found;
+    }
+
+    /** The files that no report names yet. */
+    public List<Finding> unreportedFiles() {
+        List<Finding> found = new ArrayList<>();
         for (History.Archive file : history.archives) {
             List<Webhook> reports = reports(file.recordingId());
             reports.stream().limit(1)

@@ -23,26 +23,36 @@ record WebhookLosses(History history) {
     }
 
     boolean mayLackSessionEnd(String channel) {
-        return endedAroundCrash(channel, Step.TERMINATE) || history.clients(channel).allMatch(this::isUnknownAtPurge);
+        return endedAroundCrash(channel, Step.TERMINATE) || history.clients(channel)
+                .filter(client -> client.started < history.firstFault()).allMatch(this::isUnknownAtPurge);
     }
 
     boolean mayLackReport(String channel) {
         return crashes().count() > 1 || endedAroundCrash(channel, Step.STOP_RECORDING);
     }
 
-    /** The report was written while the file's node was cut off. */
+    /** The report was written while the file's node was cut off, by a standby that had missed the stop, or after two crashes. */
     boolean mayLackFile(Webhook report, History.Archive file) {
-        return report.at() < history.rejoined && history.outages.stream().anyMatch(outage -> !outage.fault().stops()
-                && history.wasRemoved(file.sender().nodeAt(outage.from()), report.at()));
+        boolean missedStop = mayHaveMissedStop(file.sender().channel);
+        return report.at() < history.rejoined
+                && ((crashes().count() > 1 && history.wasKilled(nodeOf(report), 0, report.at()))
+                        || history.outages.stream().anyMatch(outage -> (missedStop || !outage.fault().stops())
+                                && history.wasRemoved(file.sender().nodeAt(outage.from()), report.at())));
     }
 
-    /** A restarted node reports a recording that it cannot know to have continued. So does a revived session. */
+    /** A node that is removed, or restarts after a second fault, reports a recording that it cannot know to have continued. So does a revived session. */
     boolean mayRepeatReport(List<Webhook> reports) {
-        return history.webhooks("session.destroyed", "channel_id", reports.get(0).text("channel_id")).stream()
-                .anyMatch(this::mayBeRevived)
-                || (reports.stream().anyMatch(report -> history.wasKilled(nodeOf(report), 0, report.at()))
-                        && (history.outages.size() > 1
-                                || history.effective(reports.get(0).text("channel_id")).anyMatch(history::mayBeLost)));
+        String channel = reports.get(0).text("channel_id");
+        return mayHaveMissedStop(channel)
+                || history.webhooks("session.destroyed", "channel_id", channel).stream().anyMatch(this::mayBeRevived)
+                || reports.stream().anyMatch(report -> history.wasKilled(nodeOf(report), 0, report.at())
+                        ? history.outages.size() > 1
+                        : history.cannotKnow(nodeOf(report), report.at(), report.at()));
+    }
+
+    private boolean mayHaveMissedStop(String channel) {
+        return history.effective(channel)
+                .anyMatch(command -> command.step() == Step.STOP_RECORDING && history.mayBeLost(command));
     }
 
     /** NODE-DOWN can follow an end that the journal had not stored yet, or come from both owner and standby. */

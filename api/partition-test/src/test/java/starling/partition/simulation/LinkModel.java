@@ -52,7 +52,7 @@ final class LinkModel implements NodeLink {
         process.host.post(timeout.toNanos(), () -> fail(name, answer, LinkException.Reason.TIMEOUT));
         cluster.process(node).ifPresentOrElse(
                 there -> cluster.network.sendOnce(process.number, node, there.host,
-                        () -> there.link.membership.handle(self, request)
+                        () -> there.link.handle(this, request)
                                 .thenAccept(
                                         bytes -> cluster.network.sendOnce(node, process.number, process.host, () -> {
                                             if (!answer.isDone()) {
@@ -63,6 +63,11 @@ final class LinkModel implements NodeLink {
                 () -> cluster.network.sendOnce(node, process.number, process.host,
                         () -> fail(name, answer, LinkException.Reason.UNREACHABLE)));
         return answer;
+    }
+
+    /** On a real link, a request never arrives after the close that proves its sender dead. */
+    private CompletionStage<byte[]> handle(LinkModel sender, byte[] request) {
+        return sender.process.host.isAlive() ? membership.handle(sender.self, request) : new CompletableFuture<>();
     }
 
     private void fail(NodeName name, CompletableFuture<byte[]> answer, LinkException.Reason reason) {

@@ -34,9 +34,10 @@ final class Shrinker {
         channels.forEach(only -> scenarios.add(with(scenario, List.of(only))));
         without(channels).filter(rest -> rest.size() > 1).forEach(rest -> scenarios.add(with(scenario, rest)));
         scenarios.add(new Scenario(scenario.seed(), scenario.fault(), scenario.role(), Scenario.SecondFault.NONE,
-                scenario.backendFails(), channels));
+                scenario.backendFails(), scenario.repair(), channels));
         scenarios.add(
-                new Scenario(scenario.seed(), scenario.fault(), scenario.role(), scenario.second(), false, channels));
+                new Scenario(scenario.seed(), scenario.fault(), scenario.role(), scenario.second(), false,
+                        scenario.repair(), channels));
         channels.forEach(channel -> smaller(channel).forEach(other -> scenarios
                 .add(with(scenario, channels.stream().map(each -> each.equals(channel) ? other : each).toList()))));
         return Stream.concat(scenarios.stream().map(each -> new Simulation(each, shape, simulation.timing())),
@@ -60,7 +61,7 @@ final class Shrinker {
 
     private static Scenario with(Scenario scenario, List<Scenario.Channel> channels) {
         return new Scenario(scenario.seed(), scenario.fault(), scenario.role(), scenario.second(),
-                scenario.backendFails(), channels);
+                scenario.backendFails(), scenario.repair(), channels);
     }
 
     /** The list without each of its elements in turn. */

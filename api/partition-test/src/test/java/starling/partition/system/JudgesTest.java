@@ -141,9 +141,9 @@ class JudgesTest {
         webhook("recording.report", END).putObject("data").putArray("archives").addObject().put("filename", "a.webm");
         history.archives.add(new History.Archive(subject, "R", "a.webm"));
         assertFinds(webhooks.missing());
-        assertFinds(webhooks.judge());
+        assertFinds(webhooks.unreportedFiles());
         history.archives.add(new History.Archive(subject, "R", "a-move1.webm"));
-        assertFinds(webhooks.judge(), Invariant.ONE_RECORDING_REPORT);
+        assertFinds(webhooks.unreportedFiles(), Invariant.ONE_RECORDING_REPORT);
     }
 
     @Test
