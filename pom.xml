@@ -74,6 +74,8 @@
     <test.forks>1C</test.forks>
     <!-- In a process that lives for a minute the better compiler costs more than it saves, except where tests compute. -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
+    <!-- JVM options that a module needs in every tier. -->
+    <test.moduleOptions />
   </properties>
 
   <dependencyManagement>
@@ -208,7 +210,7 @@
             <forkCount>${test.forks}</forkCount>
             <!-- Each process loads tens of thousands of classes. The nodes of the browser tests still verify them. -->
             <!-- A node sets disabledSchemes before its first HTTP request. Here another test may have made one already. -->
-            <argLine>-Djdk.http.auth.tunneling.disabledSchemes= -Xmx1g -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ${test.compiler} -XX:+UseSerialGC -XX:+EnableDynamicAgentLoading --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-opens=java.base/com.sun.crypto.provider=ALL-UNNAMED --enable-native-access=ALL-UNNAMED</argLine>
+            <argLine>-Djdk.http.auth.tunneling.disabledSchemes= -Xmx1g -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ${test.compiler} ${test.moduleOptions} -XX:+UseSerialGC -XX:+EnableDynamicAgentLoading --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-opens=java.base/com.sun.crypto.provider=ALL-UNNAMED --enable-native-access=ALL-UNNAMED</argLine>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>

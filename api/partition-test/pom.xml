@@ -14,6 +14,8 @@
   <properties>
     <!-- The simulation takes all cores, which would starve the real nodes. -->
     <test.forks>1</test.forks>
+    <!-- The simulation runs much code, none of it hot. The optimizing compiler pays only if it inlines little. -->
+    <test.moduleOptions>-XX:TieredStopAtLevel=4 -XX:MaxInlineLevel=5 -XX:FreqInlineSize=100 -XX:InlineSmallCode=800</test.moduleOptions>
   </properties>
 
   <dependencies>

@@ -168,6 +168,8 @@ class ChannelAcrossNodesTest {
     /** Its clustered half falls silent and is removed, as after a kill or a cut; then it returns. */
     @Test
     @Order(3)
+    @Tag("trial")
+    @Tag("cluster")
     void shouldEndTheMembersOfALostNodeOnceAndFindThemAgain() throws Exception {
         SignalingClient one = new SignalingClient(NODES.get(0)).connect("survives", false);
         one.awaitEvent("connection.created");

@@ -48,6 +48,7 @@ class CutNetworkTest {
 
     @Test
     @Tag("cluster")
+    @Tag("trial")
     void shouldRefuseOnTheSideOfOneAndGoOnOnTheSideOfTwo() throws Exception {
         cluster(3);
         int alone = nodes.leader();

@@ -101,6 +101,8 @@ class FiltersAcrossNodesTest {
     /** The bookkeeping of some of these channels was on the node that stops: others take it over. */
     @Test
     @Order(2)
+    @Tag("trial")
+    @Tag("cluster")
     void shouldOutliveTheNodeOfTheBookkeeping() throws Exception {
         List<ConnectionId> senders = new ArrayList<>();
         for (int i = 0; i < 6; i++) {

@@ -194,6 +194,8 @@ class RecordingAcrossNodesTest {
 
     @Test
     @Order(2)
+    @Tag("trial")
+    @Tag("cluster")
     void shouldNameWhomANodeThatDiedHadRecorded() throws Exception {
         SignalingClient stays = enter(1, "dies");
         SignalingClient leaves = enter(3, "dies");

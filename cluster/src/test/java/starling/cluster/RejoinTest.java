@@ -128,6 +128,8 @@ class RejoinTest {
     }
 
     @Test
+    @Tag("trial")
+    @Tag("cluster")
     void shouldComeBackAfterTheRestartOfOneAndOfAll() throws Exception {
         cluster();
 

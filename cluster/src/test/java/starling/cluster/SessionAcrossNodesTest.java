@@ -153,6 +153,8 @@ class SessionAcrossNodesTest {
     /** Those it began are told of by others from then on. */
     @Test
     @Order(6)
+    @Tag("trial")
+    @Tag("cluster")
     void shouldTellTheEndOfSessionsWhoseTellerIsGone() throws Exception {
         List<SignalingClient> clients = new ArrayList<>();
         for (int i = 0; i < 6; i++) {

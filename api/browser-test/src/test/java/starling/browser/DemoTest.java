@@ -85,6 +85,7 @@ class DemoTest {
     }
 
     @Test
+    @Tag("trial")
     void shouldCarryTheLoadToolLoseANodeAndLeaveNothingBehind(Stage stage) throws Exception {
         claimPorts();
         tails = IntStream.rangeClosed(1, NODES)

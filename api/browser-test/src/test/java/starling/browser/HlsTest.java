@@ -35,6 +35,8 @@ class HlsTest {
             }""";
 
     @Test
+    @Tag("trial")
+    @Tag("recording")
     void shouldBeWatchedLiveAndEndWithTheSender(Stage stage) throws Exception {
         watch("H264", 1, false, "the sender", 0, stage);
     }

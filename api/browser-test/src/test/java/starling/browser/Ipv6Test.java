@@ -18,6 +18,8 @@ class Ipv6Test {
     private static final String HOST = "127.0.0.51";
 
     @Test
+    @Tag("trial")
+    @Tag("network")
     void shouldSeeAndHearEachOtherOverUdpAndTcp(Stage stage) throws Exception {
         NodeProcess node = stage.node("ipv6", HOST, "ipv6 = true\nipv6_address = ::1\n");
         Participant.Join join = Participant.options("sendrecv", stage.channel(), node.address().signalingUrl())

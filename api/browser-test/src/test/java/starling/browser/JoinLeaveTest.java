@@ -16,6 +16,8 @@ class JoinLeaveTest {
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
     @Test
+    @Tag("trial")
+    @Tag("signaling")
     void shouldShowTwoToAThirdWhoJoinsLate(Stage stage) {
         Participant first = stage.participant();
         Participant second = stage.participant();

@@ -23,6 +23,8 @@ class NamesTest {
     private static final Set<String> BOTH = Set.of("Ada", "grace");
 
     @Test
+    @Tag("trial")
+    @Tag("signaling")
     void shouldNamePeopleInListsLogsAndRecordings(Stage stage) throws Exception {
         String channel = stage.channel();
         String devtools = stage.cluster().node(1).address().devtoolsUrl() + "?connect=1&size=320x180&fps=10&channel="

@@ -37,6 +37,8 @@ class PagesTest {
 
     /** One test, so that the pages share a browser. */
     @Test
+    @Tag("trial")
+    @Tag("pages")
     void shouldBeLightAndUsableByEverybody(Stage stage) {
         assertAll(pages().map(Arguments::get).map(page -> () -> assertAll("/" + page[1],
                 () -> assertLightAndUsable((boolean) page[0], (String) page[1], (String) page[2], (String) page[3],

@@ -40,6 +40,7 @@ class Port443Test {
                 fetch(path, { method: 'POST', headers: { 'x-sora-target': operation } }).then(({ status }) => status)""";
 
     @Test
+    @Tag("trial")
     void shouldCarryCallsButNothingOfTheApi(Stage stage) throws Exception {
         int port = FreePorts.freePorts(1, HOST);
         Backend backend = stage.closeAfterTest(new Backend(Port443Test::terms));

@@ -36,6 +36,8 @@ class UploadTest {
     private static final String OLD = "0".repeat(26);
 
     @Test
+    @Tag("trial")
+    @Tag("recording")
     void shouldUploadARecordingAndGoOnAfterAKillInTheMiddleOfAnother(Stage stage) throws Exception {
         assumeTrue(S3Server.isInstalled(), S3Server.MISSING);
         Path directory = Directories.module().resolve("target/upload-storage");
