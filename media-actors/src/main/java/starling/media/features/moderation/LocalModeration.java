@@ -151,7 +151,10 @@ public final class LocalModeration implements LocalPart {
     public void imported(Participant.Local participant, ChannelTies ties) {
         state.merge(StateMessages.state(ties.moderation()));
         if (state.revision() > 0) {
-            participant.send(new StreamChange.Restricted(sending(participant.member())));
+            Sending sending = sending(participant.member());
+            // Its recording starts now, and its actor may be slow. The actor still gets the order, because it repeats one that a busy loop refuses.
+            channel.node().media().restrict(participant.member().connectionId(), sending);
+            participant.send(new StreamChange.Restricted(sending));
             removal(participant.member()).ifPresent(participant::send);
             Moderation known = Moderation.parse(ties.moderation().text()).orElse(Moderation.NONE);
             evict(participant, known);
