@@ -291,7 +291,8 @@ final class BranchHearing {
         boolean audience = arrivals.count(remote.audience());
         told(arrivals.remove(unlisted.keep(difference.left()), session.session(), branch.now()), audience);
         boolean others = !attached.others().isEmpty() || !attached.pending().isEmpty();
-        session.heardOfOthers(others, attached.told());
+        // A coordinator that still lists a removed node may mean that one.
+        session.heardOfOthers(others, attached.told() && attached.others().stream().noneMatch(remote::isGone));
         if (remote.isInDoubt()) {
             branch.later(new BranchContext.AttachDue(), DOUBT);
         }
@@ -300,6 +301,9 @@ final class BranchHearing {
     /** The bookkeeping may have been on that node: the next one is to know of this branch soon. */
     void nodeGone(NodeLife life) {
         boolean alone = remote.isEmpty();
+        if (remote.isFirstWithout(life, branch.node().cluster().nodeName())) {
+            session.standIn();
+        }
         if (branch.node().settings().signaling().standby()) {
             awaitTakeover(life, List.of());
         } else {

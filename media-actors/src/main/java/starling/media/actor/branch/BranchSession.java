@@ -31,6 +31,9 @@ final class BranchSession implements SessionGate.Door {
     /** Who waits without members for the other branches to end looks after them this often. */
     private static final Duration STAY = Duration.ofSeconds(15);
 
+    /** The coordinator, which may have been on the same node, needs less than this to replace a lost node as the one that reports the session. */
+    private static final Duration REPORTER_CHANGE = Duration.ofSeconds(5);
+
     /** Nobody has been here for a while. */
     record IdleElapsed() implements BranchCommand {}
 
@@ -54,6 +57,8 @@ final class BranchSession implements SessionGate.Door {
     /** Whether this is only a copy of a session that was on one removed node. That node may still run it, and reports its end. */
     private boolean provisional;
     private String formerOwner = "";
+    /** Until then, the session may have no node that reports it, and this one stands in at a termination. */
+    private long standsInUntilNanos = Long.MIN_VALUE;
     /** How often the bookkeeping was asked in vain whether this is the last branch. */
     private int silences;
 
@@ -115,13 +120,19 @@ final class BranchSession implements SessionGate.Door {
         }
     }
 
+    /** A node of the channel is lost, and this one has the first name of those that remain. */
+    void standIn() {
+        standsInUntilNanos = branch.now() + REPORTER_CHANGE.toNanos();
+    }
+
     boolean isProvisional() {
         return provisional && !used;
     }
 
-    /** Another node may leave the session's reports to this one, unless it has only a provisional copy, too. */
+    /** Another node may leave the session's reports to this one, unless it has only a provisional copy, too, or this one is already ending. */
     void onOtherNodes(RemoteMembers remote) {
-        provisional = provisional && remote.isEmpty() && remote.branchOn(formerOwner).isEmpty();
+        provisional = provisional
+                && (ending.isDecided() || (remote.isEmpty() && remote.branchOn(formerOwner).isEmpty()));
     }
 
     /** It is here. */
@@ -195,6 +206,9 @@ final class BranchSession implements SessionGate.Door {
      * known, the bookkeeping is asked again.
      */
     void heardOfOthers(boolean others, boolean told) {
+        if (told) {
+            standsInUntilNanos = Long.MIN_VALUE;
+        }
         if (!others || told || reports.isTeller()) {
             decideEnd(others);
         }
@@ -250,7 +264,10 @@ final class BranchSession implements SessionGate.Door {
             return;
         }
         node.events().sessionDestroyed(channel, session());
-        if (endsWith(end, alone)) {
+        // Should the reporting node be alive after all, both events have the same id.
+        boolean standsIn = end == SessionEnd.TERMINATED_API && !ending.isDecided() && !isProvisional()
+                && branch.now() < standsInUntilNanos;
+        if (standsIn || endsWith(end, alone)) {
             reports.sessionDestroyed(ending.isLast() ? SessionEnd.IDLE : end);
         }
     }

@@ -107,6 +107,12 @@ public final class RemoteMembers {
         return knowsAll() ? Optional.of(branches.stream().map(NodeLife::node).toList()) : Optional.empty();
     }
 
+    /** Whether the lost node has a local channel, and no other one with a local channel has a name before this node's. */
+    public boolean isFirstWithout(NodeLife lost, String self) {
+        return branches.contains(lost)
+                && branches.stream().allMatch(other -> other.equals(lost) || other.node().compareTo(self) > 0);
+    }
+
     /** The node of this name, in the life in which it has a branch. */
     public Optional<NodeLife> branchOn(String node) {
         return branches.stream().filter(each -> each.node().equals(node)).findAny();
