@@ -2,6 +2,7 @@ package starling.cluster;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.Config;
@@ -22,6 +23,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -30,6 +32,7 @@ import starling.cluster.channel.BranchesActor;
 import starling.cluster.channel.ChannelActor;
 import starling.cluster.channel.ChannelsHere;
 import starling.cluster.channel.ModerationChanged;
+import starling.cluster.members.MembersActor;
 import starling.cluster.membership.NodeRef;
 import starling.cluster.membership.PlannedView;
 import starling.cluster.node.NodeMode;
@@ -182,6 +185,8 @@ final class MovingNodes implements AutoCloseable {
     private final Queue<Letter> letters = new PriorityQueue<>(
             Comparator.comparingLong(Letter::dueNanos).thenComparingLong(Letter::number));
     private final long[][] lastDueNanos = new long[NODES][NODES];
+    /** Answers for all nodes when the coordinator asks whether its state has arrived. */
+    private final ActorRef<?> members;
     private final List<ActorRef<?>> others = new ArrayList<>();
     private ActorRef<ChannelActor.Command> hub;
     private Node hubNode;
@@ -214,6 +219,10 @@ final class MovingNodes implements AutoCloseable {
             fromHub(letter);
             return Behaviors.same();
         }), "branches"));
+        members = kit.system().systemActorOf(Behaviors.receiveMessage((MembersActor.Count probe) -> {
+            probe.replyTo().tell(new MembersActor.Reached(true, 1));
+            return Behaviors.same();
+        }), "members", Props.empty());
         for (int number = 0; number < NODES; number++) {
             nodes[number] = new Node(number);
         }
@@ -277,11 +286,13 @@ final class MovingNodes implements AutoCloseable {
         return actor;
     }
 
-    /** What the bookkeeping answers at once. */
+    /** The coordinator's answer, for which no virtual time passes. */
     <T> T ask(Function<ActorRef<T>, ChannelActor.Command> question) {
-        List<T> answers = new ArrayList<>();
-        hub.tell(question.apply(this.<T>spawn(answers::add)));
-        return answers.get(0);
+        CompletableFuture<T> answer = new CompletableFuture<>();
+        ActorRef<T> caller = spawn(answer::complete);
+        hub.tell(question.apply(caller));
+        // Akka completes the coordinator's question to a node on a pooled thread.
+        return answer.orTimeout(10, TimeUnit.SECONDS).join();
     }
 
     /** Arrives after 1 to 8 ms, unless one of the nodes is gone. */
@@ -360,6 +371,7 @@ final class MovingNodes implements AutoCloseable {
 
     @Override
     public void close() {
+        kit.system().classicSystem().stop(Adapter.toClassic(members));
         for (Node node : nodes) {
             node.cut = true;
             kit.stop(node.actor);

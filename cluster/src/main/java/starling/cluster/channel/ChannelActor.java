@@ -171,7 +171,7 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
         this.nanoClock = cluster.clocks().monotonic();
         this.streams = new BranchStreams(book, mail::tell, view::relays, cluster.random());
         this.audience = new AudienceDesk(streams, book.moving(), nanoClock);
-        this.desk = new SessionDesk(book, this::tellOfSession, cluster.random());
+        this.desk = new SessionDesk(book, this::tellOfSession, view::relays, cluster.random());
         this.home = new ChannelHome(book, view, nanoClock, cluster.random());
         this.roll = new RollCall(view);
         this.features = new CoordinatorFeatures(here.features(), here.settings(),
@@ -332,7 +332,7 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
     }
 
     private void checkReports() {
-        if (roll.settle(() -> desk.hasReportsOf(view::relays), now())) {
+        if (roll.settle(desk::hasAllReports, now())) {
             settle();
             changes.settle();
             armFeatures();
@@ -349,10 +349,10 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
             settle();
         }
         // The caller delivers moderation itself, also to standbys, and needs the reply for that.
-        if ((termsChanged || features.revisions() != revisions) && !(message instanceof ChangeModeration)) {
-            replies.add(reply);
-        } else {
+        if (message instanceof ChangeModeration) {
             reply.run();
+        } else {
+            replies.add(reply, termsChanged || features.revisions() != revisions);
         }
     }
 
@@ -426,7 +426,7 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
         removeGone(other -> !other.equals(node) && view.table().byRef(other).isEmpty());
         ChannelBook.Held held = book.branch(node).orElseThrow();
         features.attached(held);
-        replies.attached(held);
+        replies.probe();
         Optional<SessionId> proposed = home.session();
         home.attached(held, roll.isOpen(), desk.isOpening())
                 .ifPresent(apart -> getContext().getLog().warn("channel {} has members on {}"

@@ -53,6 +53,7 @@ final class SessionDesk {
 
     private final ChannelBook book;
     private final RandomGenerator random;
+    private final Predicate<NodeRef> relays;
     private final BiConsumer<NodeRef, HubNews> send;
     private final Map<NodeRef, Branch> branches = new LinkedHashMap<>();
     /** How many branches hold each seat: two while its member moves. */
@@ -64,7 +65,10 @@ final class SessionDesk {
     /** An id that may have begun before. A node or standby may still continue it, but none may begin it again. */
     private Optional<SessionId> used = Optional.empty();
 
-    SessionDesk(ChannelBook book, BiConsumer<NodeRef, HubNews> send, RandomGenerator random) {
+    /** @param relays whether a node shares sessions with others; one that does not may never send a report */
+    SessionDesk(ChannelBook book, BiConsumer<NodeRef, HubNews> send, Predicate<NodeRef> relays,
+            RandomGenerator random) {
+        this.relays = relays;
         this.random = random;
         this.book = book;
         this.send = send;
@@ -93,7 +97,7 @@ final class SessionDesk {
         return next;
     }
 
-    /** The id is not one that this coordinator has just proposed. */
+    /** Notes an id that may have begun before, so that an opener gets another one. */
     void used(SessionId session) {
         used = Optional.of(session);
     }
@@ -182,9 +186,8 @@ final class SessionDesk {
         send.accept(node, new HubNews.Seats(branch.life, branch.report, given, refused));
     }
 
-    /** A node that does not relay may never send one. */
-    boolean hasReportsOf(Predicate<NodeRef> nodes) {
-        return unreported().noneMatch(held -> nodes.test(held.node()));
+    boolean hasAllReports() {
+        return unreported().noneMatch(held -> relays.test(held.node()));
     }
 
     /** The nodes that have sent their summary but not yet the report with their seats. */
@@ -272,13 +275,22 @@ final class SessionDesk {
         return session;
     }
 
-    /** Returns the id to begin with. A node with connections still has the session, and only its report is missing. */
+    /** Returns the id to begin with. */
     private SessionId chooseOpener(SessionId current) {
-        opener = branches.entrySet().stream().filter(each -> each.getValue().phase == SessionPhase.WAITING)
+        Optional<NodeRef> waiting = branches.entrySet().stream()
+                .filter(each -> each.getValue().phase == SessionPhase.WAITING)
                 .map(Map.Entry::getKey).findFirst();
-        if (opener.isEmpty() || book.branches().stream().anyMatch(held -> held.connections() > 0)) {
+        if (waiting.isEmpty()) {
             return current;
         }
+        // A node with participants has the session already, and its report is late or lost.
+        List<ChannelBook.Held> silent = unreported().filter(held -> relays.test(held.node())
+                && (held.connections() > 0 || book.pending().findAny().isPresent())).toList();
+        if (!silent.isEmpty()) {
+            silent.forEach(held -> send.accept(held.node(), new HubNews.AttachAgain(held.life())));
+            return current;
+        }
+        opener = waiting;
         SessionId session = used.equals(Optional.of(current)) ? SessionId.random(random) : current;
         used(session);
         return session;

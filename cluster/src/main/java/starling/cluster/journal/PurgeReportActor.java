@@ -33,8 +33,8 @@ public final class PurgeReportActor extends AbstractBehavior<PurgeReportActor.Co
 
     static final Duration TICK = Duration.ofSeconds(1);
     /**
-     * When the nodes are asked. Local channels first wait for takeovers, and all forget a node that has registered again. A coordinator may notice the loss
-     * of a node only a minute later.
+     * When the nodes are asked. Local channels wait up to 8 s for takeovers, and what they know is dropped once the purged node has registered again. A
+     * coordinator may notice the loss of a node only a minute later.
      */
     private static final List<Integer> ASK_SECONDS = List.of(1, 4, 7, 10, 13, 70);
     /** The answers to one question are here after so long. */

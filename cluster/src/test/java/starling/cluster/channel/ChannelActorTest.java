@@ -142,8 +142,10 @@ class ChannelActorTest {
         startWithStandbys();
         Branch branch = branch(1);
         opened(B, branch);
-        channel.tell(new ChannelActor.ChangeFilters(A,
-                FilterChange.create(FilterReader.parse("[{}]").orElseThrow().filters().get(0)), application.getRef()));
+        FilterChange create = FilterChange.create(FilterReader.parse("[{}]").orElseThrow().filters().get(0));
+        channel.tell(new ChannelActor.ChangeFilters(A, create, application.getRef()));
+        PROBES.remove().replyTo().tell(new MembersActor.Reached(false, 0)); // a new process at the same address
+        channel.tell(new ChannelActor.ChangeFilters(A, create, application.getRef()));
         application.expectNoMessage(A_WHILE);
 
         if (takeover) {
@@ -154,6 +156,29 @@ class ChannelActorTest {
         answerProbe();
 
         assertEquals(Optional.empty(), application.receiveMessage().problem());
+        assertEquals(Optional.of(FilterChange.Problem.ALREADY_EXISTS), application.receiveMessage().problem());
+    }
+
+    @Test
+    void shouldBeginNoSessionWhileANodeWithParticipantsOwesItsReport() throws Exception {
+        planCluster(PlacementRule.GATHER);
+        startKnown();
+        Branch live = branch(1);
+        Branch joining = branch(0);
+        opened(B, live);
+        opened(C, joining);
+
+        waits(C, joining);
+
+        assertEquals(life(live), last(HubNews.AttachAgain.class).life());
+        assertEquals(life(joining), last(HubNews.SessionOpening.class).life());
+    }
+
+    private void waits(NodeRef node, Branch branch) {
+        channel.tell(new ChannelActor.BranchSays(node,
+                new BranchNews.SessionState(ROOM, life(branch), 1, branch.session(),
+                        new BranchNews.Standing(BranchNews.SessionPhase.WAITING, SessionTerms.NONE, false), List.of(),
+                        NewsPage.ONLY)));
     }
 
     /** The previous coordinator gave the client this id, and died with the session's node. */
@@ -164,10 +189,7 @@ class ChannelActorTest {
         Branch joining = branch(0);
 
         opened(B, joining);
-        channel.tell(new ChannelActor.BranchSays(B,
-                new BranchNews.SessionState(ROOM, life(joining), 1, joining.session(),
-                        new BranchNews.Standing(BranchNews.SessionPhase.WAITING, SessionTerms.NONE, false), List.of(),
-                        NewsPage.ONLY)));
+        waits(B, joining);
         SessionId fresh = last(HubNews.OpenSession.class).session();
         opened(B, joining);
 

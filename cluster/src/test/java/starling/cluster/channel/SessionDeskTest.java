@@ -49,7 +49,7 @@ class SessionDeskTest {
         if (news instanceof HubNews.Seats given) {
             seats.computeIfAbsent(node, key -> new ArrayDeque<>()).add(given);
         }
-    }, new Random());
+    }, node -> true, new Random());
     private Optional<SessionId> session = Optional.of(SessionId.random(random));
     private boolean known = true;
 

@@ -47,7 +47,7 @@ class SpotlightCoordinatorTest {
     private final ConnectionId bob = ConnectionId.random(random, 1);
     private final ConnectionId cem = ConnectionId.random(random, 2);
     private final ChannelBook book = new ChannelBook();
-    private final SessionDesk terms = new SessionDesk(book, (node, news) -> {}, new Random());
+    private final SessionDesk terms = new SessionDesk(book, (node, news) -> {}, node -> true, new Random());
     private final List<HubNews> toA = new ArrayList<>();
     private final List<HubNews> toB = new ArrayList<>();
     private long now;
@@ -67,6 +67,7 @@ class SpotlightCoordinatorTest {
     private void begin(SessionTerms agreed) {
         terms.heard(A, new BranchNews.SessionState(ROOM, LIFE, 1, session,
                 new BranchNews.Standing(BranchNews.SessionPhase.OPEN, agreed, true), List.of(), NewsPage.ONLY), true,
+                true,
                 Optional.of(session));
     }
 

@@ -26,7 +26,7 @@ final class TestCoordinator {
     }
 
     static CoordinatorFeatures of(ChannelBook book, BiConsumer<NodeRef, HubNews> send) {
-        return of(book, new SessionDesk(book, send, new Random()), send, () -> 0);
+        return of(book, new SessionDesk(book, send, node -> true, new Random()), send, () -> 0);
     }
 
     /** The reply to a message as another node would get it. */
