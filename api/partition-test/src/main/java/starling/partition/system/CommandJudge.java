@@ -102,7 +102,7 @@ public record CommandJudge(History history) {
         Set<String> allowed = new TreeSet<>(Set.of("false"));
         for (Command command : history.effective(channel).toList()) {
             if (command.step() == step || (step == Step.MUTE && command.step() == Step.UNMUTE)) {
-                if (command.isConfirmed() && !history.mayBeLost(command)) {
+                if (command.isConfirmed() && !history.mayBeLost(command) && !mayHaveEnded(command)) {
                     allowed.clear();
                 }
                 allowed.add(Boolean.toString(command.step() == step));
@@ -114,6 +114,17 @@ public record CommandJudge(History history) {
                 ? Optional.empty()
                 : Optional.of(new Finding(Invariant.STATE_HOLDS, channel + ": " + step + " is in effect by node: "
                         + answers + " at " + now + " ms (expected: the same everywhere, one of " + allowed + ")"));
+    }
+
+    /** State ends on the nodes that have it when their last participants leave, even if a node that is cut off still has others. */
+    private boolean mayHaveEnded(Command command) {
+        boolean revived = history.webhooks("session.destroyed", "channel_id", command.channel()).stream()
+                .anyMatch(new WebhookLosses(history)::mayBeRevived);
+        return revived || ((command.step() == Step.SET_STATE || command.step() == Step.FILTER)
+                && history.outages.stream()
+                        .anyMatch(outage -> !outage.fault().kills() && outage.from() <= command.answered())
+                && history.clients(command.channel())
+                        .anyMatch(client -> Math.abs(client.left - command.sent()) <= History.UNSTORED_MILLIS));
     }
 
     /** Checks a limited session. Clients that a removed node brings back may exceed the limit. */

@@ -73,6 +73,8 @@ public final class History {
     public final Collection<Packet> packets = new ConcurrentLinkedQueue<>();
     /** By event id, since the outbox may send an event twice. */
     public final Map<String, Webhook> webhooks = new ConcurrentHashMap<>();
+    /** Whether the nodes have {@code cluster_standby}. */
+    public volatile boolean hasStandbys = true;
     public volatile long repaired = NEVER;
     /** When all nodes were ready again after the repair. */
     public volatile long rejoined = NEVER;
@@ -132,7 +134,7 @@ public final class History {
     /** Whether a command has ended it, or may have. One that finds nobody still reaches a removed node when that returns. */
     public boolean mayBeEnded(Client client) {
         return commands.stream().anyMatch(command -> command.ends(client) && (command.outcome() != Outcome.REFUSED
-                || cannotKnow(client.nodeAt(command.sent()), command.answered(), command.answered())));
+                || runsApart(client.nodeAt(command.sent()), command.answered())));
     }
 
     Stream<Webhook> webhooks(String type) {
@@ -162,7 +164,14 @@ public final class History {
                 && (outage.from > firstFault()
                         ? command.sent() >= firstFault() && command.sent() <= outage.from // it has no standbys yet
                         : UNREPLICATED.contains(command.step()) && command.answered() >= outage.from - UNSTORED_MILLIS
-                                && (command.sent() <= outage.from || outage.nodes.contains(command.via()))));
+                                && (command.sent() <= outage.from
+                                        || (outage.nodes.contains(command.via()) && command.sent() < rejoined))));
+    }
+
+    /** Whether the channel's only node has failed or been cut off before it could send a checkpoint with the command's effect. */
+    boolean mayBeMissedByStandbys(Command command) {
+        return outages.stream().anyMatch(outage -> isOnlyOn(command.channel(), outage) && command.sent() <= outage.from
+                && command.answered() >= outage.from - UNSTORED_MILLIS);
     }
 
     /** Whether the outage leaves no participant of the channel on a working node. */
@@ -194,7 +203,12 @@ public final class History {
         return decided < rejoined && wasRemoved(node, decided) && at < rejoined + GRACE_MILLIS;
     }
 
-    /** The same for a packet that passed only such nodes, or the node of a client that has missed its takeover. */
+    /** Whether the node is removed at that time, but has kept running. */
+    boolean runsApart(int node, long at) {
+        return cannotKnow(node, at, at) && !wasKilled(node, 0, at);
+    }
+
+    /** Whether a packet passed only nodes that cannot know, or the node of a client that has missed its takeover. */
     boolean cannotKnow(Packet packet, long decided) {
         List<Client> unaware = Stream.of(packet.sender, packet.receiver)
                 .filter(client -> cannotKnow(client.nodeAt(packet.sent), decided, packet.sent)).toList();

@@ -47,7 +47,7 @@ public record IdentityJudge(History history, int slack) {
 
     /** Across a partition, which two faults or a node that returns with the client can also cause, clients do see each other leave and join. */
     private Stream<String> changed(Client client, long end) {
-        boolean partitioned = history.outages.size() > 1 || history.wasRemoved(client.nodeAt(end), end)
+        boolean partitioned = history.outages.size() > 1 || stayedOnARemovedNode(client, end)
                 || history.outages.stream().anyMatch(outage -> !outage.fault().stops() && !outage.peers().isEmpty());
         if (partitioned || client.places.size() < 2 || client.name.equals(Command.LATE_JOINER)
                 || !history.isServed(client, end) || history.mayBeEnded(client)) {
@@ -74,10 +74,17 @@ public record IdentityJudge(History history, int slack) {
                         .equals(Optional.of(notice));
     }
 
+    private boolean stayedOnARemovedNode(Client client, long end) {
+        return history.removals.stream().anyMatch(removal -> removal.node() == client.nodeAt(end)
+                && history.runsApart(removal.node(), removal.at())
+                && client.places.stream().allMatch(place -> place.at() < history.rejoined && !place.takeover()));
+    }
+
     /** The target of a migration may not know a participant whose takeover is pending, and announces it again. */
     private boolean movedDuringTakeover(Client.Notice notice, Client client, Client other) {
         return notice.type().equals("connection.created") && other.places.stream().skip(1).anyMatch(
                 place -> !place.takeover() && place.at() > history.firstFault()
+                        && client.isTakenOverAfter(notice.at() - History.GRACE_MILLIS)
                         && client.isTakenOverAfter(place.at() - History.GRACE_MILLIS));
     }
 

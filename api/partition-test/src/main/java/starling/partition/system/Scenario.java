@@ -68,7 +68,7 @@ public record Scenario(long seed, Fault fault, Role role, SecondFault second, bo
     /**
      * One channel of the run.
      *
-     * @param first the kind of the subject and the peer. Unless they can move, the channel has no standbys
+     * @param first the kind of the subject, the peer and most viewers. Unless they can move, the channel has no standbys
      * @param restricted whether the subject may use only two regions, if there are regions
      * @param asksFailedNode whether commands go to the failed node, if it runs
      * @param viewers clients that only receive, spread over the nodes
@@ -122,21 +122,28 @@ public record Scenario(long seed, Fault fault, Role role, SecondFault second, bo
                 : pick(random, List.of(Repair.usual(fault), new Repair(Window.BEFORE_REMOVAL, random.nextInt(8_000)),
                         new Repair(Window.TAKEOVER_PENDING, random.nextInt(3_000)),
                         new Repair(Window.AFTER_TAKEOVER, random.nextInt(12_000))));
+        boolean standbys = random.nextInt(6) != 0;
         return new Scenario(seed, fault, plain.role, second, plain.backendFails, repair,
-                plain.channels.stream().limit(SIMULATED_CHANNELS).map(channel -> simulated(channel, random)).toList());
+                plain.channels.stream().limit(SIMULATED_CHANNELS)
+                        .map(channel -> simulated(channel, standbys && random.nextInt(8) != 0, random)).toList());
     }
 
-    private static Channel simulated(Channel plain, SplittableRandom random) {
+    private static Channel simulated(Channel plain, boolean movable, SplittableRandom random) {
         Story story = random.nextInt(5) < 2
                 ? pick(random, pick(random, Story.ENDING).variants())
                 : pick(random, Story.OTHERS);
         Window window = pick(random, SIMULATED_WINDOWS);
         return new Channel(plain.id, story, window,
                 pick(random, weighted(List.of(Layout.values()), List.of(Layout.ONE_NODE))),
-                random.nextInt(4) == 0 ? Client.Kind.WEBSOCKET : Client.Kind.MOVABLE, plain.guest, plain.late,
+                movable ? Client.Kind.MOVABLE : Client.Kind.WEBSOCKET, plain.guest, movable ? plain.late : plain.guest,
                 plain.restricted, random.nextInt(3) == 0,
                 !story.isLimited() && random.nextInt(12) == 0 ? 3 + random.nextInt(4) : 0,
                 window == Window.BEFORE_FAULT ? 0 : random.nextInt(pick(random, List.of(1, 30, 300, 3_000))));
+    }
+
+    /** Without a client that can move, the nodes keep the default of {@code cluster_standby}, which is off. */
+    public boolean needsStandbys() {
+        return channels.stream().anyMatch(channel -> channel.first == Client.Kind.MOVABLE);
     }
 
     @SafeVarargs

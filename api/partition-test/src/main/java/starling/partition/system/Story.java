@@ -39,7 +39,7 @@ public record Story(List<Command.Step> before, List<Command.Step> during, List<C
             new Story(List.of(), List.of(LOCK, JOIN), List.of(JOIN)),
             new Story(List.of(LOCK, MUTE), List.of(JOIN), List.of(JOIN)),
             new Story(List.of(), List.of(FILTER), List.of(JOIN)),
-            new Story(List.of(FILTER), List.of(SET_STATE), List.of()),
+            new Story(List.of(FILTER), List.of(SET_STATE, SET_STATE), List.of()),
             new Story(List.of(START_RECORDING), List.of(MUTE), List.of()),
             new Story(List.of(START_RECORDING), List.of(STOP_RECORDING), List.of()),
             new Story(List.of(MUTE), List.of(MOVE), List.of()),

@@ -33,7 +33,7 @@ record StoryPlayer(Scenario.Channel channel, Testbed cluster, History history) {
         steps.add(() -> join(GUEST, channel.guest(),
                 layout == Layout.ONE_NODE || layout == Layout.GUEST_WITH_SUBJECT ? home : third));
         IntStream.range(0, channel.viewers()).forEach(viewer -> steps.add(() -> join(Command.VIEWER + viewer,
-                viewer % 3 == 2 ? Client.Kind.WEBSOCKET : Client.Kind.MOVABLE,
+                viewer % 3 == 2 ? Client.Kind.WEBSOCKET : channel.first(),
                 (home + viewer - 1) % cluster.size() + 1)));
         steps.add(() -> play(channel.story().before(), home));
         return inTurn(steps);

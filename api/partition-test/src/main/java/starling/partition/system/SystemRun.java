@@ -308,11 +308,14 @@ public final class SystemRun {
     private void holdUntil(BooleanSupplier happened, int seconds) throws IOException, InterruptedException {
         long deadline = Math.min(history.now() + seconds * 1_000L,
                 scenario.fault().kills() ? History.NEVER : repairAt + AFTERMATH_MILLIS);
-        while (!happened.getAsBoolean() && history.now() < deadline) {
-            if (history.now() >= repairAt && history.repaired == History.NEVER) {
-                faults.repair();
-            }
+        for (repairIfDue(); !happened.getAsBoolean() && history.now() < deadline; repairIfDue()) {
             cluster.sleep(10);
+        }
+    }
+
+    private void repairIfDue() throws IOException, InterruptedException {
+        if (history.now() >= repairAt && history.repaired == History.NEVER) {
+            faults.repair();
         }
     }
 

@@ -26,7 +26,7 @@ public record WebhookJudge(History history) {
         }
         history.webhooks("session.created").forEach(created -> {
             String id = created.text("session_id");
-            if (!losses().mayLackSessionEnd(created.text("channel_id"))
+            if (!losses().mayLackSessionEnd(created)
                     && Stream.of("session.destroyed", "session.vanished")
                             .allMatch(type -> history.webhooks(type, "session_id", id).isEmpty())) {
                 found.add(broken(created.text("channel_id"), "no end of session " + id));

@@ -22,9 +22,11 @@ record WebhookLosses(History history) {
         return mayLackStart(client) || lostItsSuccessor(client) || arrivedJustBeforeCrash(client);
     }
 
-    boolean mayLackSessionEnd(String channel) {
-        return endedAroundCrash(channel, Step.TERMINATE) || history.clients(channel)
-                .filter(client -> client.started < history.firstFault()).allMatch(this::isUnknownAtPurge);
+    boolean mayLackSessionEnd(Webhook created) {
+        String channel = created.text("channel_id");
+        return endedAroundCrash(channel, Step.TERMINATE)
+                || (created.at() < history.firstFault() && history.clients(channel)
+                        .filter(client -> client.joined < history.firstFault()).allMatch(this::isUnknownAtPurge));
     }
 
     boolean mayLackReport(String channel) {
@@ -50,9 +52,11 @@ record WebhookLosses(History history) {
                         : history.cannotKnow(nodeOf(report), report.at(), report.at()));
     }
 
+    /** A standby may have missed it, or only a removed node has carried it out. */
     private boolean mayHaveMissedStop(String channel) {
-        return history.effective(channel)
-                .anyMatch(command -> command.step() == Step.STOP_RECORDING && history.mayBeLost(command));
+        return history.effective(channel).anyMatch(command -> command.step() == Step.STOP_RECORDING
+                && (history.mayBeLost(command) || history.mayBeMissedByStandbys(command)
+                        || history.runsApart(command.via(), command.sent())));
     }
 
     /** NODE-DOWN can follow an end that the journal had not stored yet, or come from both owner and standby. */
@@ -80,7 +84,7 @@ record WebhookLosses(History history) {
         return end.text("reason").equals("SESSION-IDLE") && end.at() < history.rejoined
                 && history.clients(end.text("channel_id"))
                         .anyMatch(client -> history.wasRemoved(client.nodeAt(history.firstFault()), end.at())
-                                && history.wasRemoved(client.standbyAtFault, end.at()));
+                                && (!history.hasStandbys || history.wasRemoved(client.standbyAtFault, end.at())));
     }
 
     /** The client may not have followed the migration yet. */

@@ -21,6 +21,9 @@ public enum Window {
     public static Optional<Window> of(Command command, History history) {
         long at = command.sent();
         long removed = history.removals.stream().mapToLong(History.Removal::at).min().orElse(History.NEVER);
+        if (command.step() == Command.Step.LIST) {
+            return Optional.empty(); // it only observes
+        }
         if (at < history.firstFault()) {
             return Optional.of(BEFORE_FAULT).filter(window -> history.firstFault() - command.answered() <= 1_000);
         }

@@ -123,7 +123,8 @@ final class SimulatedCluster implements Testbed, AutoCloseable {
     private String configuration(int node) {
         String host = "10.77.0." + node;
         Map<String, Object> all = new TreeMap<>(SETTINGS);
-        all.putAll(Map.of("node_name", name(node), "cluster", true, "cluster_standby", true, "cluster_secret",
+        all.putAll(Map.of("node_name", name(node), "cluster", true, "cluster_standby", history.hasStandbys,
+                "cluster_secret",
                 "s".repeat(32),
                 "cluster_signaling_url", "ws://" + host + ":5000/signaling", "cluster_api_url",
                 "http://" + host + ":3000/",

@@ -41,6 +41,7 @@ record Simulation(Scenario scenario, SimulatedCluster.Shape shape, long timing) 
     private Result play(boolean details) {
         try (SimulatedCluster cluster = new SimulatedCluster(shape, timing)) {
             History history = cluster.history();
+            history.hasStandbys = scenario.needsStandbys();
             SystemRun run = new SystemRun(cluster, scenario, 1);
             cluster.backend = run.backend::answer;
             cluster.details = details;
