@@ -52,20 +52,25 @@ final class PendingReplies {
             CompletableFuture<Boolean> due = new CompletableFuture<>();
             var unused = cluster.clocks().timers().orTimeout(due, TIMEOUT).thenRun(reply);
             replies.add(due);
-            probe();
+            probe(List.of(due));
         }
     }
 
     /** Asks the nodes again. Call it when one has attached, such as a standby that replaces the only node. */
     void probe() {
         replies.removeIf(CompletableFuture::isDone);
-        if (replies.isEmpty()) {
-            return;
+        if (!replies.isEmpty()) {
+            probe(List.copyOf(replies));
         }
-        List<CompletableFuture<Boolean>> waiting = new ArrayList<>(replies);
-        waiting.add(0, delivered);
+    }
+
+    private void probe(List<CompletableFuture<Boolean>> waiting) {
+        CompletableFuture<Boolean> change = delivered;
         CompletableFuture<Boolean> answered = new CompletableFuture<>();
-        var unused = answered.thenRun(() -> waiting.forEach(each -> each.complete(true)));
+        var unused = answered.thenRun(() -> {
+            change.complete(true);
+            waiting.forEach(each -> each.complete(true));
+        });
         // An empty local channel is about to end, and its state with it.
         List<NodeRef> occupied = book.branches().stream().filter(held -> held.connections() > 0)
                 .map(ChannelBook.Held::node).toList();

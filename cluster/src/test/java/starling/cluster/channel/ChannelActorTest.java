@@ -154,9 +154,12 @@ class ChannelActorTest {
             restored(C, branch, List.of());
         }
         answerProbe();
+        if (!takeover) {
+            answerProbe(); // the first call's question again
+        }
 
-        assertEquals(Optional.empty(), application.receiveMessage().problem());
-        assertEquals(Optional.of(FilterChange.Problem.ALREADY_EXISTS), application.receiveMessage().problem());
+        assertEquals(Set.of(Optional.empty(), Optional.of(FilterChange.Problem.ALREADY_EXISTS)),
+                Set.of(application.receiveMessage().problem(), application.receiveMessage().problem()));
     }
 
     @Test

@@ -13,6 +13,8 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import starling.core.id.ChannelId;
 import starling.core.id.SessionId;
 import starling.core.media.TransportKind;
@@ -182,6 +184,27 @@ class ChannelReportsTest {
         parent.expectMessageClass(NodeCommand.ChannelIdle.class);
         channel.tell(new BranchCommand.Stop());
         parent.expectTerminated(channel);
+        fixture.reports.expectNone();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldReportATerminationAfterARemovalUnlessAnotherNodeIsKnownTo(boolean replaced) {
+        start(Optional.of(session));
+        attached(List.of(OTHER));
+        enter(alice);
+        fixture.pass(BranchHearing.HEARING_LIMIT);
+        fixture.reports.expect(ChannelReport.ConnectionCreated.class);
+        channel.tell(new BranchCommand.NodeGone(OTHER));
+        attached(List.of(replaced ? new NodeLife("node-03@127.0.0.3", 33) : OTHER));
+
+        channel.tell(new BranchCommand.Stop());
+
+        parent.expectTerminated(channel);
+        fixture.reports.expect(ChannelReport.ConnectionDestroyed.class);
+        if (!replaced) {
+            assertEquals(SessionEnd.TERMINATED_API, fixture.reports.expect(ChannelReport.SessionDestroyed.class).end());
+        }
         fixture.reports.expectNone();
     }
 
