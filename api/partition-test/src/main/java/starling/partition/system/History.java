@@ -131,10 +131,10 @@ public final class History {
         return client.isConnectedAt(at) && !wasKilled(client.nodeAt(at), since, at);
     }
 
-    /** Whether a command has ended it, or may have. One that finds nobody still reaches a removed node when that returns. */
+    /** Whether a command has ended it, or may have. One that finds nobody still reaches a downed node when that returns. */
     public boolean mayBeEnded(Client client) {
         return commands.stream().anyMatch(command -> command.ends(client) && (command.outcome() != Outcome.REFUSED
-                || runsApart(client.nodeAt(command.sent()), command.answered())));
+                || runsApart(client.nodeAt(command.sent()), command.answered() + GRACE_MILLIS)));
     }
 
     Stream<Webhook> webhooks(String type) {

@@ -24,9 +24,18 @@ record WebhookLosses(History history) {
 
     boolean mayLackSessionEnd(Webhook created) {
         String channel = created.text("channel_id");
-        return endedAroundCrash(channel, Step.TERMINATE)
+        return endedAroundCrash(channel, Step.TERMINATE) || terminatedDuringMigration(channel)
                 || (created.at() < history.firstFault() && history.clients(channel)
                         .filter(client -> client.joined < history.firstFault()).allMatch(this::isUnknownAtPurge));
+    }
+
+    /** No node reports the session while the one that its last participant has left hands that over. */
+    private boolean terminatedDuringMigration(String channel) {
+        return history.effective(channel).filter(command -> command.step() == Step.TERMINATE)
+                .anyMatch(command -> history.clients(channel)
+                        .flatMap(client -> client.places.stream().skip(1)).anyMatch(place -> !place.takeover()
+                                && place.at() >= command.sent() - UNSTORED_MILLIS
+                                && place.at() <= command.answered() + UNSTORED_MILLIS));
     }
 
     boolean mayLackReport(String channel) {
