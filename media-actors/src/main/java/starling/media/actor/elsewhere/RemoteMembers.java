@@ -281,7 +281,12 @@ public final class RemoteMembers {
         List<ConnectionId> lost = node == null || node.incarnation != life.incarnation()
                 ? List.of()
                 : removeNode(life.node());
-        lost.forEach(moves::forget); // a client that never followed its takeover is still on its former node
+        // A client that never followed its takeover is still on its former node, whose next listing must count as news.
+        lost.forEach(id -> {
+            moves.forget(id);
+            nodes.values().forEach(former -> remove(former, id));
+        });
+        nodes.values().removeIf(former -> former.members.isEmpty());
         return lost;
     }
 

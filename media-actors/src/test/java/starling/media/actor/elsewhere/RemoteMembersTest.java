@@ -123,6 +123,15 @@ class RemoteMembersTest {
     }
 
     @Test
+    void shouldFindAParticipantOnItsFormerNodeWhenItsSuccessorHasDied() {
+        remote.listing(listing(1, 3, B, BOB, ALICE.moved(1)));
+
+        assertEquals(List.of(BOB.connectionId(), ALICE.connectionId()), remote.nodeGone(B));
+
+        assertEquals(difference(List.of(ALICE)), remote.listing(listing(1, 4, A, ALICE)));
+    }
+
+    @Test
     void shouldReplaceAListInPages() {
         assertEquals(difference(List.of(CAROL)), remote.listing(page(3, 0, CAROL)));
 
