@@ -15,6 +15,8 @@ public record CommandJudge(History history) {
     /** The steps whose effect the API can show. */
     public static final Set<Step> STATEFUL = Set.of(Step.MUTE, Step.BAN, Step.LOCK, Step.FILTER, Step.SET_STATE);
 
+    /** The longest delay between two regions. A crash loses what is still on its way. */
+    private static final long IN_FLIGHT_MILLIS = 100;
     /** The coordinator repeats state that was lost within this time. */
     private static final long RESEND_MILLIS = 25_000;
 
@@ -25,7 +27,8 @@ public record CommandJudge(History history) {
                 history.clients.stream().filter(client -> command.ends(client) && client.joined < command.sent())
                         .forEach(client -> survival(command, client).ifPresent(found::add));
                 forbiddenMedia(command).filter(any -> !history.mayBeLost(command)).ifPresent(found::add);
-            } else if (command.answer().contains("NotFound")) {
+            } else if (command.answer().contains("NotFound")
+                    && (command.step() != Step.MOVE || history.outages.size() == 1)) {
                 overlooked(command).ifPresent(found::add);
             }
         }
@@ -43,7 +46,7 @@ public record CommandJudge(History history) {
                 .filter(listing -> listing.node() == client.nodeAt(listing.asked()))
                 .map(listing -> "is listed by node " + listing.node() + " at " + listing.asked());
         Stream<String> inChannel = history.effective(client.channel)
-                .filter(list -> list.step() == Step.LIST && list.sent() > due
+                .filter(list -> list.step() == Step.LIST && list.sent() > due && !waitedForAPause(list)
                         && list.answer().contains(client.connectionId)
                         && client.places.stream()
                                 .noneMatch(place -> history.cannotKnow(place.node(), command.answered(), list.sent())))
@@ -52,6 +55,13 @@ public record CommandJudge(History history) {
         return Stream.concat(Stream.concat(inChannel, listed), media).reduce((first, last) -> last)
                 .map(what -> new Finding(Invariant.ENDED_STAYS_ENDED, client.channel + ": " + client + " " + what
                         + " ms, after " + command + (removed ? "; that node had been removed" : "")));
+    }
+
+    /** A node that wakes may answer before its connections have finished closing. */
+    private boolean waitedForAPause(Command command) {
+        return history.outages.stream()
+                .anyMatch(outage -> outage.fault() == Scenario.Fault.PAUSE && outage.nodes().contains(command.via())
+                        && command.sent() > outage.from() && command.sent() < history.repaired);
     }
 
     /** State ends with its session, so one end of a forbidden packet must have been there before the command. */
@@ -63,10 +73,9 @@ public record CommandJudge(History history) {
         boolean unreached = command.step() == Step.FILTER && command.sent() < history.rejoined
                 && history.outages.stream().anyMatch(outage -> !outage.fault().kills());
         long due = history.rejoined
-                + (history.outages.stream().anyMatch(outage -> outage.fault() == Scenario.Fault.LOSE_MESSAGES
-                        || (!outage.peers().isEmpty() && history.removals.isEmpty()))
-                                ? RESEND_MILLIS
-                                : History.GRACE_MILLIS);
+                + (history.mayHaveLostMessages()
+                        ? RESEND_MILLIS
+                        : History.GRACE_MILLIS);
         List<History.Packet> forbidden = history.packets.stream()
                 .filter(packet -> !unreached || packet.sent() > due)
                 .filter(packet -> command.blocks(packet.sender(), packet.receiver()) && packet.received() < lifted)
@@ -116,15 +125,18 @@ public record CommandJudge(History history) {
                         + answers + " at " + now + " ms (expected: the same everywhere, one of " + allowed + ")"));
     }
 
-    /** State ends on the nodes that have it when their last participants leave, even if a node that is cut off still has others. */
+    /** State ends on the nodes that have it when their last participants leave, even if a node that is cut off still has others, or with a crash. */
     private boolean mayHaveEnded(Command command) {
         boolean revived = history.webhooks("session.destroyed", "channel_id", command.channel()).stream()
                 .anyMatch(new WebhookLosses(history)::mayBeRevived);
-        return revived || ((command.step() == Step.SET_STATE || command.step() == Step.FILTER)
-                && history.outages.stream()
-                        .anyMatch(outage -> !outage.fault().kills() && outage.from() <= command.answered())
-                && history.clients(command.channel())
-                        .anyMatch(client -> Math.abs(client.left - command.sent()) <= History.UNSTORED_MILLIS));
+        boolean unsent = history.outages.stream().anyMatch(outage -> outage.fault().kills()
+                && command.sent() <= outage.from() && command.answered() >= outage.from() - IN_FLIGHT_MILLIS);
+        return revived || (unsent && (command.step() == Step.SET_STATE || command.step() == Step.FILTER))
+                || ((command.step() == Step.SET_STATE || command.step() == Step.FILTER)
+                        && history.outages.stream()
+                                .anyMatch(outage -> !outage.fault().kills() && outage.from() <= command.answered())
+                        && history.clients(command.channel())
+                                .anyMatch(client -> Math.abs(client.left - command.sent()) <= History.UNSTORED_MILLIS));
     }
 
     /** Checks a limited session. Clients that a removed node brings back may exceed the limit. */

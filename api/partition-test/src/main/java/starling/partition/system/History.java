@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import starling.partition.ClusterUnderTest.Outcome;
@@ -134,7 +135,8 @@ public final class History {
     /** Whether a command has ended it, or may have. One that finds nobody still reaches a downed node when that returns. */
     public boolean mayBeEnded(Client client) {
         return commands.stream().anyMatch(command -> command.ends(client) && (command.outcome() != Outcome.REFUSED
-                || runsApart(client.nodeAt(command.sent()), command.answered() + GRACE_MILLIS)));
+                || LongStream.of(command.sent(), command.answered() + GRACE_MILLIS)
+                        .anyMatch(at -> runsApart(client.nodeAt(command.sent()), at))));
     }
 
     Stream<Webhook> webhooks(String type) {
@@ -178,6 +180,12 @@ public final class History {
     private boolean isOnlyOn(String channel, Outage last) {
         return clients(channel).filter(client -> client.isConnectedAt(last.from)).allMatch(client -> outages.stream()
                 .anyMatch(outage -> outage.from <= last.from && outage.nodes.contains(client.nodeAt(last.from))));
+    }
+
+    /** A cut can break a connection without causing a removal, after which nodes would attach again. */
+    boolean mayHaveLostMessages() {
+        return outages.stream().anyMatch(outage -> outage.fault == Scenario.Fault.LOSE_MESSAGES
+                || (!outage.peers.isEmpty() && removals.isEmpty()));
     }
 
     long firstFault() {

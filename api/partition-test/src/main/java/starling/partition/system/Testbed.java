@@ -21,9 +21,10 @@ public interface Testbed {
     ObjectMapper JSON = new ObjectMapper();
     /** Nodes with higher numbers are temporary. */
     int REGULAR_NODES = 3;
+    long SESSION_IDLE_MILLIS = 2_000;
     /** Without affinity and overload protection, a client stays on the node that the schedule has chosen. */
     Map<String, String> SETTINGS = Map.of("event_webhook_outbox", "true", "agents", "true", "cluster_affinity", "false",
-            "overload_protection", "false", "session_idle_lifetime", "2 s");
+            "overload_protection", "false", "session_idle_lifetime", SESSION_IDLE_MILLIS / 1_000 + " s");
     Duration API_TIMEOUT = Duration.ofSeconds(20);
     Duration JOIN_TIMEOUT = Duration.ofSeconds(40);
 

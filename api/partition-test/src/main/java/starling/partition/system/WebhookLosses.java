@@ -39,7 +39,14 @@ record WebhookLosses(History history) {
     }
 
     boolean mayLackReport(String channel) {
-        return crashes().count() > 1 || endedAroundCrash(channel, Step.STOP_RECORDING);
+        return crashes().count() > 1 || endedAroundCrash(channel, Step.STOP_RECORDING) || otherNodeLeftAtCrash(channel);
+    }
+
+    /** The crashed node counted on another one, whose empty local channel ended before the removal. */
+    private boolean otherNodeLeftAtCrash(String channel) {
+        return crashes().anyMatch(
+                crash -> history.clients(channel).anyMatch(client -> !crash.nodes().contains(client.nodeAt(client.left))
+                        && Math.abs(client.left + Testbed.SESSION_IDLE_MILLIS - crash.from()) <= UNSTORED_MILLIS));
     }
 
     /** The report was written while the file's node was cut off, by a standby that had missed the stop, or after two crashes. */
