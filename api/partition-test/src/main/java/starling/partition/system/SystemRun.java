@@ -22,6 +22,8 @@ public final class SystemRun {
     private static final int HEAL_SECONDS = 60;
     private static final int STANDBY_SECONDS = 10;
     private static final int AGREE_SECONDS = 20;
+    /** The coordinator checks a silent node after up to 25 s, and attempts to appoint a standby back off. */
+    private static final int LOST_MESSAGES_SECONDS = 30;
     /** A node needs up to 30 s to drop a silent client. */
     private static final int CLEAN_SECONDS = 40;
 
@@ -206,7 +208,7 @@ public final class SystemRun {
         history.note(history.rejoined, "", "all nodes are ready");
         open(Window.AFTER_REJOIN, victim);
         // A restricted client may have used up the nodes of its regions.
-        if (expect(history.rejoined, STANDBY_SECONDS,
+        if (expect(history.rejoined, history.mayHaveLostMessages() ? LOST_MESSAGES_SECONDS : STANDBY_SECONDS,
                 () -> missingStandbys(client -> client.forbiddenNodes.isEmpty()))) {
             history.note(history.now(), "", "all calls have standbys");
         }
@@ -219,7 +221,8 @@ public final class SystemRun {
     private void finish() throws IOException, InterruptedException {
         long from = history.now();
         IdentityJudge identity = new IdentityJudge(history, slack);
-        expect(from, AGREE_SECONDS, () -> continuity.silent(history.now()));
+        expect(from, history.mayHaveLostMessages() ? LOST_MESSAGES_SECONDS : AGREE_SECONDS,
+                () -> continuity.silent(history.now()));
         expect(from, AGREE_SECONDS, this::checkState);
         expect(from, AGREE_SECONDS, identity::twoOwners);
         cluster.sleep(from + History.WATCH_MILLIS - history.now());
