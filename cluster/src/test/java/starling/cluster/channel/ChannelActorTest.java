@@ -159,7 +159,7 @@ class ChannelActorTest {
         }
 
         assertEquals(Set.of(Optional.empty(), Optional.of(FilterChange.Problem.ALREADY_EXISTS)),
-                Set.of(application.receiveMessage().problem(), application.receiveMessage().problem()));
+                Set.copyOf(application.receiveSeveralMessages(2).stream().map(FiltersChanged::problem).toList()));
     }
 
     @Test
