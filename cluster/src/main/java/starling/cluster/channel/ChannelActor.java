@@ -456,6 +456,7 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
         streams.empty(node);
         desk.gone(node);
         home.closed(node);
+        replies.closed();
         audienceChanged();
         settle();
         armTick();

@@ -64,6 +64,14 @@ final class PendingReplies {
         }
     }
 
+    /** A local channel has ended in order. With the last one the state ends too, so there is nothing left to wait for. */
+    void closed() {
+        if (book.isEmpty()) {
+            replies.forEach(reply -> reply.complete(true));
+        }
+        probe();
+    }
+
     private void probe(List<CompletableFuture<Boolean>> waiting) {
         CompletableFuture<Boolean> change = delivered;
         CompletableFuture<Boolean> answered = new CompletableFuture<>();

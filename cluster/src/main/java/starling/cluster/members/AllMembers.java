@@ -116,8 +116,17 @@ public final class AllMembers {
         boolean doubtful = order.removal().isPresent() && isRemoving();
         return nodes.isEmpty() && order.removal().isEmpty()
                 ? done(0)
-                : deliver(to -> new MembersActor.Moderate(order, to)).enforced(nodes)
+                : deliver(to -> new MembersActor.Moderate(order, to)).enforced(withDownedNodes(order.channel(), nodes))
                         .thenApply(reached -> (doubtful ? requireSomebody(reached) : reached).members());
+    }
+
+    /** The coordinator can see a removal before this node does, and then no longer names a node that may still run. */
+    private List<String> withDownedNodes(ChannelId channel, List<String> nodes) {
+        List<String> members = cluster.get().stream().flatMap(calls -> calls.others().stream())
+                .map(node -> node.name().value()).toList();
+        List<String> known = here.service(OrderPort.class)
+                .flatMap(port -> port.otherNodes(MemberSelection.all(channel))).orElse(List.of());
+        return Stream.concat(nodes.stream(), known.stream().filter(node -> !members.contains(node))).toList();
     }
 
     /** Ends the selected connections, also those whose takeover is pending. Fails with a {@link ClusterException} if the outcome is unknown. */

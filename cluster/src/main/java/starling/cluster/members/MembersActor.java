@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import starling.cluster.node.ClusterMessage;
 import starling.cluster.node.TaggedMessage;
 import starling.core.id.ChannelId;
@@ -203,14 +202,7 @@ public final class MembersActor {
             OrderPort.Recorded kept = orders.map(port -> port.record(order)).orElse(OrderPort.Recorded.NOBODY);
             return here.ask(order.channel(), new LocalModeration.Enforce(order))
                     .thenApply(removed -> new Reached(true, kept.pending() + removed,
-                            orders.map(this::concerned), kept.removedNodes()));
-        }
-
-        /** The local channel may still know a node that the coordinator has seen removed, and that may run. */
-        private List<String> concerned(OrderPort port) {
-            return Stream.concat(port.standbyNodes(order.channel()).stream(),
-                    port.otherNodes(MemberSelection.all(order.channel())).stream().flatMap(List::stream)).distinct()
-                    .toList();
+                            orders.map(port -> port.standbyNodes(order.channel())), kept.removedNodes()));
         }
     }
 

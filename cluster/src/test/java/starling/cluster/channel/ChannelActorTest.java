@@ -184,6 +184,22 @@ class ChannelActorTest {
                         NewsPage.ONLY)));
     }
 
+    @Test
+    void shouldReplyWhenTheChannelEndsBeforeItsNodeHasAnswered() throws Exception {
+        TestProbe<FiltersChanged> application = kit.createTestProbe();
+        startKnown();
+        Branch branch = branch(1);
+        opened(B, branch);
+        channel.tell(new ChannelActor.ChangeFilters(A,
+                FilterChange.create(FilterReader.parse("[{}]").orElseThrow().filters().get(0)), application.getRef()));
+        application.expectNoMessage(A_WHILE);
+
+        closed(B, branch);
+
+        assertEquals(Optional.empty(), application.receiveMessage().problem());
+        answerProbe(); // or it would be repeated during a later test
+    }
+
     /** The previous coordinator gave the client this id, and died with the session's node. */
     @Test
     void shouldNotBeginASessionWithAnIdThatItHasNotProposed() throws Exception {

@@ -107,10 +107,10 @@ public final class RemoteMembers {
         return knowsAll() ? Optional.of(branches.stream().map(NodeLife::node).toList()) : Optional.empty();
     }
 
-    /** Whether the lost node has a local channel, and no other one with a local channel has a name before this node's. */
+    /** Whether the lost node has a local channel, and no other one with listed participants has a name before this node's. */
     public boolean isFirstWithout(NodeLife lost, String self) {
         return branches.contains(lost)
-                && branches.stream().allMatch(other -> other.equals(lost) || other.node().compareTo(self) > 0);
+                && nodes.keySet().stream().allMatch(other -> other.equals(lost.node()) || other.compareTo(self) > 0);
     }
 
     /** The node of this name, in the life in which it has a branch. */
@@ -287,6 +287,7 @@ public final class RemoteMembers {
             nodes.values().forEach(former -> remove(former, id));
         });
         nodes.values().removeIf(former -> former.members.isEmpty());
+        doubted.retainAll(nodes.keySet());
         return lost;
     }
 
