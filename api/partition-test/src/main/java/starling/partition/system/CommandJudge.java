@@ -28,7 +28,8 @@ public record CommandJudge(History history) {
                         .forEach(client -> survival(command, client).ifPresent(found::add));
                 forbiddenMedia(command).filter(any -> !history.mayBeLost(command)).ifPresent(found::add);
             } else if (command.answer().contains("NotFound")
-                    && (command.step() != Step.MOVE || history.outages.size() == 1)) {
+                    && (command.step() != Step.MOVE || history.outages.stream().skip(1)
+                            .noneMatch(outage -> outage.fault() == Scenario.Fault.PAUSE))) {
                 overlooked(command).ifPresent(found::add);
             }
         }
@@ -131,12 +132,13 @@ public record CommandJudge(History history) {
                 .anyMatch(new WebhookLosses(history)::mayBeRevived);
         boolean unsent = history.outages.stream().anyMatch(outage -> outage.fault().kills()
                 && command.sent() <= outage.from() && command.answered() >= outage.from() - IN_FLIGHT_MILLIS);
-        return revived || (unsent && (command.step() == Step.SET_STATE || command.step() == Step.FILTER))
-                || ((command.step() == Step.SET_STATE || command.step() == Step.FILTER)
-                        && history.outages.stream()
-                                .anyMatch(outage -> !outage.fault().kills() && outage.from() <= command.answered())
-                        && history.clients(command.channel())
-                                .anyMatch(client -> Math.abs(client.left - command.sent()) <= History.UNSTORED_MILLIS));
+        boolean deserted = history.outages.stream()
+                .anyMatch(outage -> !outage.peers().isEmpty() && outage.from() <= command.answered())
+                && history.commands.stream().anyMatch(other -> other.channel().equals(command.channel())
+                        && other.step() == Step.OTHERS_LEAVE
+                        && command.sent() - other.sent() <= History.UNSTORED_MILLIS);
+        return (command.step() == Step.SET_STATE || command.step() == Step.FILTER) && command.sent() < history.rejoined
+                && (revived || unsent || deserted);
     }
 
     /** Checks a limited session. Clients that a removed node brings back may exceed the limit. */
