@@ -86,6 +86,7 @@ class DemoTest {
 
     @Test
     @Tag("trial")
+    @Tag("cluster")
     void shouldCarryTheLoadToolLoseANodeAndLeaveNothingBehind(Stage stage) throws Exception {
         claimPorts();
         tails = IntStream.rangeClosed(1, NODES)

@@ -41,6 +41,7 @@ class Port443Test {
 
     @Test
     @Tag("trial")
+    @Tag("network")
     void shouldCarryCallsButNothingOfTheApi(Stage stage) throws Exception {
         int port = FreePorts.freePorts(1, HOST);
         Backend backend = stage.closeAfterTest(new Backend(Port443Test::terms));
