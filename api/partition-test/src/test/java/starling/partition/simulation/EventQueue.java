@@ -4,6 +4,7 @@ import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.random.RandomGenerator;
 
 /** The one thread and the one clock of a simulation. Events run in the order of their times, and then of their scheduling. */
 final class EventQueue {
@@ -31,7 +32,42 @@ final class EventQueue {
         }
     }
 
-    final SplittableRandom random;
+    /** Draws by host and time instead of in sequence. One more message then changes no other delay, so the runs of two builds stay comparable. */
+    private final class Steady implements RandomGenerator {
+        private final long seed;
+        private final SplittableRandom setup;
+
+        Steady(long seed) {
+            this.seed = seed;
+            this.setup = new SplittableRandom(seed);
+        }
+
+        @Override
+        public long nextLong() {
+            return now == 0
+                    ? setup.nextLong()
+                    : new SplittableRandom(seed + 31 * (now / (100 * MILLI)) + ((long) current.name.hashCode() << 32))
+                            .nextLong();
+        }
+
+        /** The default would draw again for some values, and get the same one for ever. */
+        @Override
+        public long nextLong(long origin, long bound) {
+            return origin + Math.floorMod(nextLong(), bound - origin);
+        }
+
+        @Override
+        public long nextLong(long bound) {
+            return nextLong(0, bound);
+        }
+
+        @Override
+        public int nextInt(int bound) {
+            return (int) nextLong(0, bound);
+        }
+    }
+
+    final RandomGenerator random;
     /** The clients, the backend and the network, which never fail. */
     final Host world = new Host(this, null, "world");
     /** Whose event is running. */
@@ -42,8 +78,9 @@ final class EventQueue {
     private final BiConsumer<Host, Throwable> failed;
     private long scheduled;
 
-    EventQueue(long seed, Runnable afterEvent, BiConsumer<Host, Throwable> failed) {
-        this.random = new SplittableRandom(seed);
+    /** @param steady see {@link Steady} */
+    EventQueue(long seed, boolean steady, Runnable afterEvent, BiConsumer<Host, Throwable> failed) {
+        this.random = steady ? new Steady(seed) : new SplittableRandom(seed);
         this.afterEvent = afterEvent;
         this.failed = failed;
     }

@@ -88,6 +88,7 @@ final class SignalingModel {
             }
             case "close", "refused" -> onEnd("closed by the server: " + message.path("reason").asText());
             default -> {
+                cluster.outputs.notified(client, message);
                 String type = message.path("event_type").asText();
                 if (type.equals("connection.created") || type.equals("connection.destroyed")) {
                     client.notices.add(new Client.Notice(history.now(), type, message.path("connection_id").asText()));

@@ -63,6 +63,7 @@ final class SimulatedCluster implements Testbed, AutoCloseable {
     final VirtualActors actors = VirtualActors.ofThread();
     final EventQueue queue;
     final Network network;
+    final Outputs outputs;
     final FileSystem files = Jimfs.newFileSystem(FILES);
     /** The shard coordinators' replicated state: by formation and entity type, the home of each shard. */
     final Map<String, Map<String, GossipModel>> shards = new HashMap<>();
@@ -84,11 +85,17 @@ final class SimulatedCluster implements Testbed, AutoCloseable {
 
     /** Starts the nodes of a cluster that has been initialized. */
     SimulatedCluster(Shape shape, long seed) {
+        this(shape, seed, false);
+    }
+
+    SimulatedCluster(Shape shape, long seed, boolean steady) {
         this.shape = shape;
-        queue = new EventQueue(seed, actors::runShared, (host, failure) -> defect(host, "a task has failed", failure));
+        queue = new EventQueue(seed, steady, actors::runShared,
+                (host, failure) -> defect(host, "a task has failed", failure));
         actors.queue = queue;
         NodeLog.readBy(this::log);
         history = new History(() -> queue.now, START);
+        outputs = new Outputs(history);
         network = new Network(queue, shape.nodes, shape.regions);
         ledger = new LedgerState("simulated", 1,
                 nodes().limit(shape.regular).mapToObj(node -> new RegisteredNode(name(node), START)).toList(),

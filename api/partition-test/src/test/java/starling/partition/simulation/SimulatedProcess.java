@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.random.RandomGenerator;
@@ -64,7 +65,7 @@ final class SimulatedProcess implements NodePlatform {
         this.number = number;
         this.disk = disk;
         this.host = new Host(queue, null, "node " + number);
-        this.random = queue.random.split();
+        this.random = new SplittableRandom(queue.random.nextLong() + number);
         host.cpuDelayNanos = CPU_DELAYS.get(random.nextInt(CPU_DELAYS.size()));
         long uptime = queue.between(0, 10_000_000 * SECOND);
         Instant start = SimulatedCluster.START.plus(cluster.clockOffset(number));

@@ -20,7 +20,7 @@ import starling.partition.system.Testbed;
 record Simulation(Scenario scenario, SimulatedCluster.Shape shape, long timing) {
     private static final long START_MILLIS = 60_000;
 
-    record Result(List<Finding> findings, History history) {}
+    record Result(List<Finding> findings, History history, Outputs outputs) {}
 
     static Simulation of(long seed) {
         SplittableRandom random = new SplittableRandom(seed).split();
@@ -30,16 +30,21 @@ record Simulation(Scenario scenario, SimulatedCluster.Shape shape, long timing) 
     }
 
     Result play() {
-        return play(false);
+        return play(false, false);
     }
 
     /** The same run, with the messages between nodes and the nodes' informational logs in its history. */
     Result trace() {
-        return play(true);
+        return play(true, false);
     }
 
-    private Result play(boolean details) {
-        try (SimulatedCluster cluster = new SimulatedCluster(shape, timing)) {
+    /** A run whose delays do not depend on the number of messages, to compare two builds. */
+    Result playSteadily(boolean details) {
+        return play(details, true);
+    }
+
+    private Result play(boolean details, boolean steady) {
+        try (SimulatedCluster cluster = new SimulatedCluster(shape, timing, steady)) {
             History history = cluster.history();
             history.hasStandbys = scenario.needsStandbys();
             SystemRun run = new SystemRun(cluster, scenario, 1);
@@ -52,7 +57,7 @@ record Simulation(Scenario scenario, SimulatedCluster.Shape shape, long timing) 
                     ? run.run()
                     : List.of(new Finding(Invariant.CLUSTER_SERVES, "the cluster has not formed")));
             findings.addAll(0, cluster.defects);
-            return new Result(findings, history);
+            return new Result(findings, history, cluster.outputs);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,13 +30,14 @@ import starling.partition.system.Window;
 class SimulationTest {
     private static final long SEED = Long.getLong("simulation.seed", 0);
     private static final int RUNS = Integer.getInteger("simulation.runs", 1_000);
+    private static final String OUTPUTS = System.getProperty("simulation.outputs");
 
     @Test
     void shouldKeepTheInvariants() throws IOException {
         Set<Window> windows = ConcurrentHashMap.newKeySet();
 
         List<Long> failed = LongStream.range(SEED, SEED + RUNS).parallel().filter(seed -> {
-            Simulation.Result result = Simulation.of(seed).play();
+            Simulation.Result result = OUTPUTS == null ? Simulation.of(seed).play() : record(seed);
             result.history().commands.forEach(command -> Window.of(command, result.history()).ifPresent(windows::add));
             return !result.findings().isEmpty();
         }).boxed().toList();
@@ -45,6 +47,16 @@ class SimulationTest {
                     + explain(failed.get(0)));
         }
         assertTrue(RUNS < 100 || windows.equals(EnumSet.allOf(Window.class)), "commands have hit only " + windows);
+    }
+
+    private static Simulation.Result record(long seed) {
+        Simulation.Result result = Simulation.of(seed).playSteadily(false);
+        try {
+            Files.write(Files.createDirectories(Path.of(OUTPUTS)).resolve(seed + ".txt"), result.outputs().lines());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return result;
     }
 
     /** Shrinks the schedule, and describes what remains. */
