@@ -31,7 +31,8 @@ import starling.core.load.LoadLevel;
 import starling.core.load.LoopMeter;
 import starling.core.load.VideoShedding;
 import starling.core.member.NotifyMetadata;
-import starling.media.actor.LocalRegistry;
+import starling.media.actor.LocalMembers;
+import starling.media.actor.NodeTables;
 import starling.media.engine.LabelStats;
 import starling.media.engine.LoopHistogram;
 import starling.media.engine.MediaLoad;
@@ -48,6 +49,7 @@ import starling.media.move.StandbyPort;
 import starling.media.port.AuthPort;
 import starling.media.port.Clocks;
 import starling.media.port.ConnectionLimit;
+import starling.media.port.NodeContext;
 import starling.media.port.NodeCounters;
 import starling.media.port.RecordingCounts;
 import starling.media.port.RtpForwardingPort;
@@ -73,7 +75,10 @@ public final class FakeControl implements NodeControl {
     /** For messages between its clients. */
     public List<LabelStats> labels = List.of();
     public final FakeForwarding forwarding = new FakeForwarding();
-    private final NodeDrain drain = new NodeDrain(local, new LocalRegistry(Clocks.SYSTEM), Optional::empty,
+    private final NodeDrain drain = new NodeDrain(local,
+            new LocalMembers(new NodeContext(null, Clocks.SYSTEM, null, null, null, null, null, null, null, null),
+                    new NodeTables(Clocks.SYSTEM, local.connections(), false), null),
+            () -> 0, Optional::empty,
             System::nanoTime,
             (delay, task) -> {});
 
@@ -216,7 +221,7 @@ public final class FakeControl implements NodeControl {
                                         120_000_000, new VideoShedding.Shed(3, 4))))),
                 new AuthPort.Counts(20, 5, 3), new RecordingCounts(1 << 20, 12, 34, 2, 1),
                 new StreamingCounts(6, 1, 900, 40, 18, 2), new ConnectionLimit.JoinCounts(3, 11, 17),
-                new StandbyPort.Counts(5, 2));
+                new StandbyPort.Counts(5, 2), 12);
     }
 
     @Override

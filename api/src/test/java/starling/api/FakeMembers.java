@@ -1,5 +1,6 @@
 package starling.api;
 
+import java.lang.reflect.Proxy;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -27,11 +28,16 @@ import starling.media.members.LocalRequest;
 import starling.media.members.MemberMetadata;
 import starling.media.members.MemberPort;
 import starling.media.members.MemberSelection;
+import starling.media.members.OrderPort;
 import starling.media.members.PictureWish;
 import starling.media.members.RtcStatsPage;
 import starling.media.members.SpotlightWish;
+import starling.media.move.MovePort;
+import starling.media.move.StandbyPort;
+import starling.media.port.RecorderPort;
 import starling.media.port.ResourceAnswer;
 import starling.media.port.ResourceRequest;
+import starling.media.streaming.AudioStreamingPort;
 
 /** The members of {@link FakeChannels#ROOM}, as the node tells of them. */
 final class FakeMembers implements MemberPort {
@@ -145,8 +151,39 @@ final class FakeMembers implements MemberPort {
     }
 
     @Override
-    public <S> Optional<S> service(Class<S> port) {
+    public OrderPort orders() {
+        return (OrderPort) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[]{OrderPort.class},
+                (proxy, method, arguments) -> switch (method.getName()) {
+                    case "record" -> new OrderPort.Recorded(0, List.of());
+                    case "otherNodes" -> Optional.empty();
+                    case "standbyNodes" -> List.of();
+                    default -> false;
+                });
+    }
+
+    @Override
+    public Optional<StandbyPort> standbys() {
         return Optional.empty();
+    }
+
+    @Override
+    public CompletionStage<?> afterMove(ConnectionId connection) {
+        return done(true);
+    }
+
+    @Override
+    public MovePort moves() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public RecorderPort recorder() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public AudioStreamingPort streams() {
+        return AudioStreamingPort.NONE;
     }
 
     /** Everybody gets something of who is on the other node, and of nobody else. */

@@ -25,14 +25,15 @@ import starling.cluster.channel.PinnedAllocation;
 import starling.cluster.channel.RequestMessages;
 import starling.cluster.channel.SlotGuide;
 import starling.cluster.journal.PurgeReportActor;
+import starling.cluster.journal.StoredArrivals;
 import starling.cluster.journal.VanishedSessions;
+import starling.cluster.members.EndLogSync;
+import starling.cluster.members.Locator;
 import starling.cluster.members.MemberCalls;
-import starling.cluster.members.MissedOrders;
 import starling.cluster.membership.ClusterContext;
 import starling.cluster.membership.ClusterView;
 import starling.cluster.membership.Gossip;
 import starling.cluster.membership.LocalNode;
-import starling.cluster.membership.MemberNode;
 import starling.cluster.membership.MembershipActor;
 import starling.cluster.membership.NodeNames;
 import starling.cluster.membership.NodeRef;
@@ -40,13 +41,13 @@ import starling.cluster.move.ClusterMoves;
 import starling.cluster.node.AkkaTransport;
 import starling.cluster.node.NodeName;
 import starling.cluster.node.NodeTransport;
+import starling.cluster.node.ProtocolLevel;
 import starling.cluster.overview.NodeOverview;
 import starling.cluster.overview.OverviewActor;
 import starling.core.id.ChannelId;
 import starling.media.channel.BranchNews;
 import starling.media.feature.CoordinatorRequest;
 import starling.media.members.MemberPort;
-import starling.media.members.OrderPort;
 import starling.media.port.Branch;
 
 /**
@@ -72,6 +73,8 @@ final class ClusterSystem {
     private volatile ActorRef<OverviewActor.Command> overview;
     private volatile ActorRef<PurgeReportActor.Command> purgeReport;
     private volatile MemberCalls memberCalls;
+    private volatile Locator locator;
+    private volatile EndLogSync ends;
     private volatile Optional<ClusterMoves> moves = Optional.empty();
 
     /** Starts the actors in a system that is in no cluster yet. */
@@ -130,12 +133,20 @@ final class ClusterSystem {
     }
 
     /** Lets operations called on other nodes reach this node's members. */
-    void serveMembers(MemberPort members) {
-        memberCalls = MemberCalls.start(context, members);
-        here.whenJoined(() -> members.service(OrderPort.class)
-                .ifPresent(orders -> new MissedOrders(memberCalls, orders, context.clocks())
-                        .fetch(here.branches().branches().stream().map(Branch::channel).toList())));
-        moves = Optional.of(ClusterMoves.start(context, memberCalls, members));
+    void serveMembers(MemberPort members, Optional<StoredArrivals> arrivals) {
+        memberCalls = new MemberCalls(context, members);
+        locator = new Locator(context, memberCalls, members);
+        ends = new EndLogSync(memberCalls, members.orders(), context.clocks());
+        here.whenJoined(() -> ends.fetch(here.branches().branches().stream().map(Branch::channel).toList()));
+        moves = Optional.of(ClusterMoves.start(context, memberCalls, locator.directory(), members, arrivals));
+    }
+
+    Locator locator() {
+        return locator;
+    }
+
+    EndLogSync ends() {
+        return ends;
     }
 
     /** The way for connections to other nodes; empty until members are served. */
@@ -206,23 +217,15 @@ final class ClusterSystem {
 
     /** For the bookkeeping of the branch's channel. */
     void tell(BranchNews news) {
-        if (news instanceof BranchNews.Activity && !view.table().nodes().stream().allMatch(view::knowsActivity)) {
-            return; // the coordinator may be on the older node
+        BranchNews sent = news instanceof BranchNews.Summary summary && !view.allSpeak(ProtocolLevel.EPOCHS)
+                ? summary.behind(summary.moderated(), Map.of()) // it must not announce states that will not follow
+                : news;
+        ChannelActor.BranchSays message = new ChannelActor.BranchSays(view.self(), sent,
+                news instanceof BranchNews.Summary
+                        && here.branches().awaitsRestore(news.channel(), view.servingMemberships()));
+        if (view.allSpeak(message.needs())) {
+            channels.tell(new ShardingEnvelope<>(news.channel().value(), message));
         }
-        boolean aboutState = news instanceof BranchNews.State || news instanceof BranchNews.Summary;
-        if (!aboutState || view.table().nodes().stream().noneMatch(MemberNode::isFirstRelease)) {
-            send(news);
-        } else if (news instanceof BranchNews.Summary summary) {
-            // The coordinator may be on that node, so newer states are neither sent nor announced.
-            send(summary.behind(summary.moderated(), Map.of()));
-        }
-    }
-
-    private void send(BranchNews news) {
-        boolean awaitsRemoval = news instanceof BranchNews.Summary
-                && here.branches().awaitsRestore(news.channel(), view.servingMemberships());
-        channels.tell(new ShardingEnvelope<>(news.channel().value(),
-                new ChannelActor.BranchSays(view.self(), news, awaitsRemoval)));
     }
 
     /** Completes when the system has ended, for whatever reason. */

@@ -34,6 +34,8 @@ public final class MessageTags extends SerializerWithStringManifest {
             Map.entry("connection.ask-epoch", MembersActor.AskEpoch.class),
             Map.entry("connection.dismissed", MembersActor.Dismissed.class),
             Map.entry("connection.epoch", MembersActor.Epoch.class),
+            Map.entry("ends.ask", MembersActor.AskEnds.class),
+            Map.entry("ends.answer", MembersActor.Ends.class),
             Map.entry("orders.ask", MembersActor.AskOrders.class),
             Map.entry("orders.answer", MembersActor.Orders.class),
             Map.entry("standby.request", MovesActor.StandBy.class),

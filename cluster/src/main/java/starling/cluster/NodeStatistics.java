@@ -15,4 +15,4 @@ import starling.media.streaming.StreamingCounts;
  */
 public record NodeStatistics(String version, int ongoing, NodeCounters.Counts counts, NodeMediaStats media,
         AuthPort.Counts auth, RecordingCounts recording, StreamingCounts streaming, ConnectionLimit.JoinCounts joins,
-        StandbyPort.Counts standbys) {}
+        StandbyPort.Counts standbys, long lookupBroadcasts) {}

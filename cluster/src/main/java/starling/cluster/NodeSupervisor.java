@@ -19,6 +19,7 @@ import starling.cluster.formation.MembershipKeeper;
 import starling.cluster.formation.MinorityWatch;
 import starling.cluster.formation.Seeds;
 import starling.cluster.journal.LostSession;
+import starling.cluster.journal.StoredArrivals;
 import starling.cluster.journal.VanishedSessions;
 import starling.cluster.ledger.Ledger;
 import starling.cluster.ledger.LedgerStatus;
@@ -79,6 +80,7 @@ final class NodeSupervisor implements ClusterPort, ClusterOperations {
 
     private volatile Optional<LocalOverview> overview = Optional.empty();
     private volatile Optional<MemberPort> members = Optional.empty();
+    private volatile Optional<StoredArrivals> arrivals = Optional.empty();
     private volatile VanishedSessions vanished = new VanishedSessions();
     private volatile Runnable whenPurged = () -> {};
     private volatile Ledger ledger;
@@ -351,12 +353,13 @@ final class NodeSupervisor implements ClusterPort, ClusterOperations {
     }
 
     /** Before a start: whom operations called on other nodes reach here. */
-    void serveMembers(MemberPort own) {
+    void serveMembers(MemberPort own, Optional<StoredArrivals> stored) {
+        arrivals = stored;
         members = Optional.of(own);
     }
 
     private void equip(ClusterSystem system) {
-        members.ifPresent(system::serveMembers);
+        members.ifPresent(own -> system.serveMembers(own, arrivals));
         overview.ifPresent(own -> system.describeBy(() -> own.describe(state(), ledger())));
         system.reportPurgesTo(vanished);
         if (keepsTotal) {

@@ -3,7 +3,6 @@ package starling.cluster;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.InetAddress;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,10 +10,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
-import starling.cluster.members.Dismissals;
+import starling.cluster.members.MembersActor;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
@@ -26,7 +26,9 @@ import starling.core.rights.Identity;
 import starling.core.terms.AuthQuestion;
 import starling.core.terms.AuthVerdict;
 import starling.core.terms.Resume;
+import starling.media.members.EndLog;
 import starling.media.port.AuthPort;
+import starling.media.port.Clocks;
 import starling.media.port.MovedConnection;
 import starling.media.port.NodeEvents;
 
@@ -38,26 +40,31 @@ import starling.media.port.NodeEvents;
 final class Reconnections implements AuthPort, NodeEvents {
     static final Duration RENEWAL = Duration.ofMinutes(1);
     private static final Duration VALIDITY = Duration.ofMinutes(5);
+    /** A node that has just joined waits this long for the log of ends. Then it decides by what it has. */
+    static final Duration LOG_WAIT = Duration.ofSeconds(5);
     private static final String MIGRATION_KEY = "ticket.invitation";
 
     private final AuthPort next;
-    private final Dismissals dismissals;
+    private final EndLog ends;
+    private final Consumer<MembersActor.Dismissal> publish;
     private final Function<ChannelId, CompletionStage<Optional<String>>> secrets;
     private final BiConsumer<ConnectionId, String> push;
-    private final InstantSource clock;
+    private final Clocks clocks;
     /** The digest of the invitation of each open connection that accepts tickets; empty until an invitation is verified. */
     private final Map<ConnectionId, String> invitations = new ConcurrentHashMap<>();
     /** The established connections that get tickets. */
     private final Map<ConnectionId, Member> holders = new ConcurrentHashMap<>();
 
     /** @param secrets returns the secret of a channel's current session; empty if there is none */
-    Reconnections(AuthPort next, Dismissals dismissals, Function<ChannelId, CompletionStage<Optional<String>>> secrets,
-            BiConsumer<ConnectionId, String> push, InstantSource clock) {
+    Reconnections(AuthPort next, EndLog ends, Consumer<MembersActor.Dismissal> publish,
+            Function<ChannelId, CompletionStage<Optional<String>>> secrets,
+            BiConsumer<ConnectionId, String> push, Clocks clocks) {
         this.next = next;
-        this.dismissals = dismissals;
+        this.ends = ends;
+        this.publish = publish;
         this.secrets = secrets;
         this.push = push;
-        this.clock = clock;
+        this.clocks = clocks;
     }
 
     @Override
@@ -65,12 +72,16 @@ final class Reconnections implements AuthPort, NodeEvents {
         if (question.resume().isEmpty()) {
             return next.authorize(question, client);
         }
-        Resume resume = question.resume().get();
-        Optional<String> reason = resume.previous().flatMap(id -> dismissals.reason(question.channelId(), id));
+        invitations.put(question.connectionId(), "");
+        return clocks.timers().completeOnTimeout(ends.whenComplete(), false, LOG_WAIT)
+                .thenCompose(complete -> authorize(question, client, question.resume().get()));
+    }
+
+    private CompletionStage<AuthVerdict> authorize(AuthQuestion question, InetAddress client, Resume resume) {
+        Optional<String> reason = resume.previous().flatMap(id -> ends.reason(question.channelId(), id));
         if (reason.isPresent()) {
             return CompletableFuture.completedStage(new AuthVerdict.Refused(reason.get()));
         }
-        invitations.put(question.connectionId(), "");
         return next.authorizeWithTicket(question, client, invitation -> {
             String digest = SessionTicket.digest(invitation);
             invitations.replace(question.connectionId(), digest); // not put: the client may have left
@@ -88,8 +99,8 @@ final class Reconnections implements AuthPort, NodeEvents {
     }
 
     private boolean isValid(SessionTicket ticket, ChannelId channel) {
-        return ticket.issuedMillis() > clock.millis() - VALIDITY.toMillis()
-                && !dismissals.isRevoked(channel, ticket.client(), ticket.issuedMillis());
+        return ticket.issuedMillis() > clocks.ofDay().millis() - VALIDITY.toMillis()
+                && !ends.isRevoked(channel, ticket.client(), ticket.issuedMillis());
     }
 
     /** Sends each holder a new ticket. A channel that does not answer is skipped until the next call. */
@@ -107,7 +118,7 @@ final class Reconnections implements AuthPort, NodeEvents {
         if (digest != null) {
             // Logs mask a field whose name contains "token".
             ObjectNode message = Json.object().put("type", "push").put("starling_session_token",
-                    new SessionTicket(member.clientId(), clock.millis()).sign(secret, digest));
+                    new SessionTicket(member.clientId(), clocks.ofDay().millis()).sign(secret, digest));
             message.putObject("data");
             push.accept(member.connectionId(), Json.write(message));
         }
@@ -125,10 +136,11 @@ final class Reconnections implements AuthPort, NodeEvents {
     @Override
     public void connectionClosed(ConnectionId id, Optional<Member> member, CloseReason cause, String reason) {
         forget(id);
-        if (cause == CloseReason.DISCONNECTED_API || cause == CloseReason.LIFETIME_EXPIRED) {
-            member.ifPresent(ended -> dismissals
-                    .publish(
-                            new Dismissals.Dismissal(ended.channelId(), ended.clientId(), id, reason, clock.millis())));
+        if (member.isPresent() && (cause == CloseReason.DISCONNECTED_API || cause == CloseReason.LIFETIME_EXPIRED)) {
+            MembersActor.Dismissal dismissal = new MembersActor.Dismissal(member.get().channelId(),
+                    member.get().clientId(), id, reason, clocks.ofDay().millis());
+            ends.add(dismissal.end());
+            publish.accept(dismissal);
         }
     }
 

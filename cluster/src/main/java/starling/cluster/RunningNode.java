@@ -25,9 +25,7 @@ import starling.cluster.journal.StoredArrivals;
 import starling.cluster.journal.Survivors;
 import starling.cluster.members.AllMembers;
 import starling.cluster.members.ConnectionReports;
-import starling.cluster.members.Dismissals;
 import starling.cluster.members.MemberCalls;
-import starling.cluster.members.MembersActor;
 import starling.cluster.members.UnconfirmedTerminations;
 import starling.cluster.membership.ClusterView;
 import starling.cluster.membership.LocalNode;
@@ -49,14 +47,14 @@ import starling.core.member.CloseReason;
 import starling.core.settings.MinorityConnections;
 import starling.core.settings.NodeSettings;
 import starling.core.settings.RecordingSettings;
-import starling.media.actor.LocalRegistry;
+import starling.media.actor.LocalMembers;
 import starling.media.actor.NodeActor;
+import starling.media.actor.NodeTables;
 import starling.media.capture.PacketCaptures;
 import starling.media.engine.MediaAddresses;
 import starling.media.engine.MediaNode;
 import starling.media.features.tickets.GetTicketKey;
 import starling.media.forwarding.RtpForwardings;
-import starling.media.members.CapturePort;
 import starling.media.move.StandbyPort;
 import starling.media.port.Approval;
 import starling.media.port.Clocks;
@@ -73,7 +71,6 @@ import starling.media.port.SignalingSocket;
 import starling.media.port.Threads;
 import starling.media.port.Timers;
 import starling.media.recording.Recorder;
-import starling.media.streaming.AudioStreamingPort;
 import starling.media.tls.TlsBytes;
 
 /** The two actor systems and the media half of one node, put together. */
@@ -113,7 +110,8 @@ final class RunningNode implements StarlingNode {
         this.rpc = rpc;
         Supplier<Optional<ClusterSystem>> cluster = () -> supervisor.current().filter(life -> life.view().member());
         Supplier<Optional<MemberCalls>> others = () -> cluster.get().map(ClusterSystem::memberCalls);
-        AllMembers members = new AllMembers(node.facts().name().value(), node.registry(), others,
+        AllMembers members = new AllMembers(node.facts().name().value(), node.registry(),
+                () -> cluster.get().map(ClusterSystem::locator),
                 actors.system().ignoreRef(),
                 new UnconfirmedTerminations(() -> others.get().filter(any -> supervisor.serves()), timers)::add);
         this.channels = new ClusterChannels(members, node.registry(), recording, cluster);
@@ -157,7 +155,6 @@ final class RunningNode implements StarlingNode {
         RandomGenerator random = platform.random();
         Clocks clocks = platform.clocks();
         Timers timers = clocks.timers();
-        LocalRegistry registry = new LocalRegistry(clocks);
         ConnectionLimit limit = new ConnectionLimit(settings.maxConnections(), settings.sessions().expiredAt(), clocks);
         if (!settings.media().overloadProtection()) {
             limit.joins().disablePacing();
@@ -168,34 +165,33 @@ final class RunningNode implements StarlingNode {
                 settings.cluster().region(),
                 SharedSettings.of(PlacementRule.of(settings.cluster().relay()), settings.cluster().shared(), random));
 
+        NodeTables tables = new NodeTables(clocks, limit, settings.signaling().standby());
         NodeCounters counters = new NodeCounters();
         NodeSupervisor supervisor = new NodeSupervisor(settings, FormationTimes.of(settings.cluster().failure()), local,
-                registry, platform);
+                tables, platform);
         supervisor.reportTo(journal.vanished(), journal::purged);
-        supervisor.serveMembers(registry);
+        Optional<StoredArrivals> arrivals = Optional.empty();
         if (settings.cluster().enabled() && settings.signaling().standby()) {
-            registry.provide(StoredArrivals.class, journal.storeArrivals());
+            arrivals = Optional.of(journal.storeArrivals());
             journal.vanished().spareSurvivors(new Survivors(supervisor::standbys, () -> allServe(supervisor),
                     timers.delayed(Duration.ofSeconds(2)), clocks.monotonic()));
         }
         local.measureBy(media::load);
         Supplier<Optional<Destinations>> others = () -> supervisor.current().filter(life -> life.view().member())
                 .flatMap(ClusterSystem::moves).map(ClusterMoves::destinations);
-        NodeDrain drain = new NodeDrain(local, registry, others, clocks.monotonic(), timers::after);
-        ThisNode node = new ThisNode(local, registry, media, drain);
-        supervisor.describeBy(new LocalOverview(node));
         RpcDesk rpc = new RpcDesk();
-        RtpForwardings forwardings = new RtpForwardings(media, registry::connection, settings.forwarding());
-        PacketCaptures captures = new PacketCaptures(media, registry::connection,
+        RtpForwardings forwardings = new RtpForwardings(media, tables::connection, settings.forwarding());
+        PacketCaptures captures = new PacketCaptures(media, tables::connection,
                 new PacketCaptures.Node(name.value(), local.version(), settings.capture().decrypted()),
                 clocks, timers.delayed(Duration.ofSeconds(1)));
-        registry.provide(CapturePort.class, captures);
-        registry.provide(AudioStreamingPort.class, listeners.streams());
-        Reconnections reconnections = reconnections(listeners, supervisor, registry, platform);
+        Reconnections reconnections = new Reconnections(listeners.auth(), tables.ends(),
+                dismissal -> supervisor.current().ifPresent(life -> life.ends().push(dismissal)),
+                channel -> ticketSecret(supervisor, channel, random), tables::push, clocks);
         ConnectionReports entities = new ConnectionReports(() -> supervisor.current()
                 .filter(life -> settings.cluster().enabled() && life.view().member())
-                .map(life -> life.memberCalls().directory()));
-        NodeEvents events = NodeEvents.all(registry, counters, journal.events(), forwardings, captures, new MoveLog(),
+                .map(life -> life.locator().directory()));
+        NodeEvents events = NodeEvents.all(tables.events(), counters, journal.events(), forwardings, captures,
+                new MoveLog(),
                 entities, reconnections, listeners.events());
         Recorder recorder = Recorder.start(platform.path(settings.recording().directory()), settings.webhooks().label(),
                 name.value(), media, events, clocks, journal.vanished().survivors(),
@@ -203,8 +199,16 @@ final class RunningNode implements StarlingNode {
         NodeContext context = new NodeContext(forActors(settings, name), clocks, random, media, supervisor,
                 limit, events, new Approval(reconnections, listeners.sessions()), rpc, recorder,
                 listeners.streams());
+        LocalMembers registry = new LocalMembers(context, tables, captures);
+        supervisor.serveMembers(registry, arrivals);
+        Supplier<StandbyPort.Counts> standbys = () -> registry.standbys().map(StandbyPort::counts)
+                .orElse(new StandbyPort.Counts(0, 0));
+        NodeDrain drain = new NodeDrain(local, registry, () -> standbys.get().held(), others, clocks.monotonic(),
+                timers::after);
+        ThisNode node = new ThisNode(local, registry, media, drain);
+        supervisor.describeBy(new LocalOverview(node));
         // What the parent of all connections knows must outlive a fault in handling one message.
-        Behavior<NodeActor.Command> guardian = Behaviors.supervise(NodeActor.create(context, registry))
+        Behavior<NodeActor.Command> guardian = Behaviors.supervise(NodeActor.create(context, tables))
                 .onFailure(SupervisorStrategy.resume());
         NodePlatform.LocalActors actors = platform.startActors(guardian, journal.config());
         try {
@@ -224,8 +228,8 @@ final class RunningNode implements StarlingNode {
                     () -> new NodeStatistics(local.version(), limit.count(), counters.counts(), media.totals(),
                             listeners.auth().counts(), recorder.counts(), listeners.streams().counts(),
                             limit.joinCounts(),
-                            registry.service(StandbyPort.class).map(StandbyPort::counts)
-                                    .orElse(new StandbyPort.Counts(0, 0))),
+                            standbys.get(),
+                            local.lookupBroadcasts()),
                     supervisor::overview, settings.signaling().notifyMetadataExt(), forwardings, clocks, random);
             return new RunningNode(actors, supervisor, backbone, node, relay, control, rpc, journal, recorder,
                     forwardings, settings.recording());
@@ -234,19 +238,6 @@ final class RunningNode implements StarlingNode {
             actors.transport().terminate();
             throw e;
         }
-    }
-
-    private static Reconnections reconnections(NodeListeners listeners, NodeSupervisor supervisor,
-            LocalRegistry registry, NodePlatform platform) {
-        Clocks clocks = platform.clocks();
-        Dismissals dismissals = new Dismissals(
-                batch -> supervisor.current()
-                        .ifPresent(life -> life.memberCalls().sendToAll(new MembersActor.Dismissed(batch))),
-                clocks.timers().delayed(Duration.ofMillis(20)), clocks.ofDay());
-        registry.provide(Dismissals.class, dismissals);
-        return new Reconnections(listeners.auth(), dismissals,
-                channel -> ticketSecret(supervisor, channel, platform.random()),
-                registry::pushTo, clocks.ofDay());
     }
 
     /** Empty while any node has a version without tickets: it would not report its dismissals. Never throws. */
@@ -265,7 +256,7 @@ final class RunningNode implements StarlingNode {
                         settings.eventWebhook().sessionUpdated()));
     }
 
-    private static Optional<Backbone> join(NodeSettings settings, NodeSupervisor supervisor, LocalRegistry registry,
+    private static Optional<Backbone> join(NodeSettings settings, NodeSupervisor supervisor, LocalMembers registry,
             Supplier<Backbone> open) {
         if (!settings.cluster().enabled()) {
             supervisor.startAlone();

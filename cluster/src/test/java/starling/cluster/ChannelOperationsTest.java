@@ -362,7 +362,7 @@ class ChannelOperationsTest {
         get(NODES.get(0).channels().members()
                 .end(to -> new MembersActor.Disconnect(MemberSelection.of(new ChannelId("entity"), id), "", to)));
 
-        ask(() -> life.memberCalls().directory().beginMove(id, 1,
+        ask(() -> life.locator().directory().beginMove(id, 1,
                 new ConnectionEntity.Location(life.view().self().name(), 0)),
                 ConnectionEntity.Verdict.STALE::equals);
     }

@@ -202,7 +202,7 @@ final class ClusterFixture implements AutoCloseable {
                         new Clocks(() -> System.nanoTime() + ahead.getOrDefault(number, 0L), InstantSource.system()),
                         new SecureRandom(), TRUST));
         supervisor.reportTo(vanished, () -> {});
-        members.apply(number).ifPresent(supervisor::serveMembers);
+        members.apply(number).ifPresent(own -> supervisor.serveMembers(own, Optional.empty()));
         half.supervisor = supervisor;
         supervisor.start(link, ledger);
         nodes.put(number, new Node(supervisor, half, limit, ledger, link));

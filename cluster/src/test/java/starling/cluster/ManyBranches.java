@@ -34,21 +34,23 @@ import starling.core.terms.ClientDefaults;
 import starling.core.terms.KeepAliveSettings;
 import starling.core.terms.SignalingLimits;
 import starling.core.terms.SignalingSettings;
-import starling.media.actor.LocalRegistry;
 import starling.media.actor.branch.BranchActor;
+import starling.media.actor.branch.ChannelTable;
+import starling.media.actor.branch.LostParticipants;
 import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.NodeCommand;
+import starling.media.actor.connection.standby.Standbys;
 import starling.media.channel.BranchNews;
 import starling.media.channel.HubNews;
 import starling.media.channel.NodeLife;
 import starling.media.features.Features;
+import starling.media.members.EndLog;
 import starling.media.port.Approval;
 import starling.media.port.Clocks;
 import starling.media.port.ClusterPort;
 import starling.media.port.ConnectionLimit;
 import starling.media.port.NodeContext;
 import starling.media.port.NodeEvents;
-import starling.media.port.RecorderPort;
 import starling.media.port.ReportIntervals;
 import starling.testing.VirtualTime;
 
@@ -144,7 +146,7 @@ final class ManyBranches {
         hubNode = node;
         ActorRef<ClusterSharding.ShardCommand> shard = spawn(Behaviors.ignore(), "shard-" + node);
         hub = spawn(ChannelActor.create(ROOM, cluster.context(kit.system(), time::nanos),
-                new ChannelsHere(new LocalRegistry(Clocks.SYSTEM), Features.ALL, ClientDefaults.STANDARD), shard),
+                new ChannelsHere(EmptyNode.tables(), Features.ALL, ClientDefaults.STANDARD), shard),
                 "hub-" + node);
     }
 
@@ -156,10 +158,12 @@ final class ManyBranches {
                 new NodeContext.Settings(number, signaling, Duration.ofHours(1), ReportIntervals.STANDARD),
                 new Clocks(time::nanos, () -> Instant.EPOCH.plusNanos(time.nanos())), random, new ScriptedMediaNode(),
                 port(number), new ConnectionLimit(100_000), NodeEvents.all(), Approval.OPEN,
-                (caller, method, params) -> new CompletableFuture<>(), RecorderPort.NONE);
+                (caller, method, params) -> new CompletableFuture<>(), EmptyNode.RECORDER);
         ActorRef<NodeCommand> parent = spawn(Behaviors.ignore(), "node-" + number);
         return spawn(
-                BranchActor.create(context, Features.ALL, new LocalRegistry(Clocks.SYSTEM), parent, ROOM,
+                BranchActor.create(new BranchActor.Parent(context, parent, Features.ALL, new ChannelTable(),
+                        new Standbys(context.clocks(), context.limit(), message -> {}, new EndLog(context.clocks())),
+                        new LostParticipants()), ROOM,
                         Optional.empty()),
                 "branch-" + number);
     }

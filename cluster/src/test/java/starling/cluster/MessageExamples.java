@@ -20,7 +20,6 @@ import starling.cluster.channel.StreamingChanged;
 import starling.cluster.journal.LostSession;
 import starling.cluster.journal.PurgeReportActor;
 import starling.cluster.members.ConnectionEntity;
-import starling.cluster.members.Dismissals;
 import starling.cluster.members.MembersActor;
 import starling.cluster.membership.MembershipActor;
 import starling.cluster.membership.NodeFacts;
@@ -34,6 +33,7 @@ import starling.cluster.node.NodeMode;
 import starling.cluster.node.NodePlaces;
 import starling.cluster.node.NodeStatus;
 import starling.cluster.node.NodeUrls;
+import starling.cluster.node.ProtocolLevel;
 import starling.cluster.overview.NodeOverview;
 import starling.cluster.overview.OverviewActor;
 import starling.cluster.placement.PlacementRule;
@@ -91,6 +91,7 @@ import starling.media.members.ChoiceCall;
 import starling.media.members.ConnectionHistory;
 import starling.media.members.ConnectionRtcStats;
 import starling.media.members.EncodingWish;
+import starling.media.members.EndLog;
 import starling.media.members.EndOrder;
 import starling.media.members.Examined;
 import starling.media.members.ExaminedChannel;
@@ -120,7 +121,7 @@ final class MessageExamples {
             new NodeUrls("ws://127.0.0.1:5000/signaling", "http://127.0.0.1:3000/"), "2026.1.0",
             new NodeFacts.Sharing(
                     Optional.of(new RelayFacts(Long.MIN_VALUE, "::1", List.of(49010, 49011), "c2VjcmV0")),
-                    PlacementRule.ANY_NODE, true, true, true, true),
+                    PlacementRule.ANY_NODE, true, true, true, true, ProtocolLevel.END_LOG.ordinal()),
             Map.of("cluster_relay", "true", "api_token", "salt:hash"));
     private static final ChannelCounts COUNTS = new ChannelCounts(1, 2, 3);
     private static final NodeLife LIFE = new NodeLife("node-02@127.0.0.2", Long.MAX_VALUE);
@@ -225,6 +226,10 @@ final class MessageExamples {
                 new BranchesActor.FindBranch(new ChannelId("sora"), asker(), Set.of()),
                 new BranchesActor.FindBranch(new ChannelId("sora"), asker(), Set.of(7L)),
                 new MembersActor.Reached(true, 3, Optional.of(List.of(NODE.name())), List.of(LIFE.node())),
+                new MembersActor.AskEnds(1L << 62, asker()),
+                new MembersActor.Ends(
+                        new EndLog.Page(List.of(new EndLog.End(MemberSelection.all(BRANCH.channel()), "REMOVED", 1000)),
+                                Optional.of(7L), true)),
                 new MembersActor.AskOrders(List.of(BRANCH.channel()), asker()),
                 new MembersActor.Orders(List.of(new EndOrder.Aged(new EndOrder(MemberSelection.all(BRANCH.channel()),
                         Optional.of(BRANCH.session()), "{}", true), 1500))),
@@ -281,7 +286,7 @@ final class MessageExamples {
                 new MoveTally(3, Map.of("it needs its WebSocket", 2)),
                 new MembersActor.Locate(MEMBER.connectionId(), asker()),
                 new MembersActor.AskEpoch(MEMBER.connectionId(), asker()), new MembersActor.Epoch(Optional.of(2), true),
-                new ConnectionEntity.Locate(asker()), new ConnectionEntity.Located(Optional.of(LOCATION), true),
+                new ConnectionEntity.Locate(asker()), new ConnectionEntity.Located(Optional.of(LOCATION), true, true),
                 new ConnectionEntity.Arrived(LOCATION), new ConnectionEntity.Ended(LOCATION.node()),
                 new ConnectionEntity.BeginMove(Long.MIN_VALUE, LOCATION, asker()),
                 new ConnectionEntity.Decision(ConnectionEntity.Verdict.STALE),
@@ -398,7 +403,7 @@ final class MessageExamples {
                         .write(new ChangeState.Outcome(Optional.of(ChangeState.Problem.VERSION_MISMATCH), 4, "{}")))),
                 new ChannelActor.Request("ticket-key.get", FeatureJson.write(new GetTicketKey("random")), asker()),
                 new ChannelActor.Answer(Optional.of(FeatureJson.write(new GetTicketKey.Key("random")))),
-                new MembersActor.Dismissed(List.of(new Dismissals.Dismissal(BRANCH.channel(), MEMBER.clientId(),
+                new MembersActor.Dismissed(List.of(new MembersActor.Dismissal(BRANCH.channel(), MEMBER.clientId(),
                         MEMBER.connectionId(), "REMOVED spam", 1000))),
                 new ChannelActor.Stop(),
                 new ChannelActor.Placed(NODE, "ws://127.0.0.1:5000/signaling", Optional.of(BRANCH.session()),

@@ -377,7 +377,7 @@ class MovesAcrossNodesTest {
     }
 
     private static ConnectionDirectory directory(int node) {
-        return cluster.node(node).current().orElseThrow().memberCalls().directory();
+        return cluster.node(node).current().orElseThrow().locator().directory();
     }
 
     private static ClusterError refusal(String node) throws Exception {
@@ -420,7 +420,7 @@ class MovesAcrossNodesTest {
 
     private static AllMembers members(int node) {
         ClusterSystem life = cluster.node(node).current().orElseThrow();
-        return new AllMembers(name(node), table(node).port(), () -> Optional.of(life.memberCalls()),
+        return new AllMembers(name(node), table(node).port(), () -> Optional.of(life.locator()),
                 life.system().ignoreRef(), termination -> {});
     }
 }

@@ -12,13 +12,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
-import java.util.stream.Stream;
 import starling.cluster.move.FakeMoves;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.member.Role;
 import starling.media.members.CapturePort;
 import starling.media.members.CapturedPart;
+import starling.media.members.EndLog;
 import starling.media.members.EndOrder;
 import starling.media.members.MemberPort;
 import starling.media.members.MemberSelection;
@@ -29,6 +29,7 @@ import starling.media.move.MovePort;
 import starling.media.move.MoveRequest;
 import starling.media.move.MoveTarget;
 import starling.media.move.StandbyPort;
+import starling.media.port.Clocks;
 
 /** The members of a node as a table, from which they move to that of another node by one step. */
 final class MovingMembers implements MovePort {
@@ -54,21 +55,21 @@ final class MovingMembers implements MovePort {
     volatile CompletableFuture<Void> lists = CompletableFuture.completedFuture(null);
     /** Who is here is being handed over until this is complete. */
     volatile CompletableFuture<Void> handedOver = CompletableFuture.completedFuture(null);
+    private final EndLog log = new EndLog(Clocks.SYSTEM);
     final CountDownLatch listing = new CountDownLatch(1);
 
     /** With as much as these tests ask. */
     MemberPort port() {
         return fake(MemberPort.class, (method, arguments) -> switch (method) {
             case "moves" -> this;
-            case "service" -> Stream.of(
-                    fake(StandbyPort.class,
-                            (name, of) -> name.equals("isOrphaned") && orphans.contains((ConnectionId) of[0])),
-                    fake(OrderPort.class, (name, of) -> switch (name) {
-                        case "record" -> new OrderPort.Recorded(endOrphan((EndOrder) of[0]), List.of());
-                        case "otherNodes" -> Optional.empty();
-                        default -> false;
-                    }))
-                    .filter(((Class<?>) arguments[0])::isInstance).findAny();
+            case "standbys" -> Optional.of(fake(StandbyPort.class,
+                    (name, of) -> name.equals("isOrphaned") && orphans.contains((ConnectionId) of[0])));
+            case "orders" -> fake(OrderPort.class, (name, of) -> switch (name) {
+                case "log" -> log;
+                case "record" -> new OrderPort.Recorded(endOrphan((EndOrder) of[0]), List.of());
+                case "otherNodes" -> Optional.empty();
+                default -> false;
+            });
             case "disconnect" -> 0;
             case "hasTakeoverBacklog" -> false;
             case "afterMove" -> handedOver;

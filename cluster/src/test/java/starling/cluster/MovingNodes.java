@@ -53,8 +53,9 @@ import starling.core.terms.ClientDefaults;
 import starling.core.terms.KeepAliveSettings;
 import starling.core.terms.SignalingLimits;
 import starling.core.terms.SignalingSettings;
-import starling.media.actor.LocalRegistry;
+import starling.media.actor.LocalMembers;
 import starling.media.actor.NodeActor;
+import starling.media.actor.NodeTables;
 import starling.media.actor.command.NodeCommand;
 import starling.media.channel.BranchNews;
 import starling.media.channel.HubNews;
@@ -69,7 +70,6 @@ import starling.media.port.ClusterPort;
 import starling.media.port.ConnectionLimit;
 import starling.media.port.NodeContext;
 import starling.media.port.NodeEvents;
-import starling.media.port.RecorderPort;
 import starling.media.port.ReportIntervals;
 import starling.media.port.SessionFacts;
 import starling.media.port.SessionPort;
@@ -97,7 +97,8 @@ final class MovingNodes implements AutoCloseable {
     final class Node implements ClusterPort, NodeEvents {
         final int number;
         NodeRef ref;
-        final LocalRegistry registry = new LocalRegistry(new Clocks(time::nanos, MovingNodes.this::now));
+        final NodeTables tables;
+        final LocalMembers registry;
         final ScriptedMediaNode media = new ScriptedMediaNode();
         final ActorRef<NodeCommand> actor;
         private boolean cut;
@@ -110,12 +111,15 @@ final class MovingNodes implements AutoCloseable {
             ConnectionLimit limit = new ConnectionLimit(1000);
             // Pacing measures real time, which a simulation must not depend on.
             limit.joins().disablePacing();
-            actor = kit.spawn(NodeActor.create(new NodeContext(
+            Clocks clocks = new Clocks(time::nanos, MovingNodes.this::now);
+            tables = new NodeTables(clocks, limit, false);
+            NodeContext context = new NodeContext(
                     new NodeContext.Settings(key(), signaling, SESSION_IDLE, ReportIntervals.STANDARD),
-                    new Clocks(time::nanos, MovingNodes.this::now), random, media, this, limit,
-                    NodeEvents.all(registry, this), new Approval(MovingNodes::authorize, application),
-                    (caller, method, params) -> new CompletableFuture<>(), RecorderPort.NONE), registry))
-                    .unsafeUpcast();
+                    clocks, random, media, this, limit,
+                    NodeEvents.all(tables.events(), this), new Approval(MovingNodes::authorize, application),
+                    (caller, method, params) -> new CompletableFuture<>(), EmptyNode.RECORDER);
+            registry = new LocalMembers(context, tables, null);
+            actor = kit.spawn(NodeActor.create(context, tables)).unsafeUpcast();
             cluster.node(ref, 0, NodeMode.NORMAL, true);
         }
 
@@ -340,7 +344,7 @@ final class MovingNodes implements AutoCloseable {
         pass(Duration.ofMillis(20));
         cluster.remove(gone.ref);
         for (Node other : nodes) {
-            other.registry.nodeGone(new NodeLife(gone.ref.name(), gone.ref.incarnation()));
+            other.tables.nodeGone(new NodeLife(gone.ref.name(), gone.ref.incarnation()));
         }
         if (hubNode == gone) {
             kit.stop(hub);
@@ -356,7 +360,7 @@ final class MovingNodes implements AutoCloseable {
         node.cut = true;
         cluster.remove(node.ref);
         Stream.of(nodes).filter(other -> other != node)
-                .forEach(other -> other.registry.nodeGone(new NodeLife(node.ref.name(), node.ref.incarnation())));
+                .forEach(other -> other.tables.nodeGone(new NodeLife(node.ref.name(), node.ref.incarnation())));
         pass(Duration.ofSeconds(2));
     }
 
@@ -365,7 +369,7 @@ final class MovingNodes implements AutoCloseable {
         node.cut = false;
         node.ref = new NodeRef(node.ref.name(), ++lives);
         cluster.node(node.ref, 0, NodeMode.NORMAL, true);
-        node.registry.attachAll();
+        node.tables.attachAll();
         pass(Duration.ofSeconds(2));
     }
 
@@ -384,7 +388,7 @@ final class MovingNodes implements AutoCloseable {
         hubNode = on;
         askedNanos = -1;
         hub = kit.spawn(ChannelActor.create(ROOM, cluster.context(kit.system(), time::nanos),
-                new ChannelsHere(on.registry, Features.ALL, ClientDefaults.STANDARD),
+                new ChannelsHere(on.tables, Features.ALL, ClientDefaults.STANDARD),
                 spawn(command -> {})));
     }
 
@@ -402,13 +406,13 @@ final class MovingNodes implements AutoCloseable {
             }
             Node to = addressees.get(ManyBranches.life(told.news()));
             if (random.nextDouble() >= loss && !losingOfHub.test(told.news())) {
-                send(hubNode, to, () -> to.registry.tell(ROOM, told.news()));
+                send(hubNode, to, () -> to.tables.tell(ROOM, told.news()));
             }
         } else if (askedNanos != time.nanos()) { // all are asked at once, by messages that do not name them
             askedNanos = time.nanos();
             for (Node node : nodes) {
                 send(hubNode, node, () -> {
-                    if (!node.registry.attach(ROOM)) {
+                    if (!node.tables.attach(ROOM)) {
                         toHub(node, new ChannelActor.NoBranch(node.ref));
                     }
                 });

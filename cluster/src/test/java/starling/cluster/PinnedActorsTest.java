@@ -79,7 +79,7 @@ class PinnedActorsTest {
     }
 
     private static Optional<Location> locate(StarlingNode caller, ConnectionId id) throws Exception {
-        return get(system(caller).memberCalls().directory().locate(id).thenApply(located -> located.location())
+        return get(system(caller).locator().directory().locate(id).thenApply(located -> located.location())
                 .exceptionally(unavailable -> Optional.empty()));
     }
 

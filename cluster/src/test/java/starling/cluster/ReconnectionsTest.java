@@ -14,7 +14,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import starling.cluster.members.Dismissals;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
 import starling.core.json.Fields;
@@ -30,8 +29,10 @@ import starling.core.terms.ConnectReader;
 import starling.core.terms.Overrides;
 import starling.core.terms.Resume;
 import starling.core.terms.SignalingSettings;
+import starling.media.members.EndLog;
 import starling.media.move.Belonging;
 import starling.media.port.AuthPort;
+import starling.media.port.Clocks;
 import starling.media.port.MovedConnection;
 
 class ReconnectionsTest {
@@ -122,11 +123,12 @@ class ReconnectionsTest {
     }
 
     private Reconnections node() {
-        return new Reconnections(new Invited(), new Dismissals(batch -> {}, Runnable::run, () -> now),
+        Clocks clocks = new Clocks(System::nanoTime, () -> now);
+        return new Reconnections(new Invited(), new EndLog(clocks), dismissal -> {},
                 channel -> CompletableFuture.completedStage(Optional.of(secret)),
                 (id, json) -> tickets
                         .add(JsonText.parse(json).orElseThrow().tree().path("starling_session_token").asText()),
-                () -> now);
+                clocks);
     }
 
     private Member member() {

@@ -18,7 +18,7 @@ import starling.cluster.node.AkkaTransport;
 import starling.cluster.node.NodeMode;
 import starling.cluster.placement.PlacementRule;
 import starling.core.id.RecordingId;
-import starling.media.actor.LocalRegistry;
+import starling.media.actor.LocalMembers;
 import starling.media.channel.NodeLife;
 import starling.media.channel.OtherParts;
 import starling.media.members.MemberPort;
@@ -38,7 +38,7 @@ class RecordingPartsTest {
             PlannedView cluster = new PlannedView(kit.system().address(), new NodeRef("self@127.0.0.1", 1),
                     PlacementRule.GATHER, () -> 0).node(alive, NodeMode.NORMAL, true, Map.of())
                     .node(crashed, NodeMode.NORMAL, true, Map.of());
-            LocalRegistry empty = new LocalRegistry(Clocks.SYSTEM);
+            LocalMembers empty = EmptyNode.members();
             MemberPort answering = (MemberPort) Proxy.newProxyInstance(getClass().getClassLoader(),
                     new Class<?>[]{MemberPort.class}, (proxy, method, arguments) -> {
                         if (method.getName().equals("recorder")) {
@@ -46,7 +46,7 @@ class RecordingPartsTest {
                         }
                         return method.invoke(empty, arguments);
                     });
-            MemberCalls calls = MemberCalls.start(
+            MemberCalls calls = new MemberCalls(
                     new ClusterContext(cluster.view(), new AkkaTransport(kit.system()), Clocks.SYSTEM, new Random()),
                     answering);
 

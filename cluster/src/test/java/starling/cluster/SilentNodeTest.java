@@ -45,7 +45,7 @@ class SilentNodeTest {
     private void ask(ClusterFixture cluster) throws Exception {
         ClusterSystem life = cluster.node(1).current().orElseThrow();
         ClusterMoves moves = life.moves().orElseThrow();
-        AllMembers members = new AllMembers(name(1), asking.port(), () -> Optional.of(life.memberCalls()),
+        AllMembers members = new AllMembers(name(1), asking.port(), () -> Optional.of(life.locator()),
                 life.system().ignoreRef(), termination -> {});
         Await.await("its report", () -> cluster.connected(1).size() == 2 && moves.destinations().obstacle().isEmpty());
         members.sessions(Optional.empty());

@@ -53,6 +53,9 @@ public enum NodeMetric {
             s -> s.standbys().held()), //
     TAKEN_OVER("", "connections_taken_over_total", "Connections that this node has taken over as their standby.",
             s -> s.standbys().takenOver()), //
+    LOOKUP_BROADCASTS("", "connection_lookup_broadcasts_total",
+            "Times that this node has asked all nodes for a connection, because its location was not known.",
+            NodeStatistics::lookupBroadcasts), //
     AUDIO_STREAMS("", "audio_streams", "Connections selected for streaming to the speech gateway.",
             s -> s.streaming().streams()), //
     AUDIO_STREAMS_BROKEN("", "audio_streams_broken", "Speech streams that failed and have not recovered.",

@@ -31,9 +31,9 @@ final class BranchMail {
 
     /** Lost if the node is no member. */
     void tell(NodeRef node, HubNews news) {
-        view.table().byRef(node).filter(member -> !(news instanceof HubNews.State && member.isFirstRelease()))
-                .filter(member -> !(news instanceof HubNews.Activity) || view.knowsActivity(member))
-                .ifPresent(member -> send(member, new BranchesActor.ToBranch(id, news)));
+        BranchesActor.ToBranch message = new BranchesActor.ToBranch(id, news);
+        view.table().byRef(node).filter(member -> view.speaks(member, message.needs()))
+                .ifPresent(member -> send(member, message));
     }
 
     private void send(MemberNode node, BranchesActor.Command message) {

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Set;
 import starling.cluster.membership.NodeRef;
 import starling.cluster.node.ClusterMessage;
+import starling.cluster.node.ProtocolLevel;
 import starling.core.id.ChannelId;
 import starling.media.channel.HubNews;
 import starling.media.port.BranchPort;
@@ -34,7 +35,14 @@ public final class BranchesActor extends AbstractBehavior<BranchesActor.Command>
     }
 
     /** Tells a channel's branch here of the others. */
-    public record ToBranch(ChannelId channel, HubNews news) implements Command {}
+    public record ToBranch(ChannelId channel, HubNews news) implements Command {
+        @Override
+        public ProtocolLevel needs() {
+            return news instanceof HubNews.Activity
+                    ? ProtocolLevel.TAKEOVERS
+                    : news instanceof HubNews.State ? ProtocolLevel.EPOCHS : ProtocolLevel.BASIC;
+        }
+    }
 
     private final NodeRef self;
     private final BranchPort branches;

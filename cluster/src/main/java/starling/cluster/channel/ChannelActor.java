@@ -21,6 +21,7 @@ import starling.cluster.membership.ClusterContext;
 import starling.cluster.membership.ClusterView;
 import starling.cluster.membership.NodeRef;
 import starling.cluster.node.ClusterMessage;
+import starling.cluster.node.ProtocolLevel;
 import starling.cluster.node.TaggedMessage;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
@@ -83,6 +84,13 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean awaitsRemoval) implements Command, ClusterMessage {
         public BranchSays(NodeRef node, BranchNews news) {
             this(node, news, false);
+        }
+
+        @Override
+        public ProtocolLevel needs() {
+            return news instanceof BranchNews.Activity
+                    ? ProtocolLevel.TAKEOVERS
+                    : news instanceof BranchNews.State ? ProtocolLevel.EPOCHS : ProtocolLevel.BASIC;
         }
     }
 

@@ -10,6 +10,7 @@ import starling.cluster.membership.ClusterView;
 import starling.cluster.membership.MemberNode;
 import starling.cluster.membership.NodeFacts;
 import starling.cluster.membership.NodeRef;
+import starling.cluster.node.ProtocolLevel;
 
 /** Which members have said whether they have a branch of a channel. Part of {@link ChannelActor}. */
 final class RollCall {
@@ -43,8 +44,8 @@ final class RollCall {
 
     /** Whether every pending takeover has been reported. */
     boolean knowsTakeovers() {
-        return !open && hasStandbys() && view.table().nodes().stream().flatMap(node -> view.facts(node).stream())
-                .allMatch(facts -> facts.sharing().takeovers());
+        return !open && hasStandbys()
+                && view.table().nodes().stream().allMatch(node -> node.mayUnderstand(ProtocolLevel.TAKEOVERS));
     }
 
     private boolean hasStandbys() {

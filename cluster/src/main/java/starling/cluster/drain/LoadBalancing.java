@@ -15,7 +15,7 @@ import starling.cluster.move.Destinations;
 import starling.cluster.node.CpuLoad;
 import starling.cluster.node.NodeMode;
 import starling.core.id.ConnectionId;
-import starling.media.actor.LocalRegistry;
+import starling.media.actor.LocalMembers;
 import starling.media.engine.ConnectionCounter;
 import starling.media.engine.MediaNode;
 import starling.media.engine.MediaStats;
@@ -32,7 +32,7 @@ public final class LoadBalancing implements AutoCloseable {
     private volatile boolean closed;
 
     /** @param cluster empty while this node is in none */
-    public LoadBalancing(LocalNode local, LocalRegistry registry, MediaNode media,
+    public LoadBalancing(LocalNode local, LocalMembers registry, MediaNode media,
             Supplier<Optional<Destinations>> cluster, Clocks clocks) {
         this.clocks = clocks;
         this.media = media;

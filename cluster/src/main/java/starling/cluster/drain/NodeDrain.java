@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -24,8 +25,7 @@ import starling.cluster.node.NodeMode;
 import starling.cluster.placement.NodeLoad;
 import starling.core.id.ConnectionId;
 import starling.core.member.CloseReason;
-import starling.media.actor.LocalRegistry;
-import starling.media.move.StandbyPort;
+import starling.media.actor.LocalMembers;
 import starling.media.port.Branch;
 
 /**
@@ -68,7 +68,8 @@ public final class NodeDrain {
     public record Moves(boolean moving, MoveTally tally, String obstacle) {}
 
     private final LocalNode local;
-    private final LocalRegistry registry;
+    private final LocalMembers registry;
+    private final IntSupplier heldStandbys;
     private final LongSupplier nanoClock;
     private final Later later;
     private final Supplier<Optional<Destinations>> cluster;
@@ -92,11 +93,13 @@ public final class NodeDrain {
     }
 
     /** @param cluster empty while this node is in none */
-    public NodeDrain(LocalNode local, LocalRegistry registry, Supplier<Optional<Destinations>> cluster,
+    public NodeDrain(LocalNode local, LocalMembers registry, IntSupplier heldStandbys,
+            Supplier<Optional<Destinations>> cluster,
             LongSupplier nanoClock, Later later) {
         this.cluster = cluster;
         this.local = requireNonNull(local, "local");
         this.registry = requireNonNull(registry, "registry");
+        this.heldStandbys = heldStandbys;
         this.nanoClock = requireNonNull(nanoClock, "nanoClock");
         this.later = requireNonNull(later, "later");
     }
@@ -204,7 +207,7 @@ public final class NodeDrain {
         }
         List<NodeLoad> others = cluster.get().map(Destinations::others).orElse(List.of());
         return others.size() > 1 && others.stream().anyMatch(NodeLoad::takesNewChannel)
-                ? registry.service(StandbyPort.class).map(standbys -> standbys.counts().held()).orElse(0)
+                ? heldStandbys.getAsInt()
                 : 0;
     }
 

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import starling.core.id.ConnectionId;
 import starling.core.member.CloseReason;
-import starling.media.actor.LocalRegistry;
+import starling.media.actor.LocalMembers;
 import starling.media.members.ListedConnection;
 import starling.media.move.MovePort;
 
@@ -26,7 +26,7 @@ interface Occupants {
     /** Tells a client to connect again; false: it is gone. */
     boolean dismiss(ConnectionId connection);
 
-    static Occupants of(LocalRegistry registry) {
+    static Occupants of(LocalMembers registry) {
         return new Occupants() {
             @Override
             public List<ConnectionId> all() {

@@ -3,6 +3,7 @@ package starling.cluster.journal;
 import static java.util.Objects.requireNonNull;
 
 import java.util.List;
+import java.util.stream.Stream;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
@@ -21,6 +22,15 @@ public record LostSession(ChannelId channel, SessionId session, int total, List<
         requireNonNull(channel, "channel");
         requireNonNull(session, "session");
         connections = List.copyOf(connections.subList(0, Math.min(MAX_CONNECTIONS, connections.size())));
+    }
+
+    /** With the connections of both. */
+    LostSession plus(LostSession other) {
+        if (connections.size() == MAX_CONNECTIONS && other.total <= total) {
+            return this;
+        }
+        List<ConnectionId> both = Stream.concat(connections.stream(), other.connections.stream()).distinct().toList();
+        return new LostSession(channel, session, Math.max(both.size(), Math.max(total, other.total)), both);
     }
 
     /** This, or another's knowledge of the same session, whichever has more connections. */

@@ -19,7 +19,7 @@ public final class LostSessions {
 
     private final Map<Key, LostSession> entries = new LinkedHashMap<>();
 
-    /** A node is gone that had this; of a session that is known already, what knows more stays. */
+    /** A node is gone that had this; of a session that is known already, the connections add up. */
     public synchronized void add(String node, LostSession session) {
         Key key = new Key(node, session.session());
         if (entries.size() == MAX && !entries.containsKey(key)) {
@@ -27,7 +27,7 @@ public final class LostSessions {
             oldest.next();
             oldest.remove();
         }
-        entries.merge(key, session, LostSession::fuller);
+        entries.merge(key, session, LostSession::plus);
     }
 
     /** Takes out what is known of a node, at most so much; who gets it tells it. */

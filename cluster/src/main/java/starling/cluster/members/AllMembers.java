@@ -41,9 +41,7 @@ import starling.media.members.MemberMetadata;
 import starling.media.members.MemberPort;
 import starling.media.members.MemberSelection;
 import starling.media.members.ModerationOrder;
-import starling.media.members.OrderPort;
 import starling.media.members.SpotlightWish;
-import starling.media.move.StandbyPort;
 import starling.media.port.ResourceAnswer;
 import starling.media.port.ResourceRequest;
 import starling.media.streaming.AudioStreamingPort.Subscription;
@@ -65,22 +63,24 @@ public final class AllMembers {
 
     private final String self;
     private final MemberPort here;
+    private final Supplier<Optional<Locator>> locator;
     private final Supplier<Optional<MemberCalls>> cluster;
     private final ActorRef<Object> nobody;
     private final Consumer<MembersActor.EndSession> unconfirmed;
 
     /**
      * @param self this node's name
-     * @param cluster the way to the other nodes; empty while this node is in no cluster
+     * @param locator empty while this node is in no cluster
      * @param nobody stands as {@code replyTo} in questions that this node answers itself
      * @param unconfirmed gets each termination whose outcome is unknown
      */
-    public AllMembers(String self, MemberPort here, Supplier<Optional<MemberCalls>> cluster, ActorRef<Object> nobody,
+    public AllMembers(String self, MemberPort here, Supplier<Optional<Locator>> locator, ActorRef<Object> nobody,
             Consumer<MembersActor.EndSession> unconfirmed) {
         this.unconfirmed = unconfirmed;
         this.self = self;
         this.here = here;
-        this.cluster = cluster;
+        this.locator = locator;
+        this.cluster = () -> locator.get().map(Locator::calls);
         this.nobody = nobody;
     }
 
@@ -124,8 +124,7 @@ public final class AllMembers {
     private List<String> withDownedNodes(ChannelId channel, List<String> nodes) {
         List<String> members = cluster.get().stream().flatMap(calls -> calls.others().stream())
                 .map(node -> node.name().value()).toList();
-        List<String> known = here.service(OrderPort.class)
-                .flatMap(port -> port.otherNodes(MemberSelection.all(channel))).orElse(List.of());
+        List<String> known = here.orders().otherNodes(MemberSelection.all(channel)).orElse(List.of());
         return Stream.concat(nodes.stream(), known.stream().filter(node -> !members.contains(node))).toList();
     }
 
@@ -146,8 +145,8 @@ public final class AllMembers {
 
     /** Whether a standby may not know yet that its connections are pending. */
     private boolean isRemoving() {
-        return here.service(StandbyPort.class).isPresent()
-                && cluster.get().filter(calls -> calls.directory().isRemoving()).isPresent();
+        return here.standbys().isPresent()
+                && cluster.get().filter(MemberCalls::isRemoving).isPresent();
     }
 
     private static MembersActor.Reached requireSomebody(MembersActor.Reached reached) {
@@ -164,7 +163,7 @@ public final class AllMembers {
             return deliver(order).ended(Optional.empty());
         }
         return TakeoverPendingException.recover(reach(order)
-                .thenCompose(owner -> owner.members() > 0 && here.service(StandbyPort.class).isEmpty()
+                .thenCompose(owner -> owner.members() > 0 && here.standbys().isEmpty()
                         ? done(owner)
                         : deliver(order).ended(Optional.of(owner.nodes().orElse(List.of())))
                                 .thenApply(all -> owner.members() == 0 && all.members() > 0 ? all : owner)),
@@ -175,8 +174,8 @@ public final class AllMembers {
             Function<ActorRef<MembersActor.Reached>, ? extends MembersActor.Question<MembersActor.Reached>> order) {
         Optional<MemberCalls> others = cluster.get();
         OrderDelivery delivery = new OrderDelivery(self,
-                others.filter(calls -> !calls.directory().isRemoving()).isPresent(),
-                here.service(OrderPort.class).filter(OrderPort::mayBeReplaced).isPresent());
+                others.filter(calls -> !calls.isRemoving()).isPresent(),
+                here.orders().mayBeReplaced());
         delivery.expect(self, order.apply(nobody.narrow()).answer(here));
         others.ifPresent(calls -> calls.others().forEach(
                 node -> delivery.expect(node.name().value(), calls.ask(node, MembersActor.Reached.class, order))));
@@ -191,29 +190,38 @@ public final class AllMembers {
     public <A> CompletionStage<A> ask(Class<A> type, ConnectionId connection,
             Function<ActorRef<A>, ? extends MembersActor.Question<A>> question, Predicate<A> missed) {
         Supplier<CompletionStage<A>> own = () -> question.apply(nobody.narrow()).answer(here);
-        return router().map(router -> router.ask(type, connection, question, missed, own)).orElseGet(own);
+        return router(connection).map(router -> router.ask(type, question, missed, own)).orElseGet(own);
+    }
+
+    private Optional<ConnectionRouter> router(ConnectionId connection) {
+        return locator.get().map(found -> new ConnectionRouter(found, connection));
     }
 
     /** The other node that a call about a connection is sent to, which has it or knows further; empty: it is here, or nowhere. */
     public CompletionStage<Optional<MemberNode>> owner(ConnectionId connection) {
         return here.afterMove(connection).thenCompose(
-                over -> router().map(router -> router.next(connection)).orElseGet(() -> done(Optional.empty())));
-    }
-
-    private Optional<ConnectionRouter> router() {
-        return cluster.get().map(calls -> new ConnectionRouter(here, calls));
+                over -> locator.get().map(found -> found.next(connection)).orElseGet(() -> done(Optional.empty())));
     }
 
     /** The next part of a capture, from the node where that was begun: the connection may have ended since, or moved on. */
     public CompletionStage<CapturedPart> takeCapture(ConnectionId connection, String capture, boolean stop) {
         Function<ActorRef<MembersActor.Captured>, MembersActor.TakeCapture> question = to -> new MembersActor.TakeCapture(
                 connection, capture, stop, to);
-        Predicate<MembersActor.Captured> missed = answer -> answer.part().state() == CapturedPart.State.NO_CAPTURE;
-        return question.apply(nobody.narrow()).answer(here)
-                .thenCompose(own -> router().filter(router -> missed.test(own))
-                        .map(router -> router.anywhere(MembersActor.Captured.class, connection, question, missed)
-                                .thenApply(found -> found.orElse(own)))
-                        .orElseGet(() -> done(own)))
+        Predicate<MembersActor.Captured> found = answer -> answer.part().state() != CapturedPart.State.NO_CAPTURE;
+        MembersActor.Captured own = new MembersActor.Captured(here.captures().next(connection, capture, stop));
+        Optional<ConnectionRouter> router = router(connection);
+        if (found.test(own) || router.isEmpty()) {
+            return done(own.part());
+        }
+        return router.get().askOrigin(MembersActor.Captured.class, question).exceptionally(silent -> Optional.empty())
+                .thenCompose(origin -> origin.filter(found).map(AllMembers::done).orElseGet(
+                        () -> router.get().locator().calls().askAll(MembersActor.Captured.class, question)
+                                .thenApply(all -> {
+                                    Optional<MembersActor.Captured> any = all.stream()
+                                            .flatMap(each -> each.value().stream()).filter(found).findAny();
+                                    refuseIfUnknown(any.isPresent(), all);
+                                    return any.orElse(own);
+                                })))
                 .thenApply(MembersActor.Captured::part);
     }
 
@@ -243,9 +251,8 @@ public final class AllMembers {
 
     /** Passes on what a client without a WebSocket asks of its connection. These never move, and a stranger cannot have all nodes asked. */
     public CompletionStage<ResourceAnswer> ask(ResourceRequest request) {
-        return router()
-                .map(router -> router.askOrigin(MembersActor.Asked.class, request.connection(),
-                        to -> new MembersActor.Ask(request, to)))
+        return router(request.connection())
+                .map(router -> router.askOrigin(MembersActor.Asked.class, to -> new MembersActor.Ask(request, to)))
                 .orElseGet(() -> done(Optional.empty()))
                 .thenCompose(there -> there.map(asked -> done(asked.answer())).orElseGet(() -> here.ask(request)));
     }

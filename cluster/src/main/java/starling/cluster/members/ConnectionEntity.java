@@ -20,9 +20,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import starling.cluster.node.TaggedMessage;
+import starling.core.id.ConnectionId;
 
 /**
- * The sharded actor that owns one connection's {@link Location} and grants its migrations, one at a time (ADR 60). Nodes report its join,
+ * The sharded actor that answers where one connection is, and grants its migrations, one at a time (ADR 60). Nodes report its join,
  * arrivals and end. It stores nothing: the connection carries its epoch, so an entity that has missed a report recovers from the nodes.
  */
 public final class ConnectionEntity extends ExtensibleBehavior<Object> {
@@ -45,16 +46,19 @@ public final class ConnectionEntity extends ExtensibleBehavior<Object> {
     /**
      * @param location just confirmed by that node; empty if the connection was not found or a node did not answer
      * @param pending whether it has no node, but a standby may still take it over
+     * @param gone whether all nodes have answered that they do not have it
      */
     public record Located(Optional<Location> location,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean pending) implements TaggedMessage {
-        static final Located NOWHERE = new Located(Optional.empty(), false);
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean pending,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean gone) implements TaggedMessage {
+        static final Located NOWHERE = new Located(Optional.empty(), false, false);
+        static final Located GONE = new Located(Optional.empty(), false, true);
 
         /** Combines the answers of two nodes. */
         Located merge(Located other) {
             Optional<Location> latest = Stream.concat(location.stream(), other.location.stream())
                     .max(Comparator.comparingInt(Location::epoch));
-            return new Located(latest, latest.isEmpty() && (pending || other.pending));
+            return new Located(latest, latest.isEmpty() && (pending || other.pending), false);
         }
     }
 
@@ -93,7 +97,7 @@ public final class ConnectionEntity extends ExtensibleBehavior<Object> {
          * @param expected asked first; all nodes are asked only if it does not have the connection
          * @return the location with the highest epoch, if any; fails if a node does not answer
          */
-        CompletionStage<Located> find(Optional<Location> expected);
+        CompletionStage<Located> find(ConnectionId connection, Optional<Location> expected);
     }
 
     private record Searched(Optional<Location> found, Runnable then) {}
@@ -108,6 +112,7 @@ public final class ConnectionEntity extends ExtensibleBehavior<Object> {
     }
 
     private final ActorContext<Object> context;
+    private final ConnectionId id;
     private final Search search;
     private final Consumer<MembersActor.Command> members;
     private final ActorRef<ClusterSharding.ShardCommand> shard;
@@ -119,9 +124,10 @@ public final class ConnectionEntity extends ExtensibleBehavior<Object> {
     /** Attempts that wait for the recovery. One that ends meanwhile must get no grant, which would block its retry. */
     private final Collection<Long> undecided = new ArrayList<>();
 
-    private ConnectionEntity(ActorContext<Object> context, Search search,
+    private ConnectionEntity(ActorContext<Object> context, ConnectionId id, Search search,
             Consumer<MembersActor.Command> members, ActorRef<ClusterSharding.ShardCommand> shard) {
         this.context = context;
+        this.id = id;
         this.search = search;
         this.members = members;
         this.shard = shard;
@@ -129,9 +135,9 @@ public final class ConnectionEntity extends ExtensibleBehavior<Object> {
     }
 
     /** @param members the {@link MembersActor} of the entity's node */
-    static Behavior<Object> create(Search search, Consumer<MembersActor.Command> members,
+    static Behavior<Object> create(ConnectionId id, Search search, Consumer<MembersActor.Command> members,
             ActorRef<ClusterSharding.ShardCommand> shard) {
-        return Behaviors.setup(context -> new ConnectionEntity(context, search, members, shard));
+        return Behaviors.setup(context -> new ConnectionEntity(context, id, search, members, shard));
     }
 
     /** A receive builder would allocate a list of handlers for each connection. */
@@ -188,22 +194,22 @@ public final class ConnectionEntity extends ExtensibleBehavior<Object> {
     /** The report of an end can be lost, and a node that dies sends none. */
     private Behavior<Object> onIdle() {
         return location.isEmpty() || ended ? passivate() : confirm(answer -> {
-            if (answer.equals(Located.NOWHERE)) {
+            if (answer.location().isEmpty() && !answer.pending()) {
                 passivate();
             }
         });
     }
 
-    /** Confirms even a known location, because reports are delayed. */
+    /** Confirms even a known location, because reports are delayed. A reported end proves nothing: it may be that of a former node's copy. */
     private Behavior<Object> confirm(Consumer<Located> answer) {
         if (ended) {
             answer.accept(Located.NOWHERE);
             return this;
         }
-        context.pipeToSelf(search.find(location), (found, silence) -> {
+        context.pipeToSelf(search.find(id, location), (found, silence) -> {
             Located confirmed = silence == null ? found : Located.NOWHERE;
             return new Searched(confirmed.location(), () -> answer
-                    .accept(confirmed.pending() || confirmed.location().equals(location)
+                    .accept(confirmed.location().isEmpty() || confirmed.location().equals(location)
                             ? confirmed
                             : Located.NOWHERE));
         });
@@ -217,7 +223,7 @@ public final class ConnectionEntity extends ExtensibleBehavior<Object> {
             if (!undecided.contains(begin.move())) {
                 undecided.add(begin.move());
             }
-            context.pipeToSelf(search.find(Optional.empty()),
+            context.pipeToSelf(search.find(id, Optional.empty()),
                     (found, silence) -> new Searched(silence == null ? found.location() : Optional.empty(), () -> {
                         if (undecided.remove(begin.move()) && silence == null) {
                             decide(begin);

@@ -14,7 +14,6 @@ import starling.cluster.membership.ClusterView;
 import starling.cluster.membership.MemberNode;
 import starling.cluster.node.ClusterMessage;
 import starling.cluster.node.NodeTransport;
-import starling.core.id.ConnectionId;
 import starling.media.members.MemberPort;
 import starling.media.port.Timers;
 
@@ -23,26 +22,20 @@ public final class MemberCalls {
     private final NodeTransport transport;
     private final Timers timers;
     private final ClusterView view;
-    private final Duration limit;
-    private final ConnectionDirectory directory;
+    final Duration limit;
+    final ActorRef<MembersActor.Command> answering;
 
-    private MemberCalls(ClusterContext cluster, MemberPort here) {
+    /** Also starts the actor by which this node answers. */
+    public MemberCalls(ClusterContext cluster, MemberPort here) {
         this.transport = cluster.transport();
         this.timers = cluster.clocks().timers();
         this.view = cluster.view();
         this.limit = transport.config().getDuration("starling.member-call-limit");
-        this.directory = new ConnectionDirectory(transport, view, (node, connection) -> epoch(here, node, connection),
-                transport.start(MembersActor.create(here), MembersActor.PATH, Props.empty()), limit.dividedBy(2),
-                here::hasTakeoverBacklog);
+        this.answering = transport.start(MembersActor.create(here), MembersActor.PATH, Props.empty());
     }
 
-    /** Begins the same way for the other nodes to the members here. */
-    public static MemberCalls start(ClusterContext cluster, MemberPort here) {
-        return new MemberCalls(cluster, here);
-    }
-
-    public ConnectionDirectory directory() {
-        return directory;
+    boolean isRemoving() {
+        return view.isRemoving();
     }
 
     /** One node's answer; empty: it has none. */
@@ -56,7 +49,7 @@ public final class MemberCalls {
     /** Sends a message to every other node, except those of older releases. Delivery is not guaranteed. */
     public void sendToAll(MembersActor.Command message) {
         view.table().nodes().stream().filter(node -> !node.ref().equals(view.self()))
-                .filter(node -> node.facts().isEmpty() || node.knowsPendingTakeovers())
+                .filter(node -> node.mayUnderstand(message.needs()))
                 .forEach(node -> transport.tell(node.address(), MembersActor.PATH, message));
     }
 
@@ -79,7 +72,7 @@ public final class MemberCalls {
                 .thenApply(done -> answers.stream().map(CompletableFuture::join).toList());
     }
 
-    /** Fails after two seconds, at once if the node is known to be out of reach. */
+    /** Fails after two seconds, at once if the node is unreachable or too old for the question. */
     public <T> CompletionStage<T> ask(MemberNode node, Class<T> type,
             Function<ActorRef<T>, ? extends MembersActor.Command> question) {
         return ask(node, MembersActor.PATH, type, limit, question);
@@ -94,22 +87,19 @@ public final class MemberCalls {
         try {
             // The timeout of an ask never fires if this life of the clustered half ends first.
             return timers.orTimeout(
-                    transport.ask(node.address(), actor, question, patience).thenApply(type::cast)
+                    transport.<T>ask(node.address(), actor, to -> readable(node, question.apply(to)), patience)
+                            .thenApply(type::cast)
                             .toCompletableFuture(),
                     patience.plusSeconds(1));
-        } catch (IllegalStateException ended) { // a move may outlast this life of the clustered half
-            return CompletableFuture.failedFuture(ended);
+        } catch (IllegalStateException notSent) { // also if a migration outlasts this actor system
+            return CompletableFuture.failedFuture(notSent);
         }
     }
 
-    private CompletionStage<MembersActor.Epoch> epoch(MemberPort here, MemberNode node, ConnectionId connection) {
-        return node.ref().equals(view.self())
-                ? CompletableFuture.completedStage(MembersActor.Epoch.of(here, connection))
-                : ask(node, MembersActor.Epoch.class, to -> new MembersActor.AskEpoch(connection, to));
-    }
-
-    /** The node where a connection began; empty: that is this one, or none of the cluster. */
-    Optional<MemberNode> origin(ConnectionId connection) {
-        return view.table().byKey(connection.nodeKey()).filter(node -> !node.ref().equals(view.self()));
+    private ClusterMessage readable(MemberNode node, ClusterMessage message) {
+        if (!view.speaks(node, message.needs())) {
+            throw new IllegalStateException(node.name() + " has not reported protocol level " + message.needs());
+        }
+        return message;
     }
 }

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import starling.cluster.node.ClusterMessage;
+import starling.cluster.node.ProtocolLevel;
 import starling.cluster.node.TaggedMessage;
 import starling.core.id.ChannelId;
 import starling.core.id.ClientId;
@@ -30,6 +31,7 @@ import starling.media.members.ConnectionHistory;
 import starling.media.members.ConnectionRtcStats;
 import starling.media.members.ConnectionStats;
 import starling.media.members.EncodingWish;
+import starling.media.members.EndLog;
 import starling.media.members.EndOrder;
 import starling.media.members.ExaminedChannel;
 import starling.media.members.ListedConnection;
@@ -41,7 +43,6 @@ import starling.media.members.ModerationOrder;
 import starling.media.members.OrderPort;
 import starling.media.members.RtcStatsPage;
 import starling.media.members.SpotlightWish;
-import starling.media.move.StandbyPort;
 import starling.media.port.ResourceAnswer;
 import starling.media.port.ResourceRequest;
 import starling.media.streaming.AudioStreamingPort.Subscription;
@@ -101,6 +102,16 @@ public final class MembersActor {
         Optional<K> next();
     }
 
+    /** A page that is nothing but its items; a short one is the last. */
+    public sealed interface Items<I, K> extends Page<I, K> {
+        List<I> items();
+
+        @Override
+        default List<I> listed() {
+            return items();
+        }
+    }
+
     /** How many members does the channel have on that node? */
     public record Count(MemberSelection selection, ActorRef<Reached> replyTo) implements ToSelected {
         @Override
@@ -109,8 +120,13 @@ public final class MembersActor {
         }
     }
 
-    /** Is the connection on that node? Only for nodes that say that they can move: older ones drop it. */
+    /** Is the connection on that node? Older nodes ask this instead of {@link AskEpoch}. */
     public record Locate(ConnectionId connection, ActorRef<Reached> replyTo) implements Question<Reached> {
+        @Override
+        public ProtocolLevel needs() {
+            return ProtocolLevel.MIGRATION;
+        }
+
         @Override
         public CompletionStage<Reached> answer(MemberPort here) {
             boolean found = here.channelOf(connection).isPresent();
@@ -118,8 +134,13 @@ public final class MembersActor {
         }
     }
 
-    /** Asks for the epoch of a connection on that node. Only for nodes that report {@code epochs}: older ones drop it. */
+    /** Asks for the epoch of a connection on that node. */
     public record AskEpoch(ConnectionId connection, ActorRef<Epoch> replyTo) implements Question<Epoch>, TaggedMessage {
+        @Override
+        public ProtocolLevel needs() {
+            return ProtocolLevel.EPOCHS;
+        }
+
         @Override
         public CompletionStage<Epoch> answer(MemberPort here) {
             return done(Epoch.of(here, connection));
@@ -134,7 +155,7 @@ public final class MembersActor {
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean pending) implements TaggedMessage {
         static Epoch of(MemberPort here, ConnectionId connection) {
             // In this order, so that no takeover falls between both.
-            boolean orphaned = here.service(StandbyPort.class).filter(standbys -> standbys.isOrphaned(connection))
+            boolean orphaned = here.standbys().filter(standbys -> standbys.isOrphaned(connection))
                     .isPresent();
             Optional<Integer> epoch = here.moves().epoch(connection);
             return new Epoch(epoch, orphaned && epoch.isEmpty());
@@ -142,14 +163,28 @@ public final class MembersActor {
     }
 
     /** Reports connections that the sending node has ended on purpose. It has no answer. */
-    public record Dismissed(List<Dismissals.Dismissal> dismissals) implements Command, TaggedMessage {
+    public record Dismissed(List<Dismissal> dismissals) implements Command, TaggedMessage {
         public Dismissed {
             dismissals = List.copyOf(dismissals);
         }
 
         @Override
+        public ProtocolLevel needs() {
+            return ProtocolLevel.TAKEOVERS;
+        }
+
+        @Override
         public void answerBy(MemberPort here) {
-            here.service(Dismissals.class).ifPresent(known -> dismissals.forEach(known::add));
+            dismissals.forEach(each -> here.orders().log().add(each.end()));
+        }
+    }
+
+    /** {@code atMillis} is wall clock time on the connection's node. */
+    public record Dismissal(ChannelId channel, ClientId client, ConnectionId connection, String reason, long atMillis) {
+        public EndLog.End end() {
+            return new EndLog.End(
+                    new MemberSelection(channel, Optional.of(client), Optional.of(connection), Optional.empty()),
+                    reason, atMillis);
         }
     }
 
@@ -158,7 +193,6 @@ public final class MembersActor {
             ActorRef<Reached> replyTo) implements ToSelected {
         @Override
         public CompletionStage<Reached> answer(MemberPort here) {
-            revokeTickets(here, selection);
             Reached pending = recorded(here, new EndOrder(selection, Optional.empty(), reason, false));
             return done(
                     pending.plus(new Reached(here.hasBranch(selection.channel()), here.disconnect(selection, reason))));
@@ -184,11 +218,7 @@ public final class MembersActor {
         public CompletionStage<Reached> answer(MemberPort here) {
             Reached pending = recorded(here, new EndOrder(selection(), Optional.of(session), "", false));
             int count = here.count(selection());
-            boolean found = here.endSession(channel, session);
-            if (found) { // for clients whose ticket was checked before the session ended
-                revokeTickets(here, selection());
-            }
-            return done(pending.plus(new Reached(found, count)));
+            return done(pending.plus(new Reached(here.endSession(channel, session), count)));
         }
     }
 
@@ -196,13 +226,10 @@ public final class MembersActor {
     public record Moderate(ModerationOrder order, ActorRef<Reached> replyTo) implements Question<Reached> {
         @Override
         public CompletionStage<Reached> answer(MemberPort here) {
-            order.removal()
-                    .ifPresent(removal -> revokeTickets(here, MemberSelection.of(order.channel(), removal.client())));
-            Optional<OrderPort> orders = here.service(OrderPort.class);
-            OrderPort.Recorded kept = orders.map(port -> port.record(order)).orElse(OrderPort.Recorded.NOBODY);
+            OrderPort.Recorded kept = here.orders().record(order);
             return here.ask(order.channel(), new LocalModeration.Enforce(order))
                     .thenApply(removed -> new Reached(true, kept.pending() + removed,
-                            orders.map(port -> port.standbyNodes(order.channel())), kept.removedNodes()));
+                            Optional.of(here.orders().standbyNodes(order.channel())), kept.removedNodes()));
         }
     }
 
@@ -315,17 +342,7 @@ public final class MembersActor {
         }
     }
 
-    /** A page; a short one is the last. */
-    public record Subscriptions(List<Subscription> items) implements Page<Subscription, ConnectionId> {
-        public Subscriptions {
-            items = List.copyOf(items);
-        }
-
-        @Override
-        public List<Subscription> listed() {
-            return items;
-        }
-
+    public record Subscriptions(List<Subscription> items) implements Items<Subscription, ConnectionId> {
         @Override
         public Optional<ConnectionId> next() {
             return behind(items, PAGE, Subscription::connection);
@@ -381,59 +398,50 @@ public final class MembersActor {
     public record AskOrders(List<ChannelId> channels,
             ActorRef<Orders> replyTo) implements Question<Orders>, TaggedMessage {
         @Override
+        public ProtocolLevel needs() {
+            return ProtocolLevel.TAKEOVERS;
+        }
+
+        @Override
         public CompletionStage<Orders> answer(MemberPort here) {
-            return done(new Orders(here.service(OrderPort.class).map(port -> port.recent(channels)).orElse(List.of())));
+            return done(new Orders(here.orders().log().recentOrders(channels)));
         }
     }
 
     /** The answer to {@link AskOrders}. */
     public record Orders(List<EndOrder.Aged> orders) implements TaggedMessage {}
 
-    /** A page; a short one is the last. */
-    public record Connections(List<ListedConnection> items) implements Page<ListedConnection, ConnectionId> {
-        public Connections {
-            items = List.copyOf(items);
+    /** Asks for the page of that node's log of ends after this cursor. */
+    public record AskEnds(long after, ActorRef<Ends> replyTo) implements Question<Ends>, TaggedMessage {
+        @Override
+        public ProtocolLevel needs() {
+            return ProtocolLevel.END_LOG;
         }
 
         @Override
-        public List<ListedConnection> listed() {
-            return items;
+        public CompletionStage<Ends> answer(MemberPort here) {
+            return done(new Ends(here.orders().log().page(after)));
         }
+    }
 
+    /** The answer to {@link AskEnds}. */
+    public record Ends(EndLog.Page page) implements TaggedMessage {}
+
+    public record Connections(List<ListedConnection> items) implements Items<ListedConnection, ConnectionId> {
         @Override
         public Optional<ConnectionId> next() {
             return behind(items, PAGE, ListedConnection::connection);
         }
     }
 
-    /** A page; a short one is the last. */
-    public record Sessions(List<ListedSession> items) implements Page<ListedSession, ChannelId> {
-        public Sessions {
-            items = List.copyOf(items);
-        }
-
-        @Override
-        public List<ListedSession> listed() {
-            return items;
-        }
-
+    public record Sessions(List<ListedSession> items) implements Items<ListedSession, ChannelId> {
         @Override
         public Optional<ChannelId> next() {
             return behind(items, PAGE, ListedSession::channel);
         }
     }
 
-    /** A page; a short one is the last. */
-    public record Metadata(List<MemberMetadata> items) implements Page<MemberMetadata, ConnectionId> {
-        public Metadata {
-            items = List.copyOf(items);
-        }
-
-        @Override
-        public List<MemberMetadata> listed() {
-            return items;
-        }
-
+    public record Metadata(List<MemberMetadata> items) implements Items<MemberMetadata, ConnectionId> {
         @Override
         public Optional<ConnectionId> next() {
             return behind(items, METADATA_PAGE, MemberMetadata::connection);
@@ -551,17 +559,10 @@ public final class MembersActor {
         })).onFailure(SupervisorStrategy.resume());
     }
 
-    /** A connection that joins during the order is then either found by it, or refused for its ticket. */
-    private static void revokeTickets(MemberPort here, MemberSelection selection) {
-        here.service(Dismissals.class).ifPresent(dismissals -> dismissals.revoke(selection));
-    }
-
-    /** Call it before ending the members, so that a connection that is taken over meanwhile is not missed. */
     private static Reached recorded(MemberPort here, EndOrder order) {
-        Optional<OrderPort> orders = here.service(OrderPort.class);
-        OrderPort.Recorded kept = orders.map(port -> port.record(order)).orElse(OrderPort.Recorded.NOBODY);
-        return new Reached(kept.pending() > 0, kept.pending(),
-                orders.flatMap(port -> port.otherNodes(order.selection())), kept.removedNodes());
+        OrderPort.Recorded kept = here.orders().record(order);
+        return new Reached(kept.pending() > 0, kept.pending(), here.orders().otherNodes(order.selection()),
+                kept.removedNodes());
     }
 
     /** @param full as many items as a page has unless it is the last */

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import starling.cluster.formation.ViewedMember;
 import starling.cluster.node.NodeMembership;
 import starling.cluster.node.NodePlaces;
+import starling.cluster.node.ProtocolLevel;
 import starling.cluster.placement.KeptTotal;
 import starling.cluster.placement.NodeLoad;
 import starling.cluster.placement.PendingPlacements;
@@ -26,6 +27,9 @@ import starling.cluster.placement.PendingPlacements;
  * from any thread.
  */
 public final class ClusterView {
+    /** Another node may learn of a removal this much later. */
+    private static final Duration GOSSIP = Duration.ofSeconds(1);
+
     private final LocalNode local;
     private final NodeRef self;
     private final long epoch;
@@ -87,7 +91,7 @@ public final class ClusterView {
         return new NodeFacts(self.name(),
                 new NodeMembership(self.incarnation(), epoch, memberSince, local.temporary(), local.region()),
                 local.mode(), local.places(), local.urls(), local.version(),
-                new NodeFacts.Sharing(local.relay(), local.settings().rule(), true, local.hosts(), true, true),
+                new NodeFacts.Sharing(local.relay(), local.settings().rule(), local.hosts(), ProtocolLevel.CURRENT),
                 local.settings().told());
     }
 
@@ -96,9 +100,15 @@ public final class ClusterView {
         return node.ref().equals(self) ? Optional.of(ownFacts()) : node.facts();
     }
 
-    /** Whether a member reads the messages about activity events. Release 091de297 and older log an error for each. */
-    public boolean knowsActivity(MemberNode node) {
-        return node.ref().equals(self) || node.knowsPendingTakeovers();
+    /** Until its first report, a member counts as the oldest build of the previous release. It would log an error for each message above its level. */
+    public boolean speaks(MemberNode node, ProtocolLevel level) {
+        return node.ref().equals(self)
+                || node.facts().map(NodeFacts::protocol).orElse(ProtocolLevel.EPOCHS).includes(level);
+    }
+
+    /** For messages to sharded entities, which any member may host. */
+    public boolean allSpeak(ProtocolLevel level) {
+        return level == ProtocolLevel.BASIC || table.nodes().stream().allMatch(node -> speaks(node, level));
     }
 
     /** Empty if the node has none, or has not reported yet. */
@@ -185,6 +195,11 @@ public final class ClusterView {
     public Set<Long> servingMemberships() {
         return table().nodes().stream().filter(MemberNode::serving).map(member -> member.ref().incarnation())
                 .collect(Collectors.toSet());
+    }
+
+    /** Whether a standby may not have seen its owner's removal yet. */
+    public boolean isRemoving() {
+        return hasFailedMember() || removedWithin(GOSSIP.toNanos());
     }
 
     /** Whether a failed node awaits its removal. One whose process has exited is downed before it counts as unreachable. */

@@ -3,6 +3,7 @@ package starling.cluster.membership;
 import static java.util.Objects.requireNonNull;
 
 import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,6 +31,7 @@ public final class LocalNode {
     private final String region;
     private final SharedSettings settings;
     private final SettingsWatch watch;
+    private final LongAdder lookupBroadcasts = new LongAdder();
     private volatile NodeMode mode = NodeMode.NORMAL;
     private volatile boolean journalFailing;
     private volatile boolean logsFailing;
@@ -110,6 +112,15 @@ public final class LocalNode {
     /** A connection of another node is on its way here. */
     public void beginHosting() {
         hosts = true;
+    }
+
+    public void countLookupBroadcast() {
+        lookupBroadcasts.increment();
+    }
+
+    /** How often this node has asked all others for a connection. */
+    public long lookupBroadcasts() {
+        return lookupBroadcasts.sum();
     }
 
     /** Whether it may have a connection that began elsewhere. */

@@ -6,6 +6,7 @@ import akka.actor.Address;
 import java.util.Optional;
 import starling.cluster.node.NodeMode;
 import starling.cluster.node.NodeName;
+import starling.cluster.node.ProtocolLevel;
 
 /**
  * A member of the cluster as this node sees it.
@@ -23,14 +24,9 @@ public record MemberNode(NodeName name, NodeRef ref, Address address, boolean se
         requireNonNull(facts, "facts");
     }
 
-    /** Whether it has reported as a node of release 5d20d716 does. Such a node logs an error for each message that it does not know. */
-    public boolean isFirstRelease() {
-        return facts.filter(known -> !known.sharing().epochs()).isPresent();
-    }
-
-    /** False for release 091de297 and older, and until the node's first report. */
-    public boolean knowsPendingTakeovers() {
-        return facts.filter(known -> known.sharing().takeovers()).isPresent();
+    /** Also true until its first report. For messages that a joining node must not miss. */
+    public boolean mayUnderstand(ProtocolLevel level) {
+        return facts.map(known -> known.protocol().includes(level)).orElse(true);
     }
 
     /** Whether it has reported that it takes no new connections, as during a drain. */

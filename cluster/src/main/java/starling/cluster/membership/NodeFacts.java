@@ -10,6 +10,7 @@ import starling.cluster.node.NodeMembership;
 import starling.cluster.node.NodeMode;
 import starling.cluster.node.NodePlaces;
 import starling.cluster.node.NodeUrls;
+import starling.cluster.node.ProtocolLevel;
 import starling.cluster.placement.PlacementRule;
 
 /**
@@ -37,6 +38,11 @@ public record NodeFacts(String nodeName, @JsonUnwrapped NodeMembership membershi
         return "true".equals(settings.get("cluster_standby"));
     }
 
+    public ProtocolLevel protocol() {
+        return ProtocolLevel
+                .of(Math.max(sharing.level, sharing.takeovers ? 3 : sharing.epochs ? 2 : sharing.moves ? 1 : 0));
+    }
+
     /** The same with other figures. */
     NodeFacts with(NodePlaces other) {
         return new NodeFacts(nodeName, membership, mode, other, urls, version, sharing, settings);
@@ -47,19 +53,21 @@ public record NodeFacts(String nodeName, @JsonUnwrapped NodeMembership membershi
      *
      * @param relay how to exchange media with the node; empty if it does not, or is of a release that cannot
      * @param rule how far its channels may spread; an older release does not say so, only how to exchange media
-     * @param moves whether it can move connections, and follow those that have moved; an older release does not say so
      * @param hosts whether a connection has been on its way to it since it started
-     * @param epochs whether its connection entities keep locations and epochs; an older release does not say so
-     * @param takeovers whether it reports pending takeovers and keeps orders for nodes that rejoin
+     * @param level its {@link ProtocolLevel}; 0 from build b07657a0 and older, which report and read only the flags {@code moves}, {@code epochs} and {@code takeovers}
      */
     public record Sharing(Optional<RelayFacts> relay, PlacementRule rule,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean moves,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean hosts,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean epochs,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean takeovers) {
-        /** Of a node that none has moved to. */
-        public Sharing(Optional<RelayFacts> relay, PlacementRule rule, boolean moves) {
-            this(relay, rule, moves, false, false, false);
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean takeovers,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) int level) {
+
+        public Sharing(Optional<RelayFacts> relay, PlacementRule rule, boolean hosts, ProtocolLevel protocol) {
+            this(relay, rule, protocol.includes(ProtocolLevel.MIGRATION), hosts,
+                    protocol.includes(ProtocolLevel.EPOCHS),
+                    protocol.includes(ProtocolLevel.TAKEOVERS),
+                    protocol.includes(ProtocolLevel.END_LOG) ? protocol.ordinal() : 0);
         }
 
         public Sharing {

@@ -10,6 +10,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
+import starling.cluster.journal.StoredArrivals;
+import starling.cluster.members.ConnectionDirectory;
 import starling.cluster.members.MemberCalls;
 import starling.cluster.members.MembersActor;
 import starling.cluster.membership.ClusterContext;
@@ -21,7 +23,6 @@ import starling.cluster.node.NodeMode;
 import starling.media.members.ListedConnection;
 import starling.media.members.MemberPort;
 import starling.media.members.MemberSelection;
-import starling.media.move.StandbyPort;
 
 /** Moves between this node and the others, in one life of the clustered half. Thread safe; nothing blocks. */
 public final class ClusterMoves {
@@ -37,20 +38,23 @@ public final class ClusterMoves {
     private final Destinations destinations;
     private final MoveOrders orders;
 
-    private ClusterMoves(ClusterContext cluster, MemberCalls calls, MemberPort here) {
+    private ClusterMoves(ClusterContext cluster, MemberCalls calls, ConnectionDirectory directory, MemberPort here) {
         this.view = cluster.view();
         this.calls = calls;
         this.here = here;
         Later later = cluster.clocks().timers()::after;
         this.destinations = new OtherNodes(view, calls,
-                new GrantedMoves(view.self().name(), calls.directory(), later, cluster.random()));
+                new GrantedMoves(view.self().name(), directory, later, cluster.random()));
         this.orders = new MoveOrders(here::moves, destinations, cluster.clocks().monotonic(), later);
     }
 
     /** Begins to answer the other nodes, too. */
-    public static ClusterMoves start(ClusterContext cluster, MemberCalls calls, MemberPort here) {
-        ClusterMoves moves = new ClusterMoves(cluster, calls, here);
-        cluster.transport().start(MovesActor.create(cluster.view().local(), here, moves::hand), MovesActor.PATH,
+    public static ClusterMoves start(ClusterContext cluster, MemberCalls calls, ConnectionDirectory directory,
+            MemberPort here,
+            Optional<StoredArrivals> arrivals) {
+        ClusterMoves moves = new ClusterMoves(cluster, calls, directory, here);
+        cluster.transport().start(MovesActor.create(cluster.view().local(), here, arrivals, moves::hand),
+                MovesActor.PATH,
                 Props.empty());
         return moves;
     }
@@ -121,8 +125,8 @@ public final class ClusterMoves {
     private boolean mayBePending(MemberSelection selection, List<MemberCalls.Answer<MembersActor.Reached>> counts) {
         boolean open = here.hasBranch(selection.channel())
                 || counts.stream().flatMap(count -> count.value().stream()).anyMatch(MembersActor.Reached::found);
-        return here.service(StandbyPort.class).isPresent()
-                && (calls.directory().isRemoving() || (open && view.removedWithin(TAKEOVER_LIMIT.toNanos())));
+        return here.standbys().isPresent()
+                && (view.isRemoving() || (open && view.removedWithin(TAKEOVER_LIMIT.toNanos())));
     }
 
     /** The part of this node. */

@@ -4,6 +4,7 @@ import java.util.Optional;
 import starling.cluster.membership.ClusterView;
 import starling.cluster.membership.MemberNode;
 import starling.cluster.membership.NodeFacts;
+import starling.cluster.node.ProtocolLevel;
 
 /** Connections move only while every member could fetch their tracks afterwards, wherever they have gone. */
 final class MoveObstacle {
@@ -25,7 +26,7 @@ final class MoveObstacle {
                     : Optional.empty();
         }
         NodeFacts.Sharing sharing = facts.get().sharing();
-        if (!sharing.moves()) {
+        if (!facts.get().protocol().includes(ProtocolLevel.MIGRATION)) {
             return Optional.of(node.name() + " is of a version that cannot move connections (expected: none such in"
                     + " the cluster; upgrade or stop it)");
         }

@@ -70,7 +70,7 @@ public final class MovesActor {
     }
 
     /** @param hand does what {@link Hand} asks for */
-    static Behavior<Command> create(LocalNode local, MemberPort here,
+    static Behavior<Command> create(LocalNode local, MemberPort here, Optional<StoredArrivals> stored,
             BiFunction<MemberSelection, String, CompletionStage<MoveTally>> hand) {
         Behavior<Command> answers = Behaviors.receive(Command.class).onMessage(Take.class, take -> {
             local.beginHosting();
@@ -78,14 +78,14 @@ public final class MovesActor {
             return Behaviors.same();
         }).onMessage(StandBy.class, asked -> {
             local.beginHosting();
-            here.service(StandbyPort.class).map(standbys -> standbys.answer(asked.request()))
+            here.standbys().map(standbys -> standbys.answer(asked.request()))
                     .orElseGet(() -> CompletableFuture.completedStage(MoveAnswer.refused(Mobility.SWITCHED_OFF.why())))
                     .thenAccept(answer -> asked.replyTo().tell(new Taken(answer)));
             return Behaviors.same();
         }).onMessage(FindArrivals.class, asked -> {
             asked.replyTo()
-                    .tell(here.service(StandbyPort.class).map(
-                            standbys -> arrivals(standbys, here.service(StoredArrivals.class), asked.connections()))
+                    .tell(here.standbys().map(
+                            standbys -> arrivals(standbys, stored, asked.connections()))
                             .orElse(new Arrivals(Map.of(), false)));
             return Behaviors.same();
         }).onMessage(Hand.class, order -> {

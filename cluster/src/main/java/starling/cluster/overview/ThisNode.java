@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import starling.cluster.drain.NodeDrain;
 import starling.cluster.membership.LocalNode;
-import starling.media.actor.LocalRegistry;
+import starling.media.actor.LocalMembers;
 import starling.media.engine.MediaNode;
 
 /**
@@ -14,7 +14,7 @@ import starling.media.engine.MediaNode;
  * @param registry who is on it
  * @param drain takes it out of service
  */
-public record ThisNode(LocalNode facts, LocalRegistry registry, MediaNode media, NodeDrain drain) {
+public record ThisNode(LocalNode facts, LocalMembers registry, MediaNode media, NodeDrain drain) {
     public ThisNode {
         requireNonNull(facts, "facts");
         requireNonNull(registry, "registry");

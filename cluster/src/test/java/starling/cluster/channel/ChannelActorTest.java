@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import starling.cluster.EmptyNode;
 import starling.cluster.members.MembersActor;
 import starling.cluster.membership.NodeRef;
 import starling.cluster.membership.PlannedView;
@@ -58,7 +59,6 @@ import starling.core.rights.ModerationChange;
 import starling.core.rights.Ruling;
 import starling.core.spotlight.SpotlightChange;
 import starling.core.terms.ClientDefaults;
-import starling.media.actor.LocalRegistry;
 import starling.media.channel.Audience;
 import starling.media.channel.BranchNews;
 import starling.media.channel.HubNews;
@@ -67,7 +67,6 @@ import starling.media.channel.NodeLife;
 import starling.media.channel.PendingTakeovers;
 import starling.media.features.Features;
 import starling.media.port.Branch;
-import starling.media.port.Clocks;
 import starling.testing.VirtualTime;
 
 class ChannelActorTest {
@@ -87,7 +86,7 @@ class ChannelActorTest {
     private final AtomicLong nanos = new AtomicLong(Long.MAX_VALUE - Duration.ofSeconds(1).toNanos());
     private final TestProbe<ChannelActor.PlaceReply> client = kit.createTestProbe();
     private final TestProbe<ClusterSharding.ShardCommand> shard = kit.createTestProbe();
-    private final ChannelsHere here = new ChannelsHere(new LocalRegistry(Clocks.SYSTEM), Features.ALL,
+    private final ChannelsHere here = new ChannelsHere(EmptyNode.tables(), Features.ALL,
             ClientDefaults.STANDARD);
     private PlannedView cluster;
     private ActorRef<ChannelActor.Command> channel;

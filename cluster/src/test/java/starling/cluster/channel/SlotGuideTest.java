@@ -1,7 +1,5 @@
 package starling.cluster.channel;
 
-import starling.core.terms.ClientDefaults;
-import starling.media.features.Features;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,14 +13,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import starling.cluster.EmptyNode;
 import starling.cluster.membership.NodeRef;
 import starling.cluster.membership.PlannedView;
 import starling.cluster.node.NodeMode;
 import starling.cluster.placement.PlacementRule;
 import starling.core.id.ChannelId;
 import starling.core.member.ChannelCounts;
-import starling.media.actor.LocalRegistry;
-import starling.media.port.Clocks;
+import starling.core.terms.ClientDefaults;
+import starling.media.features.Features;
 
 class SlotGuideTest {
     private static final ChannelId ROOM = new ChannelId("room");
@@ -35,7 +34,7 @@ class SlotGuideTest {
     private final PlannedView cluster = new PlannedView(new Address("akka", "test"), OTHER,
             PlacementRule.ONE_NODE, nanos::get)
             .node(A, 1, NodeMode.NORMAL, true).node(B, 0, NodeMode.NORMAL, true);
-    private final ChannelsHere here = new ChannelsHere(new LocalRegistry(Clocks.SYSTEM), Features.ALL,
+    private final ChannelsHere here = new ChannelsHere(EmptyNode.tables(), Features.ALL,
             ClientDefaults.STANDARD);
     private final List<ChannelActor.Find> passedOn = new ArrayList<>();
     private final TestInbox<ChannelActor.PlaceReply> client = TestInbox.create();

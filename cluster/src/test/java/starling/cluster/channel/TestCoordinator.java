@@ -7,12 +7,11 @@ import java.util.Random;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import starling.cluster.EmptyNode;
 import starling.cluster.membership.NodeRef;
 import starling.core.terms.ClientDefaults;
-import starling.media.actor.LocalRegistry;
 import starling.media.channel.HubNews;
 import starling.media.features.Features;
-import starling.media.port.Clocks;
 
 /** The features of a coordinator that knows all nodes, without its actor. */
 final class TestCoordinator {
@@ -33,7 +32,7 @@ final class TestCoordinator {
     static <A> A reply(CoordinatorFeatures features, Function<ActorRef<A>, ChannelActor.Change> message) {
         TestInbox<A> inbox = TestInbox.create();
         RequestMessages.answer(message.apply(inbox.getRef()), features,
-                new ChannelsHere(new LocalRegistry(Clocks.SYSTEM), Features.ALL, ClientDefaults.STANDARD)).run();
+                new ChannelsHere(EmptyNode.tables(), Features.ALL, ClientDefaults.STANDARD)).run();
         return inbox.receiveMessage();
     }
 }

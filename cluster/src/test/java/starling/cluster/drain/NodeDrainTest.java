@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import starling.cluster.EmptyNode;
 import starling.cluster.membership.LocalNode;
 import starling.cluster.membership.SharedSettings;
 import starling.cluster.move.FakeMoves;
@@ -22,9 +22,6 @@ import starling.cluster.node.NodeMode;
 import starling.cluster.node.NodeName;
 import starling.cluster.node.NodeUrls;
 import starling.cluster.placement.PlacementRule;
-import starling.media.actor.LocalRegistry;
-import starling.media.move.StandbyPort;
-import starling.media.port.Clocks;
 import starling.media.port.ConnectionLimit;
 
 /** The mode before, during and after; closing itself is tried with whole nodes. */
@@ -33,7 +30,7 @@ class NodeDrainTest {
             new ConnectionLimit(10), Optional.empty(), false, "",
             SharedSettings.of(PlacementRule.GATHER, List.of(), new SecureRandom()));
     private final Deque<Runnable> tasks = new ArrayDeque<>();
-    private final NodeDrain drain = new NodeDrain(local, new LocalRegistry(Clocks.SYSTEM), Optional::empty, () -> 0,
+    private final NodeDrain drain = new NodeDrain(local, EmptyNode.members(), () -> 0, Optional::empty, () -> 0,
             (delay, task) -> tasks.add(task));
 
     @Test
@@ -98,12 +95,9 @@ class NodeDrainTest {
 
     @Test
     void shouldWaitForStandbysOnlyWithAThirdNodeAndUntilTheTimeout() {
-        LocalRegistry registry = new LocalRegistry(Clocks.SYSTEM);
-        registry.provide(StandbyPort.class, (StandbyPort) Proxy.newProxyInstance(getClass().getClassLoader(),
-                new Class<?>[]{StandbyPort.class}, (proxy, method, arguments) -> new StandbyPort.Counts(2, 0)));
         FakeMoves others = new FakeMoves().node("owner", 2, 10);
         AtomicLong nanos = new AtomicLong();
-        NodeDrain standby = new NodeDrain(local, registry, () -> Optional.of(others), nanos::get,
+        NodeDrain standby = new NodeDrain(local, EmptyNode.members(), () -> 2, () -> Optional.of(others), nanos::get,
                 (delay, task) -> tasks.add(task));
         standby.move(Optional.empty());
         assertEquals(0, standby.status().standbys());

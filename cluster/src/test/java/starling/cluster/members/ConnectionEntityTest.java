@@ -39,10 +39,11 @@ class ConnectionEntityTest {
     private final List<ClusterSharding.ShardCommand> passivations = new ArrayList<>();
     private CompletableFuture<Optional<Location>> found = CompletableFuture.completedFuture(Optional.of(A0));
     private boolean pending;
-    private final ActorRef<Object> entity = kit.spawn(ConnectionEntity.create(expected -> {
-        searches.add(expected);
-        return found.thenApply(location -> new ConnectionEntity.Located(location, pending));
-    }, forwarded::add, collect(passivations)));
+    private final ActorRef<Object> entity = kit
+            .spawn(ConnectionEntity.create(ConnectionId.random(new Random(1), 1), (id, expected) -> {
+                searches.add(expected);
+                return found.thenApply(location -> new ConnectionEntity.Located(location, pending, false));
+            }, forwarded::add, collect(passivations)));
 
     @BeforeAll
     static void startSystem() {

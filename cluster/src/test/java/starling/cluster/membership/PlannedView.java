@@ -18,6 +18,7 @@ import starling.cluster.node.NodeMode;
 import starling.cluster.node.NodeName;
 import starling.cluster.node.NodePlaces;
 import starling.cluster.node.NodeUrls;
+import starling.cluster.node.ProtocolLevel;
 import starling.cluster.placement.PlacementRule;
 import starling.media.port.Clocks;
 import starling.media.port.ConnectionLimit;
@@ -84,7 +85,9 @@ public final class PlannedView {
         NodeFacts facts = new NodeFacts(node.name(),
                 new NodeMembership(node.incarnation(), 1, Instant.EPOCH, false, region(node)),
                 mode, new NodePlaces(connections, 0, 10), urls(node), "2026.1.0",
-                new NodeFacts.Sharing(Optional.empty(), rule, moves, false, moves, moves), settings);
+                new NodeFacts.Sharing(Optional.empty(), rule, false,
+                        moves ? ProtocolLevel.CURRENT : ProtocolLevel.BASIC),
+                settings);
         nodes.put(node.name(),
                 new MemberNode(new NodeName(node.name()), node, address, true, reachable, Optional.of(facts)));
         view.publish(NodeTable.of(nodes));

@@ -11,6 +11,7 @@ import starling.cluster.node.NodeMembership;
 import starling.cluster.node.NodeMode;
 import starling.cluster.node.NodePlaces;
 import starling.cluster.node.NodeUrls;
+import starling.cluster.node.ProtocolLevel;
 import starling.media.engine.RelayEndpoint;
 
 class RelayPeersTest {
@@ -20,7 +21,7 @@ class RelayPeersTest {
     private static NodeFacts facts(String name, Optional<RelayFacts> relay) {
         return new NodeFacts(name, new NodeMembership(1, 1, Instant.EPOCH, false, "tokyo"), NodeMode.NORMAL,
                 new NodePlaces(0, 0, 10), new NodeUrls("ws://x", "http://x"), "2026.1.0",
-                new NodeFacts.Sharing(relay, null, false), null);
+                new NodeFacts.Sharing(relay, null, false, ProtocolLevel.BASIC), null);
     }
 
     private static NodeFacts facts(String name, long life) {

@@ -10,6 +10,7 @@ import starling.cluster.node.NodeMembership;
 import starling.cluster.node.NodeMode;
 import starling.cluster.node.NodePlaces;
 import starling.cluster.node.NodeUrls;
+import starling.cluster.node.ProtocolLevel;
 import starling.cluster.placement.PlacementRule;
 
 class ReportPaceTest {
@@ -62,6 +63,7 @@ class ReportPaceTest {
     private static NodeFacts facts(NodeMode mode, int connections, int most) {
         return new NodeFacts("a@127.0.0.1", new NodeMembership(1, 1, Instant.EPOCH, false), mode,
                 new NodePlaces(connections, 0, most), new NodeUrls("", ""), "2026.1.0",
-                new NodeFacts.Sharing(Optional.empty(), PlacementRule.GATHER, true), Map.of());
+                new NodeFacts.Sharing(Optional.empty(), PlacementRule.GATHER, false, ProtocolLevel.MIGRATION),
+                Map.of());
     }
 }

@@ -19,6 +19,7 @@ import starling.cluster.node.NodeMembership;
 import starling.cluster.node.NodeMode;
 import starling.cluster.node.NodePlaces;
 import starling.cluster.node.NodeUrls;
+import starling.cluster.node.ProtocolLevel;
 import starling.cluster.placement.PlacementRule;
 import starling.core.settings.SharedSetting;
 
@@ -74,7 +75,8 @@ class SharedSettingsTest {
                     settings("true", TOKEN))) {
                 watch.heard(new NodeFacts("b@127.0.0.2", new NodeMembership(1, 1, Instant.EPOCH, false),
                         NodeMode.NORMAL, new NodePlaces(0, 0, 10), new NodeUrls("", ""), "",
-                        new NodeFacts.Sharing(Optional.empty(), PlacementRule.GATHER, true), other.told()));
+                        new NodeFacts.Sharing(Optional.empty(), PlacementRule.GATHER, false, ProtocolLevel.MIGRATION),
+                        other.told()));
             }
 
             String advice = "; make them the same in sora.conf and restart the node that is wrong";

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import starling.cluster.EmptyNode;
 import starling.cluster.members.MemberCalls;
 import starling.cluster.membership.ClusterContext;
 import starling.cluster.membership.ClusterView;
@@ -19,7 +20,7 @@ import starling.cluster.node.NodeMode;
 import starling.cluster.placement.PlacementRule;
 import starling.core.id.ChannelId;
 import starling.core.load.LoadLevel;
-import starling.media.actor.LocalRegistry;
+import starling.media.actor.LocalMembers;
 import starling.media.channel.NodeLife;
 import starling.media.move.StandbyNodes;
 import starling.media.port.Clocks;
@@ -47,9 +48,9 @@ class ClusterStandbysTest {
                     .node(node("blocked"), NodeMode.BLOCK_NEW_CONNECTION, true, ON)
                     .node(node("us_1"), NodeMode.NORMAL, true, ON);
             ClusterView view = cluster.view();
-            LocalRegistry here = new LocalRegistry(Clocks.SYSTEM);
+            LocalMembers here = EmptyNode.members();
             StandbyNodes nodes = new ClusterStandbys(view,
-                    MemberCalls.start(
+                    new MemberCalls(
                             new ClusterContext(view, new AkkaTransport(kit.system()), Clocks.SYSTEM, new Random()),
                             here),
                     here);

@@ -105,7 +105,7 @@ public final class FakeMoves implements MovePort, Destinations {
 
     @Override
     public CompletionStage<MoveAnswer> answer(MoveRequest request) {
-        return MovePort.NONE.answer(request);
+        return CompletableFuture.completedStage(MoveAnswer.refused("it takes no connections of others"));
     }
 
     @Override

@@ -52,8 +52,8 @@ final class Examiner {
         this.now = now;
     }
 
-    CompletionStage<List<Examined>> examine(List<MemberTable.Row> rows, Branch branch, int secondsAgo) {
-        List<Member> members = rows.stream().map(MemberTable.Row::member).toList();
+    CompletionStage<List<Examined>> examine(List<ConnectionTable.Row> rows, Branch branch, int secondsAgo) {
+        List<Member> members = rows.stream().map(ConnectionTable.Row::member).toList();
         return (secondsAgo == 0 ? clients.ask(members) : CompletableFuture.completedStage(ClientSurvey.NOBODY))
                 .thenCompose(answers -> media.flows(members.stream().map(Member::connectionId).toList())
                         .thenCompose(flows -> expected(branch.channel())
@@ -75,7 +75,8 @@ final class Examiner {
         return clients.timers().completeOnTimeout(expected, ExpectedTracks.NONE, BRANCH_TIMEOUT);
     }
 
-    private List<Finding> judge(MemberTable.Row row, int secondsAgo, Optional<Supplier<FlowHistory<TrackKey>>> flows,
+    private List<Finding> judge(ConnectionTable.Row row, int secondsAgo,
+            Optional<Supplier<FlowHistory<TrackKey>>> flows,
             Optional<ClientWords> words, ExpectedTracks expected) {
         if (flows.isEmpty() && row.created().isPresent()) {
             return List.of(); // its media was up, so it has left since

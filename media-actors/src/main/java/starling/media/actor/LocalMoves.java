@@ -7,10 +7,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
 import starling.core.id.ConnectionId;
 import starling.media.actor.command.ConnectionCommand;
+import starling.media.actor.command.NodeCommand;
 import starling.media.move.MoveAnswer;
 import starling.media.move.MoveOutcome;
 import starling.media.move.MovePort;
@@ -26,34 +26,27 @@ final class LocalMoves implements MovePort {
 
     private record Wish(CompletableFuture<MoveOutcome> reply, ActorRef<?> asked) {}
 
-    private final Function<ConnectionId, Optional<ActorRef<ConnectionCommand>>> connections;
-    private final MemberTable members;
+    private final ConnectionTable connections;
+    private final Consumer<NodeCommand> nodeActor;
     private final Timers timers;
-    private final Predicate<ConnectionCommand.MoveStep> newcomers;
     /** Outcomes that are not known yet, and who was asked: a connection that comes back has two actors for a while. */
     private final Set<Wish> awaited = ConcurrentHashMap.newKeySet();
 
-    /**
-     * @param connections finds the actor of one; empty if it is not here
-     * @param newcomers starts and ends actors for connections that are to come, in order; false if the node has none yet
-     */
-    LocalMoves(Function<ConnectionId, Optional<ActorRef<ConnectionCommand>>> connections, MemberTable members,
-            Predicate<ConnectionCommand.MoveStep> newcomers, Timers timers) {
-        this.timers = timers;
+    LocalMoves(ConnectionTable connections, Consumer<NodeCommand> nodeActor, Timers timers) {
         this.connections = connections;
-        this.members = members;
-        this.newcomers = newcomers;
+        this.nodeActor = nodeActor;
+        this.timers = timers;
     }
 
     @Override
     public CompletionStage<MoveOutcome> move(ConnectionId connection, MoveTarget to) {
-        ActorRef<ConnectionCommand> actor = connections.apply(connection).orElse(null);
+        ActorRef<ConnectionCommand> actor = connections.actor(connection).orElse(null);
         if (actor == null) {
             return CompletableFuture.completedStage(GONE);
         }
         Wish wish = new Wish(new CompletableFuture<>(), actor);
         awaited.add(wish);
-        if (connections.apply(connection).equals(Optional.of(actor))) {
+        if (connections.actor(connection).equals(Optional.of(actor))) {
             actor.tell(new ConnectionCommand.Move(to, wish.reply()));
         } else {
             wish.reply().complete(GONE); // its end may have been told just now
@@ -64,7 +57,7 @@ final class LocalMoves implements MovePort {
 
     @Override
     public Optional<Integer> epoch(ConnectionId connection) {
-        return members.row(connection).map(MemberTable.Row::epoch);
+        return connections.row(connection).map(ConnectionTable.Row::epoch);
     }
 
     /** It has ended and is found no more, perhaps with a wish in its mailbox. */
@@ -75,17 +68,11 @@ final class LocalMoves implements MovePort {
     @Override
     public CompletionStage<MoveAnswer> answer(MoveRequest request) {
         ConnectionCommand.MoveStep step = new ConnectionCommand.MoveStep(request, new CompletableFuture<>());
-        boolean told = request.step() == MoveRequest.Step.PREPARE || request.step() == MoveRequest.Step.CANCEL
-                ? newcomers.test(step)
-                : tell(step);
-        return told
-                ? timers.orTimeout(step.reply(), MOVE_TIMEOUT)
-                : CompletableFuture.completedStage(MoveAnswer.refused("it does not expect the connection"));
-    }
-
-    private boolean tell(ConnectionCommand.MoveStep step) {
-        Optional<ActorRef<ConnectionCommand>> actor = connections.apply(step.request().connection());
-        actor.ifPresent(here -> here.tell(step));
-        return actor.isPresent();
+        if (request.step() == MoveRequest.Step.PREPARE || request.step() == MoveRequest.Step.CANCEL) {
+            nodeActor.accept(new NodeCommand.Receive(step));
+        } else if (!connections.tell(request.connection(), step)) {
+            step.reply().complete(MoveAnswer.refused("it does not expect the connection"));
+        }
+        return timers.orTimeout(step.reply(), MOVE_TIMEOUT);
     }
 }

@@ -11,12 +11,10 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
@@ -43,18 +41,12 @@ import starling.media.actor.connection.migration.ArrivalActor;
 import starling.media.actor.connection.migration.Migration;
 import starling.media.actor.connection.standby.StandbyActor;
 import starling.media.actor.connection.standby.StandbyKeeper;
-import starling.media.actor.connection.standby.Standbys;
 import starling.media.features.Features;
-import starling.media.members.EndOrders;
-import starling.media.members.MemberSelection;
-import starling.media.members.OrderPort;
 import starling.media.move.Handover;
 import starling.media.move.MoveAnswer;
 import starling.media.move.MoveForm;
 import starling.media.move.MoveRequest;
-import starling.media.move.StandbyPort;
 import starling.media.port.NodeContext;
-import starling.media.port.RecorderPort;
 import starling.media.port.SignalingInput;
 import starling.media.port.SignalingSocket;
 
@@ -79,8 +71,6 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
 
     private static final class Channel {
         private final ActorRef<BranchCommand> actor;
-        /** The connections that are about to arrive by a migration or a takeover. */
-        private final Map<ConnectionId, ActorRef<ConnectionCommand>> expected = new LinkedHashMap<>(0);
         private long joins;
         /** The session is to end with the last of its connections, and takes no others. */
         private boolean ending;
@@ -94,50 +84,38 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
 
     private final TimerScheduler<NodeCommand> timers;
     private final NodeContext node;
-    private final LocalRegistry registry;
+    private final NodeTables tables;
+    private final ConnectionTable table;
     private final ConnectionHost host;
-    /** Empty unless {@code cluster_standby} is set. */
-    private final Optional<Standbys> standbys;
+    private final BranchActor.Parent parent;
     private final Map<ActorRef<?>, Child> connections = new HashMap<>();
     private final Map<ChannelId, Channel> channels = new HashMap<>();
     private final Map<ActorRef<?>, ChannelId> channelsByActor = new HashMap<>();
     private final Set<ActorRef<Done>> shutDownRequests = new HashSet<>();
-    private final Arrivals arrivals = new Arrivals(this::startArrival);
     private long spawned;
     private boolean stopping;
 
     private NodeActor(ActorContext<NodeCommand> context, TimerScheduler<NodeCommand> timers, NodeContext node,
-            LocalRegistry registry) {
+            NodeTables tables) {
         super(context);
         this.timers = timers;
         this.node = node;
-        this.registry = registry;
+        this.tables = tables;
+        this.table = tables.connections;
         Turnstile turnstile = new Turnstile(node.limit().joins(), node.media()::handshakeDelayNanos,
                 context.getExecutionContext(), node.clocks());
         this.host = new ConnectionHost(node, turnstile, context.getSelf(), this::resume, NodeActor::parts);
-        EndOrders orders = new EndOrders();
-        this.standbys = node.settings().signaling().standby()
-                ? Optional.of(new Standbys(node, context.getSelf(), orders))
-                : Optional.empty();
-        standbys.ifPresent(table -> {
-            registry.provide(Standbys.class, table);
-            registry.provide(StandbyPort.class, table);
-        });
-        registry.provide(OrderPort.class, new LocalOrders(node, registry, orders, standbys));
-        registry.nodeStarted(context.getSelf(), node.media());
-        registry.provide(RecorderPort.class, node.recorder());
+        this.parent = new BranchActor.Parent(node, context.getSelf(), Features.ALL, tables.channels, tables.standbys,
+                tables.lost);
+        tables.nodeActor.complete(context.getSelf());
         if (node.settings().signaling().moves()) {
             node.clocks().timers().background().execute(MoveForm::warmUp);
         }
     }
 
-    /**
-     * @param registry told of connections and branches from now on. It has to be the first of the listeners of {@code node}, too: the others may
-     *            look up whom they hear of
-     */
-    public static Behavior<Command> create(NodeContext node, LocalRegistry registry) {
+    public static Behavior<Command> create(NodeContext node, NodeTables tables) {
         return Behaviors.<NodeCommand>setup(context -> Behaviors
-                .withTimers(timers -> new NodeActor(context, timers, node, registry))).narrow();
+                .withTimers(timers -> new NodeActor(context, timers, node, tables))).narrow();
     }
 
     /** Hands a new WebSocket to a node's actor; usable from any thread at once. */
@@ -154,7 +132,7 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
                 .onMessage(NodeCommand.JoinChannel.class, this::onJoinChannel)
                 .onMessage(NodeCommand.LeaveChannel.class, this::onLeaveChannel)
                 .onMessage(NodeCommand.EndHeld.class, held -> {
-                    registry.unlist(held.connection());
+                    table.unlist(held.connection());
                     return this;
                 })
                 .onMessage(NodeCommand.Receive.class, this::onReceive)
@@ -182,17 +160,14 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
                         : new SignalingSession(signaling, id, node.random(), node.clocks().nanos());
         ActorRef<ConnectionCommand> actor = startConnection(id,
                 ConnectionActor.create(host, id, protocol, message.socket(), message.input()));
-        registry.connectionStarted(id, actor, message.socket());
+        table.opened(id, actor, message.socket());
         return this;
     }
 
     private Behavior<NodeCommand> onReceive(NodeCommand.Receive message) {
-        arrivals.take(message.step());
+        MoveRequest request = message.step().request();
+        table.prepare(message.step(), () -> startConnection(request.connection(), ArrivalActor.create(host, request)));
         return this;
-    }
-
-    private ActorRef<ConnectionCommand> startArrival(MoveRequest first) {
-        return startConnection(first.connection(), ArrivalActor.create(host, first));
     }
 
     private static List<ConnectionPart> parts(Connection connection) {
@@ -211,10 +186,10 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
 
     private Behavior<NodeCommand> onStandBy(NodeCommand.StandBy asked) {
         ConnectionId id = asked.request().connection();
-        if (stopping || registry.channelOf(id).isPresent()) {
+        if (stopping || table.row(id).isPresent()) {
             asked.reply().complete(MoveAnswer.refused(stopping ? "it stops" : "it still lists the connection itself"));
         } else {
-            standbys.orElseThrow().open(asked, opening -> startConnection(id,
+            tables.standbys.open(asked, node.cluster(), opening -> startConnection(id,
                     StandbyActor.create(host, id, opening)));
         }
         return this;
@@ -228,66 +203,71 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
         return actor;
     }
 
+    /** The table changes before the local channel hears of an arrival or a freeze. Operations that have waited for a freeze reach the channel after its end. */
     private Behavior<NodeCommand> onMemberMove(MemberMove step) {
-        if (step instanceof MemberMove.Expect expect) {
-            expect(expect);
-            return this;
+        if (step instanceof MemberMove.Expect expect && !expect(expect)) {
+            return refuse(expect.connection());
+        } else if (step instanceof MemberMove.Arrive arrive && !arrive(arrive)) {
+            return refuse(arrive.connection());
+        } else if (step instanceof MemberMove.Describe describe) {
+            table.freeze(describe.id());
         }
-        if (step instanceof MemberMove.Arrive arrive) {
-            arrivals.arrived(arrive.moved().member().connectionId());
+        if (tables.hasStandbys) {
+            tables.standbys.moved(step);
         }
         Channel channel = channels.get(step.channel());
-        if (channel != null && step instanceof MemberMove.Forget forget) {
-            channel.expected.remove(forget.id());
-        }
-        if (step instanceof MemberMove.Arrive arrive
-                && !takes(channel, arrive.moved().member().connectionId())) {
-            arrive.connection().tell(new ConnectionCommand.Ended(CloseReason.CHANNEL_UNAVAILABLE));
-            return this;
-        }
-        registry.moved(step);
-        standbys.ifPresent(table -> table.moved(step));
         if (channel != null) {
             channel.actor.tell(step);
-            endWithoutMembers(step.channel());
-        } else if (step instanceof MemberMove.Depart depart) {
-            registry.tell(depart.moved().member().connectionId(), new MemberMove.Released());
         }
-        registry.passedOn(step);
+        if (step instanceof MemberMove.Stay stay) {
+            table.stayed(stay.id());
+        } else if (step instanceof MemberMove.Depart depart) {
+            table.departed(depart.moved());
+            if (channel == null) {
+                table.tell(depart.moved().member().connectionId(), new MemberMove.Released());
+            }
+            endWithoutMembers(step.channel());
+        }
         return this;
     }
 
-    private void expect(MemberMove.Expect expect) {
-        if (stopping || registry.channelOf(expect.id()).isPresent()) {
-            expect.connection().tell(new ConnectionCommand.Ended(CloseReason.CHANNEL_UNAVAILABLE));
-            return;
+    private boolean expect(MemberMove.Expect expect) {
+        if (stopping || table.row(expect.id()).isPresent()) {
+            return false;
         }
         Channel channel = channels.computeIfAbsent(expect.channel(),
                 id -> startChannel(id, Optional.of(expect.session())));
-        if (channel.ending) {
-            expect.connection().tell(new ConnectionCommand.Ended(CloseReason.CHANNEL_UNAVAILABLE));
-            return;
+        if (!channel.ending) {
+            table.expected(expect);
+            channel.joins++;
         }
-        registry.connectionExpected(expect.id(), expect.connection());
-        channel.expected.put(expect.id(), expect.connection());
-        channel.joins++;
-        channel.actor.tell(expect);
+        return !channel.ending;
     }
 
     /** A session that is ending takes only those it has expected. They are disconnected already, and only this node can report their end. */
-    private boolean takes(@Nullable Channel channel, ConnectionId id) {
-        return channel != null && (channel.expected.remove(id) != null || !channel.ending)
-                && registry.channelOf(id).isEmpty();
+    private boolean arrive(MemberMove.Arrive arrive) {
+        ConnectionId id = arrive.moved().member().connectionId();
+        Channel channel = channels.get(arrive.channel());
+        boolean takes = channel != null && table.row(id).isEmpty()
+                && (!channel.ending || table.occupants(arrive.channel()).contains(id));
+        if (takes) {
+            table.arrived(arrive);
+        }
+        return takes;
+    }
+
+    private Behavior<NodeCommand> refuse(ActorRef<ConnectionCommand> connection) {
+        connection.tell(new ConnectionCommand.Ended(CloseReason.CHANNEL_UNAVAILABLE));
+        return this;
     }
 
     private Behavior<NodeCommand> onJoinChannel(NodeCommand.JoinChannel message) {
         Channel channel = channels.computeIfAbsent(message.member().channelId(),
                 id -> startChannel(id, message.session()));
         if (channel.ending) {
-            message.connection().tell(new ConnectionCommand.Ended(CloseReason.CHANNEL_UNAVAILABLE));
-            return this;
+            return refuse(message.connection());
         }
-        registry.connectionJoined(message.member());
+        table.joined(message.member());
         channel.joins++;
         channel.actor.tell(
                 new BranchCommand.Join(message.member(), message.connection(), message.meter(), message.identity()));
@@ -313,12 +293,12 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
 
     private Behavior<NodeCommand> onEndSession(NodeCommand.EndSession message) {
         Channel channel = channels.get(message.channel());
-        boolean current = registry.branch(message.channel())
+        boolean current = tables.branch(message.channel())
                 .filter(branch -> branch.session().equals(message.session())).isPresent();
         if (channel != null && current) {
             channel.ending = true;
-            registry.disconnect(MemberSelection.all(message.channel()), "");
-            channel.expected.values().forEach(actor -> actor.tell(new ConnectionCommand.Disconnect(JsonText.NONE)));
+            table.occupants(message.channel())
+                    .forEach(id -> table.tell(id, new ConnectionCommand.Disconnect(JsonText.NONE)));
             endWithoutMembers(message.channel());
         }
         return this;
@@ -327,7 +307,7 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
     /** What a session's connections have to tell of their end comes before the session's own. */
     private void endWithoutMembers(ChannelId id) {
         Channel channel = channels.get(id);
-        if (channel != null && channel.ending && channel.expected.isEmpty() && !registry.hasMembers(id)) {
+        if (channel != null && channel.ending && table.occupants(id).isEmpty()) {
             channels.remove(id);
             channel.actor.tell(new BranchCommand.Stop());
         }
@@ -355,9 +335,9 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
     private Behavior<NodeCommand> onTerminated(Terminated signal) {
         Child connection = connections.remove(signal.getRef());
         if (connection != null) {
-            registry.connectionGone(connection.id(), connection.actor()).ifPresent(this::endWithoutMembers);
-            arrivals.ended(connection.id(), connection.actor());
-            standbys.ifPresent(table -> table.remove(connection.id(), connection.actor()));
+            table.ended(connection.id(), connection.actor()).ifPresent(this::endWithoutMembers);
+            tables.moves.gone(connection.actor());
+            tables.standbys.remove(connection.id(), connection.actor());
             answerWhenEmpty();
         }
         ChannelId channel = channelsByActor.remove(signal.getRef());
@@ -370,7 +350,7 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
 
     private Channel startChannel(ChannelId id, Optional<SessionId> session) {
         ActorRef<BranchCommand> actor = getContext()
-                .spawnAnonymous(BranchActor.create(node, Features.ALL, registry, getContext().getSelf(), id, session));
+                .spawnAnonymous(BranchActor.create(parent, id, session));
         getContext().watch(actor);
         channelsByActor.put(actor, id);
         return new Channel(actor);

@@ -73,9 +73,16 @@ public sealed interface HubNews {
         }
     }
 
+    /** A message of the stream that {@link Attached} begins. */
+    sealed interface Numbered extends HubNews {
+        long stream();
+
+        long number();
+    }
+
     /** The complete members of another branch; replaces what was known of it. */
     record Listing(long stream, long number, NodeLife node, @JsonUnwrapped NewsPage part,
-            List<MemberFacts> members) implements HubNews {
+            List<MemberFacts> members) implements Numbered {
         public Listing {
             requireNonNull(node, "node");
             requireNonNull(part, "part");
@@ -91,7 +98,7 @@ public sealed interface HubNews {
      */
     record Change(long stream, long number, NodeLife node, List<MemberFacts> joined, List<ConnectionId> left,
             @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Audience> audience,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Arrived> arrived) implements HubNews {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Arrived> arrived) implements Numbered {
         public Change {
             requireNonNull(node, "node");
             joined = List.copyOf(joined);
@@ -114,7 +121,7 @@ public sealed interface HubNews {
 
     /** The application has put other metadata, JSON text, for a member of another branch. */
     record Metadata(long stream, long number, NodeLife node, ConnectionId connection,
-            String metadata) implements HubNews {
+            String metadata) implements Numbered {
         public Metadata {
             requireNonNull(node, "node");
             requireNonNull(connection, "connection");
@@ -131,7 +138,7 @@ public sealed interface HubNews {
      */
     record Checked(long stream, long number, long hash,
             @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Audience> audience,
-            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<List<ConnectionId>> takeovers) implements HubNews {
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<List<ConnectionId>> takeovers) implements Numbered {
         public Checked {
             audience = audience == null ? Optional.empty() : audience;
             takeovers = takeovers == null ? Optional.empty() : takeovers;

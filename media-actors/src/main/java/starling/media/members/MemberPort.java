@@ -2,7 +2,6 @@ package starling.media.members;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import starling.core.id.ChannelId;
 import starling.core.id.ClientId;
@@ -25,9 +24,7 @@ public interface MemberPort {
     Optional<ChannelId> channelOf(ConnectionId connection);
 
     /** Completes at once, unless the connection is being handed to another node: then when it has gone or stayed, or after a few seconds. */
-    default CompletionStage<?> afterMove(ConnectionId connection) {
-        return CompletableFuture.completedFuture(true);
-    }
+    CompletionStage<?> afterMove(ConnectionId connection);
 
     /** Members here that are selected, those on their way in included. */
     int count(MemberSelection selection);
@@ -99,13 +96,13 @@ public interface MemberPort {
     /** Asks a feature of a channel here. Fails with a {@code TimeoutException} after a few seconds. */
     <R> CompletionStage<R> ask(ChannelId channel, LocalRequest<?, R> request);
 
-    /** A service of this node, by the type of its port; empty if the node has none. */
-    <S> Optional<S> service(Class<S> port);
+    OrderPort orders();
+
+    /** Empty without {@code cluster_standby}. */
+    Optional<StandbyPort> standbys();
 
     /** Records the members here. */
-    default RecorderPort recorder() {
-        return service(RecorderPort.class).orElse(RecorderPort.NONE);
-    }
+    RecorderPort recorder();
 
     /** Has a receiver here get other encodings; answers within a few seconds. */
     CompletionStage<EncodingWish.Outcome> wish(PictureWish wish);
@@ -120,22 +117,16 @@ public interface MemberPort {
     List<ListedSession> sessions(Optional<ChannelId> channel, Optional<ChannelId> after, int limit);
 
     /** Shows what members here send and get. */
-    default CapturePort captures() {
-        return service(CapturePort.class).orElse(CapturePort.NONE);
-    }
+    CapturePort captures();
 
     /** Knows who of the members here wants the results of audio streaming. */
-    default AudioStreamingPort streams() {
-        return service(AudioStreamingPort.class).orElse(AudioStreamingPort.NONE);
-    }
+    AudioStreamingPort streams();
 
     /** Hands members here to other nodes, and takes theirs. */
-    default MovePort moves() {
-        return MovePort.NONE;
-    }
+    MovePort moves();
 
     /** See {@link StandbyPort#hasBacklog}; false without standbys. */
     default boolean hasTakeoverBacklog() {
-        return service(StandbyPort.class).filter(StandbyPort::hasBacklog).isPresent();
+        return standbys().filter(StandbyPort::hasBacklog).isPresent();
     }
 }

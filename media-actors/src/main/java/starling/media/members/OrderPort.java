@@ -8,22 +8,20 @@ import starling.core.id.ChannelId;
 /** Makes API calls hold for connections whose node has missed them (ADR 68). Any thread; never blocks. */
 @NullMarked
 public interface OrderPort {
+
     /**
      * @param pending the number of pending takeovers that the order ends
      * @param removedNodes those that may still serve a selected participant
      */
-    record Recorded(int pending, List<String> removedNodes) {
-        public static final Recorded NOBODY = new Recorded(0, List.of());
-    }
+    record Recorded(int pending, List<String> removedNodes) {}
 
-    /** Keeps the order for later takeovers and for nodes that rejoin. */
+    EndLog log();
+
+    /** Logs the order, and applies it to pending takeovers. Call it before ending the connections here, so that none joins or arrives in between. */
     Recorded record(EndOrder order);
 
-    /** The same for a removal. The standbys here also keep the new state. */
+    /** The same for moderation, which may remove a client. The standbys here also keep the new state. */
     Recorded record(ModerationOrder order);
-
-    /** The newest orders for these channels; as many as fit into one message. */
-    List<EndOrder.Aged> recent(List<ChannelId> channels);
 
     /** Ends the selected connections that are older than the order. */
     void replay(EndOrder.Aged missed);

@@ -1,31 +1,11 @@
 package starling.media.move;
 
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import starling.core.id.ConnectionId;
 
 /** Hands connections of this node to others while their clients talk, and takes theirs. Any thread; never blocks. */
 public interface MovePort {
-    /** Of a node that does neither. */
-    MovePort NONE = new MovePort() {
-        @Override
-        public CompletionStage<MoveOutcome> move(ConnectionId connection, MoveTarget to) {
-            return CompletableFuture
-                    .completedStage(new MoveOutcome(MoveOutcome.Kind.IMMOVABLE, "this node moves none"));
-        }
-
-        @Override
-        public Optional<Integer> epoch(ConnectionId connection) {
-            return Optional.empty();
-        }
-
-        @Override
-        public CompletionStage<MoveAnswer> answer(MoveRequest request) {
-            return CompletableFuture.completedStage(MoveAnswer.refused("it takes no connections of others"));
-        }
-    };
-
     /** Completes normally: mostly within half a second, after a minute at the latest. Once it has moved, the node may stop. */
     CompletionStage<MoveOutcome> move(ConnectionId connection, MoveTarget to);
 

@@ -1,7 +1,6 @@
 package starling.media.port;
 
 import java.time.Instant;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 import starling.core.id.ConnectionId;
@@ -13,23 +12,6 @@ import starling.media.channel.RecordingPart;
 
 /** Writes what members of channels send into files, on the node that they are connected to. Any thread; never blocks. */
 public interface RecorderPort {
-    /** Of a node that records nothing. */
-    RecorderPort NONE = new RecorderPort() {
-        @Override
-        public void begin(Recording recording, Member member, int moves) {}
-
-        @Override
-        public void end(ConnectionId connection) {}
-
-        @Override
-        public void close(Recording recording, boolean reports) {}
-
-        @Override
-        public CompletionStage<RecordingPart> part(RecordingId recording, int from) {
-            return CompletableFuture.completedStage(RecordingPart.NONE);
-        }
-    };
-
     /**
      * A member of this node is recorded from now on.
      *

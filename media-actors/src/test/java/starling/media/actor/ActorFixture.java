@@ -48,8 +48,6 @@ import starling.media.channel.BranchNews;
 import starling.media.channel.HubNews;
 import starling.media.channel.NodeLife;
 import starling.media.features.Features;
-import starling.media.members.EndOrders;
-import starling.media.members.OrderPort;
 import starling.media.move.StandbyNodes;
 import starling.media.port.Approval;
 import starling.media.port.AuthPort;
@@ -81,9 +79,9 @@ public final class ActorFixture {
         public volatile Optional<StandbyNodes> standbys = Optional.empty();
         /** The nodes whose machines refuse connections. */
         public final Set<String> exited = ConcurrentHashMap.newKeySet();
-        private final LocalRegistry branches;
+        private final NodeTables branches;
 
-        private ScriptedCluster(LocalRegistry branches) {
+        private ScriptedCluster(NodeTables branches) {
             this.branches = branches;
         }
 
@@ -136,8 +134,10 @@ public final class ActorFixture {
     private volatile Duration clockSetBy = Duration.ZERO;
     public final RandomGenerator random = RandomGenerator.of("L64X128MixRandom");
     public final ScriptedMediaNode media = new ScriptedMediaNode();
-    public final LocalRegistry registry = new LocalRegistry(Clocks.SYSTEM);
-    public final ScriptedCluster cluster = new ScriptedCluster(registry);
+    private final Clocks clocks = new Clocks(nanos::get, () -> Instant.EPOCH.plus(clockSetBy).plusNanos(nanos.get()));
+    public final NodeTables tables;
+    public final LocalMembers registry;
+    public final ScriptedCluster cluster;
     public final NodeCounters counters = new NodeCounters();
     public final Reports reports = new Reports();
     public volatile AuthPort auth = AuthPort.OPEN;
@@ -146,6 +146,14 @@ public final class ActorFixture {
     public final ScriptedRecorder recorder = new ScriptedRecorder();
 
     public ActorFixture(ActorTestKit kit) {
+        this(kit, new ConnectionLimit(10), false);
+    }
+
+    /** @param limit of the standbys */
+    public ActorFixture(ActorTestKit kit, ConnectionLimit limit, boolean standbys) {
+        tables = new NodeTables(clocks, limit, standbys);
+        cluster = new ScriptedCluster(tables);
+        registry = new LocalMembers(node(10), tables, null);
         this.kit = kit;
         this.time = VirtualTime.of(kit.system());
     }
@@ -161,8 +169,8 @@ public final class ActorFixture {
         return node(new ConnectionLimit(maxConnections));
     }
 
-    public OrderPort orders() {
-        return new LocalOrders(node(10), registry, new EndOrders(), Optional.empty());
+    public int sockets() {
+        return tables.connections.actors().size();
     }
 
     public NodeContext node(ConnectionLimit limit) {
@@ -172,15 +180,17 @@ public final class ActorFixture {
                 new ConnectRules(true, 16_384, false, false, false, false), true, false, true, true,
                 KeepAliveSettings.STANDARD, SignalingLimits.STANDARD);
         return new NodeContext(new NodeContext.Settings(NODE_KEY, settings, SESSION_IDLE, ReportIntervals.STANDARD),
-                new Clocks(nanos::get, () -> Instant.EPOCH.plus(clockSetBy).plusNanos(nanos.get())), random, media,
-                cluster, limit, NodeEvents.all(registry, counters, reports),
+                clocks, random, media,
+                cluster, limit, NodeEvents.all(tables.events(), counters, reports),
                 new Approval((question, client) -> auth.authorize(question, client), sessions), rpc,
                 recorder);
     }
 
     /** The branch of a channel that may have a session on other nodes. */
     public Behavior<BranchCommand> branch(ActorRef<NodeCommand> parent, ChannelId id, Optional<SessionId> session) {
-        return BranchActor.create(node(10), Features.ALL, registry, parent, id, session);
+        return BranchActor.create(
+                new BranchActor.Parent(node(10), parent, Features.ALL, tables.channels, tables.standbys, tables.lost),
+                id, session);
     }
 
     /** Somebody corrects the clock of day; nothing else changes by that. */

@@ -78,8 +78,10 @@ class ExaminerTest {
     private Stream<Finding> findings() {
         Examiner examiner = new Examiner(media, new ClientSurvey((client, question) -> false, Clocks.SYSTEM.timers()),
                 this::answer, NOW);
-        List<Examined> all = examiner.examine(List.of(new MemberTable.Row(viewer, NOW.minusSeconds(61), created, 0)),
-                new Branch(ROOM, SessionId.random(random), 2), 0).toCompletableFuture().join();
+        List<Examined> all = examiner
+                .examine(List.of(new ConnectionTable.Row(viewer, NOW.minusSeconds(61), created, 0)),
+                        new Branch(ROOM, SessionId.random(random), 2), 0)
+                .toCompletableFuture().join();
         return all.stream().flatMap(one -> one.findings().stream());
     }
 

@@ -29,6 +29,8 @@ public final class Client {
     /** The nodes outside its allowed regions. */
     public volatile Set<Integer> forbiddenNodes = Set.of();
     public volatile String connectionId = "";
+    /** The connection that it replaces, if it reconnects. Only simulated clients send it. */
+    public volatile String previousId = "";
     /** The standby node of the latest offer, or 0. */
     public volatile int standby;
     /** The same when the first fault struck. */

@@ -54,6 +54,9 @@ final class SignalingModel {
         ObjectNode connect = Testbed.JSON.createObjectNode().put("type", "connect").put("channel_id", client.channel)
                 .put("role", client.isViewer() ? "recvonly" : "sendrecv").put("redirect", redirected);
         connect.putObject("metadata").put("access_token", Integer.toString(history.clients.indexOf(client)));
+        if (!client.previousId.isEmpty()) {
+            connect.putObject("starling_resume").put("previous_connection_id", client.previousId);
+        }
         switch (client.kind) {
             case MOVABLE -> connect.put("video", false).put("data_channel_signaling", true)
                     .put("ignore_disconnect_websocket", true);

@@ -28,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -75,6 +76,8 @@ final class SimulatedCluster implements Testbed, AutoCloseable {
     Consumer<GossipModel> onRemoval = member -> {};
     /** Whether the history gets {@link #DETAILS}. */
     boolean details;
+    /** The nodes that speak as the {@link LastRelease} does. */
+    IntPredicate released = node -> false;
     private final Shape shape;
     private final History history;
     private final Disk[] disks;

@@ -20,6 +20,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import starling.cluster.node.ClusterMessage;
 import starling.cluster.node.NodeTransport;
+import starling.partition.system.Finding;
+import starling.partition.system.Invariant;
 import starling.partition.system.Testbed;
 
 /** One actor system of a simulated process. */
@@ -88,7 +90,14 @@ final class SimulatedTransport implements NodeTransport {
             arrival.accept(this, message);
             return;
         }
-        Wire.Frame frame = cluster.actors.wire.write(this, message);
+        boolean released = cluster.released.test(process.number);
+        if (!LastRelease.knows(message) && released) {
+            return;
+        } else if (!LastRelease.knows(message) && cluster.released.test(node)) {
+            cluster.defects.add(new Finding(Invariant.NO_DEFECT, "node " + node + " is too old for " + message));
+        }
+        Wire.Frame frame = cluster.actors.wire.write(this,
+                released || cluster.released.test(node) ? LastRelease.strip(message, released) : message);
         cluster.sent(process.number, node, message);
         cluster.network.send(process.number, node,
                 () -> cluster.member(node).ifPresent(there -> there.transport().host.post(0, () -> {

@@ -29,6 +29,11 @@ record Simulation(Scenario scenario, SimulatedCluster.Shape shape, long timing) 
                 random.nextLong());
     }
 
+    /** Whether every other node is of the last release. */
+    private boolean isMixed() {
+        return scenario.seed() % 10 == 9;
+    }
+
     Result play() {
         return play(false, false);
     }
@@ -50,6 +55,7 @@ record Simulation(Scenario scenario, SimulatedCluster.Shape shape, long timing) 
             SystemRun run = new SystemRun(cluster, scenario, 1);
             cluster.backend = run.backend::answer;
             cluster.details = details;
+            cluster.released = node -> isMixed() && node % 2 == scenario.seed() / 10 % 2;
             while (!run.isWhole() && history.now() < START_MILLIS) {
                 cluster.sleep(500);
             }
@@ -67,6 +73,7 @@ record Simulation(Scenario scenario, SimulatedCluster.Shape shape, long timing) 
 
     @Override
     public String toString() {
-        return scenario + ", " + shape.nodes() + " nodes" + (shape.regions() ? " in regions" : "");
+        return scenario + ", " + shape.nodes() + " nodes" + (shape.regions() ? " in regions" : "")
+                + (isMixed() ? " of two versions" : "");
     }
 }

@@ -1,18 +1,13 @@
 package starling.media.actor.branch;
 
-import java.util.Iterator;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import starling.core.id.ConnectionId;
 import starling.core.member.ChannelCounts;
 import starling.core.member.MemberFacts;
 import starling.media.channel.Audience;
 
 /** Announced members of this node of which other nodes know only how many there are. Pure; not thread safe. */
 final class AudienceBook {
-    private final Map<ConnectionId, ChannelMembers.Entry> members = new LinkedHashMap<>();
     private ChannelCounts counts = ChannelCounts.NONE;
     private long total;
     /** See {@link Audience#away}. */
@@ -23,32 +18,24 @@ final class AudienceBook {
     private boolean changed;
 
     void add(ChannelMembers.Entry entry) {
-        members.put(entry.member.connectionId(), entry);
         counts = counts.plus(ChannelCounts.one(entry.member.role()));
         entry.counted = true;
         total++;
         passed(entry, false);
     }
 
-    /** False: it is none of them. */
-    boolean remove(ConnectionId id) {
-        ChannelMembers.Entry entry = members.remove(id);
-        if (entry != null) {
-            counts = counts.minus(ChannelCounts.one(entry.member.role()));
-            passed(entry, true);
-        }
-        return entry != null;
+    void remove(ChannelMembers.Entry entry) {
+        counts = counts.minus(ChannelCounts.one(entry.member.role()));
+        passed(entry, true);
     }
 
     /** One has moved here, who stays in the total of the node where he began. */
     void arrived(ChannelMembers.Entry entry) {
-        members.put(entry.member.connectionId(), entry);
         entry.counted = true;
         moved(ChannelCounts.one(entry.member.role()));
     }
 
     void departed(ChannelMembers.Entry entry) {
-        members.remove(entry.member.connectionId());
         moved(ChannelCounts.NONE.minus(ChannelCounts.one(entry.member.role())));
     }
 
@@ -62,23 +49,15 @@ final class AudienceBook {
         return away;
     }
 
-    /** Takes the oldest out, at most so many: they are listed from now on. */
-    Map<ConnectionId, ChannelMembers.Entry> take(int most) {
-        Map<ConnectionId, ChannelMembers.Entry> taken = new LinkedHashMap<>();
-        for (Iterator<ChannelMembers.Entry> each = members.values().iterator(); each.hasNext()
-                && taken.size() < most;) {
-            ChannelMembers.Entry entry = each.next();
-            each.remove();
-            entry.counted = false;
-            taken.put(entry.member.connectionId(), entry);
-            counts = counts.minus(ChannelCounts.one(entry.member.role()));
-        }
-        total -= taken.size();
-        return taken;
+    /** It is listed from now on. */
+    void list(ChannelMembers.Entry entry) {
+        entry.counted = false;
+        counts = counts.minus(ChannelCounts.one(entry.member.role()));
+        total--;
     }
 
     boolean isEmpty() {
-        return members.isEmpty();
+        return counts.connections() == 0;
     }
 
     /** Whether it is not as it was told last. */

@@ -1,5 +1,7 @@
 package starling.media.actor.branch;
 
+import static java.util.Objects.requireNonNull;
+
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
@@ -7,6 +9,7 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
+import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +25,10 @@ import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.ConnectionCommand;
 import starling.media.actor.command.MemberMove;
 import starling.media.actor.command.NodeCommand;
-import starling.media.actor.elsewhere.Onward;
+import starling.media.actor.command.Takeovers;
+import starling.media.actor.roster.CoordinatorStream;
+import starling.media.actor.roster.Effect;
+import starling.media.actor.roster.Roster;
 import starling.media.channel.HubNews;
 import starling.media.feature.ChannelFeature;
 import starling.media.feature.LocalPart;
@@ -32,7 +38,8 @@ import starling.media.port.SessionEnd;
 
 /**
  * The local channel: the participants of one channel on this node. It tells each connection what to receive and notifies it about the other participants,
- * wherever they are. It lives from the first participant here until it has been empty for a while. Everything optional is a {@link ChannelFeature}.
+ * wherever they are. The {@link Roster} decides who is where, and {@link #onEffect} carries that out. The actor lives from the first participant here until it
+ * has been empty for a while. Everything optional is a {@link ChannelFeature}.
  *
  * <p>
  * Changes are sent by a message to itself, so that everything waiting in the mailbox is merged: fifty joins in a burst make one new track list for each
@@ -44,113 +51,107 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
 
     private record UpdateDue() implements BranchCommand {}
 
+    private record RosterDue() implements BranchCommand {}
+
     private final BranchContext branch;
+    private final Roster roster;
+    private final CoordinatorStream stream = new CoordinatorStream();
     private final ChannelMembers members = new ChannelMembers();
     private final ChannelEvents events;
     private final ChannelReports reports;
     private final BranchBook book;
     private final LocalFeatures features;
     private final BranchSession session;
-    private final BranchVoice voice;
-    private final BranchHearing hearing;
-    private final SenderPlaces places;
-    private final BranchMoves moves;
+    private final CoordinatorLink link;
+    private final Presence presence;
+    private final ClusterUpdates updates;
+    private final Migrations migrations;
+    private final ChannelCopies copies;
     private boolean flushing;
-    private boolean tracksChanged;
     private boolean stopped;
 
-    private BranchActor(ActorContext<BranchCommand> context, BranchContext branch, List<ChannelFeature> registered,
-            BranchRegister register,
-            ActorRef<NodeCommand> parent, Optional<SessionId> known) {
+    private BranchActor(ActorContext<BranchCommand> context, TimerScheduler<BranchCommand> timers, Parent parent,
+            ChannelId id, Optional<SessionId> known) {
         super(context);
-        NodeContext node = branch.node();
-        ChannelId id = branch.channel();
+        NodeContext node = parent.node();
         SignalingSettings signaling = node.settings().signaling();
-        this.branch = branch;
-        this.events = new ChannelEvents(node, members);
-        this.reports = new ChannelReports(node, id, known.orElseGet(() -> SessionId.random(node.random())), members);
-        this.book = new BranchBook(id, branch.life(), signaling.notifies() ? signaling.notifyAudience() : 0);
-        this.features = new LocalFeatures(registered, branch, members, events, reports,
-                new LocalFeatures.Surroundings() {
-                    @Override
-                    public boolean hasOtherNodes() {
-                        return hearing.remote().hasBranches();
-                    }
-
-                    @Override
-                    public Stream<Member> migrating() {
-                        return moves.going().underWay();
-                    }
-                });
-        this.session = new BranchSession(branch, register, parent, known.isPresent(), members, reports, features,
-                this::enter);
-        PendingParticipants pending = new PendingParticipants(() -> register.pending(id), members);
-        this.voice = new BranchVoice(branch, members, book, features, session, pending);
-        this.places = new SenderPlaces(node);
-        Onward onward = new Onward();
-        this.hearing = new BranchHearing(branch, session, voice, features, pending, register.lostParticipants(),
-                new UnlistedSenders(branch, members),
-                new RemoteArrivals(id, signaling.names(), members, events, reports, features, places, onward),
-                this::changed, this::announce);
-        this.moves = new BranchMoves(branch,
-                new BranchParts(members, book, features, events, places, session, voice, hearing, pending), onward);
-        session.begin();
-        // The first summary ends the coordinator's wait for this node, so it must already have the restored state.
-        register.takeover(id).ifPresent(moves.copies()::restore);
-        voice.armCheck(true);
-        if (session.isProvisional() && register.hasTakeoverBacklog()) {
-            voice.defer();
-        } else {
-            voice.summary();
-        }
-        hearing.begin();
-        armUpdates();
+        branch = new BranchContext(node, id, node.random().nextLong(), new SessionTally(node.clocks().instant()),
+                context.getSelf(), timers, parent.takeovers(), parent.lost(), this::flushLater);
+        roster = new Roster(branch::now, node.media()::isArriving, this::onEffect);
+        events = new ChannelEvents(node, members);
+        reports = new ChannelReports(node, id, known.orElseGet(() -> SessionId.random(node.random())), members);
+        book = new BranchBook(id, branch.life(), signaling.notifies() ? signaling.notifyAudience() : 0, members);
+        features = new LocalFeatures(parent.features(), branch, members, events, reports, this::hasOtherNodes,
+                this::migrating);
+        session = new BranchSession(branch, parent.table(), parent.actor(), known.isPresent(), members, reports,
+                features, roster, this::enter);
+        link = new CoordinatorLink(branch, roster, stream, members, book, features, session);
+        presence = new Presence(branch, roster, stream.audience(), members, book, events, reports, features,
+                known.isPresent());
+        updates = new ClusterUpdates(branch, roster, stream, members, session, link, presence);
+        migrations = new Migrations(branch, roster, stream, members, book, events, features, session, link, presence);
+        copies = new ChannelCopies(branch, members, features, session, link);
+        start();
     }
 
     /**
-     * @param parent notified when the channel's session may end here
-     * @param session the channel's session, if it has one on other nodes
+     * What all local channels of a node share.
+     *
+     * @param actor notified when a channel's session may end here
      */
-    public static Behavior<BranchCommand> create(NodeContext node, List<ChannelFeature> features,
-            BranchRegister register, ActorRef<NodeCommand> parent,
-            ChannelId id, Optional<SessionId> session) {
-        return Behaviors.setup(context -> Behaviors.withTimers(timers -> new BranchActor(context,
-                new BranchContext(node, id, node.random().nextLong(), new SessionTally(node.clocks().instant()),
-                        context.getSelf(), timers),
-                features, register,
-                parent, session)));
+    public record Parent(NodeContext node, ActorRef<NodeCommand> actor, List<ChannelFeature> features,
+            ChannelTable table, Takeovers takeovers, LostParticipants lost) {}
+
+    /** @param session the channel's session, if it has one on other nodes */
+    public static Behavior<BranchCommand> create(Parent parent, ChannelId id, Optional<SessionId> session) {
+        return Behaviors
+                .setup(context -> Behaviors
+                        .withTimers(timers -> new BranchActor(context, timers, parent, id, session)));
+    }
+
+    private void start() {
+        session.begin();
+        // The first summary ends the coordinator's wait for this node, so it must already have the restored state.
+        branch.takeovers().takeover(branch.channel()).ifPresent(takeover -> copies.restore(takeover, updates));
+        presence.afterMessage();
+        link.scheduleCheck(true);
+        if (session.isProvisional() && branch.takeovers().hasBacklog()) {
+            link.defer();
+        } else {
+            link.sendSummary();
+        }
+        if (session.isShared()) {
+            branch.later(new CoordinatorLink.Unanswered(), Presence.FIRST_LISTINGS);
+        }
+        armUpdates();
     }
 
     @Override
     public Receive<BranchCommand> createReceive() {
         return newReceiveBuilder()
                 .onMessage(BranchCommand.Join.class, run(session::join))
-                .onMessage(BranchCommand.Connected.class, run(this::onConnected))
+                .onMessage(BranchCommand.Connected.class, run(presence::announce))
                 .onMessage(BranchCommand.Leave.class, run(this::onLeave))
                 .onMessage(BranchCommand.MetadataChanged.class, run(this::onMetadataChanged))
-                .onMessage(BranchCommand.Attach.class, run(message -> voice.attach()))
+                .onMessage(BranchCommand.Attach.class, run(message -> link.attach()))
                 .onMessage(BranchCommand.HubSaid.class, run(message -> onCoordinatorMessage(message.news())))
                 .onMessage(BranchCommand.NodeGone.class, run(this::onNodeGone))
                 .onMessage(BranchCommand.Ask.class, run(this::onAsk))
                 .onMessage(BranchCommand.Stop.class, this::onStop)
                 .onMessage(MemberMove.class, run(this::onMove))
-                .onMessage(BranchCommand.Checkpoint.class,
-                        run(message -> moves.copies().checkpoint(message, moves.going())))
-                .onMessage(BranchCommand.StandbyReleased.class,
-                        run(message -> moves.copies().released(message)))
-                .onMessage(BranchHearing.OrphansDue.class, run(message -> hearing.checkOrphans()))
-                .onMessage(UnlistedSenders.CheckDue.class, run(message -> hearing.checkUnlisted()))
-                .onMessage(BranchCommand.Ordered.class, run(hearing::ordered))
+                .onMessage(BranchCommand.Checkpoint.class, run(message -> copies.checkpoint(message, migrations)))
+                .onMessage(BranchCommand.StandbyReleased.class, run(copies::released))
+                .onMessage(BranchCommand.Ordered.class, run(message -> updates.onOrder(message.order())))
                 .onMessage(Flush.class, run(message -> flush()))
                 .onMessage(UpdateDue.class, run(message -> update()))
+                .onMessage(RosterDue.class, run(message -> roster.expire(link.pendingHere())))
                 .onMessage(LocalFeatures.Task.class, run(message -> message.task().run()))
-                .onMessage(BranchMoves.Look.class, run(message -> checkMoves()))
-                .onMessage(BranchHearing.Searched.class, run(message -> hearing.searched()))
-                .onMessage(BranchHearing.NothingHeard.class, run(message -> hearing.unanswered()))
-                .onMessage(BranchSession.IdleElapsed.class, run(message -> hearing.idle()))
-                .onMessage(BranchVoice.CheckDue.class, run(message -> check()))
-                .onMessage(BranchVoice.AudienceDue.class, run(message -> voice.changes()))
-                .onMessage(BranchContext.AttachDue.class, run(message -> voice.summary()))
+                .onMessage(BranchSession.IdleElapsed.class, run(message -> link.askToEnd()))
+                .onMessage(CoordinatorLink.Unanswered.class, run(message -> onUnanswered()))
+                .onMessage(CoordinatorLink.PollDue.class, run(message -> poll()))
+                .onMessage(CoordinatorLink.CheckDue.class, run(message -> check()))
+                .onMessage(CoordinatorLink.AudienceDue.class, run(message -> link.sendChanges()))
+                .onMessage(BranchContext.AttachDue.class, run(message -> link.sendSummary()))
                 .onMessage(SessionGate.Answered.class, run(message -> session.gate().answered(message.terms())))
                 .onMessage(SessionGate.Retry.class, run(message -> session.gate().retry()))
                 .onMessage(BranchCommand.ToFeatures.class,
@@ -162,12 +163,36 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
     private <M> akka.japi.function.Function<M, Behavior<BranchCommand>> run(Consumer<M> handler) {
         return message -> {
             handler.accept(message);
+            presence.afterMessage();
             return this;
         };
     }
 
+    private void onEffect(Effect effect) {
+        if (effect instanceof Effect.Located located) {
+            presence.locatedElsewhere(located.participant(), located.node());
+        } else if (effect instanceof Effect.Left left) {
+            presence.leftElsewhere(left.id());
+        } else if (effect instanceof Effect.Lost lost) {
+            branch.node().cluster().lost(lost.node(), branch.channel(), session.session(), List.of(lost.id()));
+        } else if (effect instanceof Effect.Stayed stayed) {
+            features.each(part -> part.stayed(stayed.id()));
+            flushLater();
+        } else if (effect instanceof Effect.Released released) {
+            migrations.release(released.id());
+            flushLater();
+        } else if (effect instanceof Effect.Refused refused) {
+            migrations.refuse(refused.arrival().connection());
+        } else if (effect instanceof Effect.Attach) {
+            link.attach();
+        } else if (effect instanceof Effect.Wake wake) {
+            branch.later(new RosterDue(), wake.delay());
+        }
+    }
+
     private void enter(BranchCommand.Join message) {
         ChannelMembers.Entry entry = new ChannelMembers.Entry(message.member(), message.connection(), message.meter());
+        roster.join(entry.id());
         members.add(entry);
         features.each(part -> part.entered(entry));
         session.register();
@@ -175,34 +200,14 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
         flushLater();
     }
 
-    private void onConnected(BranchCommand.Connected message) {
-        if (!hearing.holds(message)) {
-            announce(message);
-        }
-    }
-
-    private void announce(BranchCommand.Connected message) {
-        long now = branch.now();
-        ChannelMembers.Entry entry = members.announce(message.connection(), message.transport(), now);
-        if (entry == null) {
-            return;
-        }
-        tracksChanged |= !entry.member.tracks().isEmpty();
-        events.createdHere(entry, session.session(), now);
-        features.each(part -> part.announced(entry));
-        reports.createdHere(entry, now);
-        features.each(part -> part.connected(entry));
-        book.joined(entry, members.announcedSize());
-        flushLater();
-    }
-
     private void onLeave(BranchCommand.Leave message) {
         ConnectionId id = message.connection();
         if (book.owesArrivals()) {
-            voice.changes(); // other nodes accept the end of a migrated participant only from the node where they know it to be
+            link.sendChanges(); // other nodes accept the end of a migrated participant only from the node where they know it to be
         }
-        if (moves.going().goesOnElsewhere(id)) {
-            flushLater();
+        Optional<Roster.Location> successor = roster.successor(id);
+        if (successor.isPresent()) { // that node reports the end
+            migrations.depart(id, successor.get(), requireNonNull(members.here(id)).transport());
             return;
         }
         ChannelMembers.Entry entry = members.remove(id);
@@ -211,49 +216,55 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
             session.leftOutside();
             return;
         }
-        features.each(part -> part.left(id));
-        places.forget(id);
-        hearing.remote().moves().left(id, entry.moves());
-        book.left(id);
-        reports.left(entry, message.end(), branch.now());
-        if (entry.announced()) {
-            tracksChanged |= !entry.member.tracks().isEmpty();
-            events.destroyed(entry, session.session(), branch.now());
-            flushLater();
-        }
+        presence.leftHere(entry, message.end());
         session.idleIfEmpty();
         session.register();
     }
 
     private void onMove(MemberMove step) {
-        if (moves.take(step)) { // not |=, because the step may set the flag through changed()
-            tracksChanged = true;
+        link.onMigrationStep();
+        boolean restored = step instanceof MemberMove.Expect expect
+                && expect.takeover().filter(takeover -> copies.restore(takeover, updates)).isPresent();
+        migrations.onStep(step);
+        if (restored) {
+            roster.unaccepted().forEach(migrations::answer);
+            link.sendSummary();
         }
         flushLater();
     }
 
-    private void checkMoves() {
-        moves.look();
+    private void onUnanswered() {
+        presence.announceHeld();
+        link.onUnanswered();
+    }
+
+    private void poll() {
+        link.poll();
         flushLater();
     }
 
     private void onMetadataChanged(BranchCommand.MetadataChanged message) {
         members.putMetadata(message.connection(), message.metadata());
         book.metadataChanged(message.connection());
-        moves.copies().changed(message.connection());
+        copies.changed(message.connection());
         flushLater();
     }
 
     private void onCoordinatorMessage(HubNews news) {
         if (news instanceof HubNews.SessionOpen open && open.moderated() > features.admissionRevision()) {
-            voice.attach(); // a state that may keep a client out was lost
+            link.attach(); // a state that may keep a client out was lost
             return;
         }
         if (features.replicate(news) || news instanceof HubNews.Teller) { // checkpoints depend on both
             flushLater();
         }
-        hearing.heard(news);
-        moves.coming().answer();
+        updates.onMessage(news);
+        presence.afterMessage();
+        features.each(part -> part.received(news));
+        if (stream.isComplete()) {
+            presence.announceHeld();
+        }
+        roster.unaccepted().forEach(migrations::answer);
     }
 
     private void onAsk(BranchCommand.Ask<?, ?> ask) {
@@ -262,28 +273,23 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
     }
 
     private void onNodeGone(BranchCommand.NodeGone message) {
-        hearing.nodeGone(message.node());
+        updates.onNodeRemoved(message.node());
+        presence.afterMessage();
         features.each(part -> part.received(message));
-        if (moves.going().isWaiting()) {
-            moves.going().nodeGone(message.node());
-            flushLater();
-        }
     }
 
     private void flush() {
-        moves.going().settle();
         flushing = false;
-        features.each(part -> part.beforeFlush(tracksChanged));
-        members.takeChanged(tracksChanged)
+        features.each(part -> part.beforeFlush(members.tracksChanged()));
+        members.takeChanged()
                 .forEach(entry -> entry.send(new ConnectionCommand.PeersChanged(entry.tracks())));
-        tracksChanged = false;
-        moves.coming().tracksTold();
+        migrations.afterTracks();
         // The coordinator first: a client that learns of a connection by an event may ask about it at once.
-        voice.changes();
+        link.sendChanges();
         events.flush(branch.now());
         features.each(LocalPart::afterFlush);
-        moves.going().changesTold();
-        moves.copies().afterFlush();
+        migrations.afterChanges();
+        copies.afterFlush();
         armUpdates();
     }
 
@@ -295,7 +301,7 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
     }
 
     private void check() {
-        voice.check(!hearing.remote().hasBranches());
+        link.sendCheck();
         session.gate().check();
     }
 
@@ -312,23 +318,22 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
             reports.left(entry, ConnectionEnd.of(CloseReason.CHANNEL_UNAVAILABLE), branch.now());
         }
         SessionEnd end = stopped ? SessionEnd.TERMINATED_API : SessionEnd.SERVER_SHUTDOWN;
-        boolean alone = hearing.isAlone() && !moves.going().isWaiting();
+        boolean alone = link.isAlone() && !roster.has(Roster.State.LEAVING);
         features.each(part -> part.closed(session.endsWith(end, alone)));
-        places.end();
-        moves.coming().end();
-        moves.going().end();
+        presence.close();
+        migrations.close();
         session.gate().stop(() -> reports.beganTooLate(end));
         branch.node().cluster().tell(book.closed());
         session.over(end, alone);
         return this;
     }
 
-    private void changed(RemoteArrivals.Change change) {
-        tracksChanged |= change.tracks();
-        if (change.somebody()) {
-            features.each(LocalPart::othersChanged);
-            flushLater();
-        }
+    private boolean hasOtherNodes() {
+        return link.hasOtherNodes();
+    }
+
+    private Stream<Member> migrating() {
+        return migrations.underWay();
     }
 
     private void flushLater() {

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.ToLongFunction;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
@@ -35,6 +34,7 @@ final class BranchBook {
     private final ChannelId channel;
     private final long life;
     private final int mostListed;
+    private final ChannelMembers members;
     private final Map<ConnectionId, ChannelMembers.Entry> told = new LinkedHashMap<>();
     private final Map<ConnectionId, ChannelMembers.Entry> joined = new LinkedHashMap<>();
     private final List<ConnectionId> left = new ArrayList<>();
@@ -53,7 +53,8 @@ final class BranchBook {
      * @param life random
      * @param mostListed members that send nothing are listed, too, while the whole channel has no more than that; 0: never
      */
-    BranchBook(ChannelId channel, long life, int mostListed) {
+    BranchBook(ChannelId channel, long life, int mostListed, ChannelMembers members) {
+        this.members = members;
         this.channel = channel;
         this.life = life;
         this.mostListed = mostListed;
@@ -64,13 +65,9 @@ final class BranchBook {
         counted = isCounted;
     }
 
-    /**
-     * A member was announced.
-     *
-     * @param everybody announced members of the whole channel
-     */
-    void joined(ChannelMembers.Entry entry, int everybody) {
-        if (!entry.member.tracks().isEmpty() || lists(everybody, mostListed)) {
+    /** A member was announced. */
+    void joined(ChannelMembers.Entry entry) {
+        if (!entry.member.tracks().isEmpty() || lists(mostListed)) {
             joined.put(entry.member.connectionId(), entry);
         } else {
             audience.add(entry);
@@ -93,7 +90,7 @@ final class BranchBook {
         moved = true;
     }
 
-    /** One has moved away. If he is listed, he stays so until he has {@link #left}. */
+    /** One has moved away. If he is listed, he stays so until he has been {@link #unlist unlisted}. */
     void departed(ChannelMembers.Entry entry) {
         if (entry.counted) {
             audience.departed(entry);
@@ -116,13 +113,22 @@ final class BranchBook {
         steady = isSteady;
     }
 
-    private boolean lists(int everybody, int most) {
-        return mostListed > 0 && (!counted || everybody <= most);
+    private boolean lists(int most) {
+        return mostListed > 0 && (!counted || members.announcedSize() <= most);
     }
 
     /** A member, announced or not, is gone. */
-    void left(ConnectionId id) {
-        if (!audience.remove(id) && joined.remove(id) == null && told.remove(id) != null) {
+    void left(ChannelMembers.Entry entry) {
+        if (entry.counted) {
+            audience.remove(entry);
+        } else {
+            unlist(entry.id());
+        }
+    }
+
+    /** One that has moved away is not to be listed any longer. */
+    void unlist(ConnectionId id) {
+        if (joined.remove(id) == null && told.remove(id) != null) {
             left.add(id);
             metadataChanged.remove(id);
             hash -= MembersHash.of(id);
@@ -137,23 +143,22 @@ final class BranchBook {
     }
 
     /** Whether the audience is not as it was told last, or is to be listed now that the channel is small again. */
-    boolean owesAudience(int everybody) {
-        return counted && audience.hasChanged() || isToBeListed(everybody);
+    boolean owesAudience() {
+        return counted && audience.hasChanged() || isToBeListed();
     }
 
     /** Half as many as before: not everybody who comes and goes is to change who is listed. */
-    private boolean isToBeListed(int everybody) {
-        return !steady && !audience.isEmpty() && lists(everybody, mostListed / 2);
+    private boolean isToBeListed() {
+        return !steady && !audience.isEmpty() && lists(mostListed / 2);
     }
 
-    /**
-     * What has happened since the last changes or summary; empty if nothing that others must know at once.
-     *
-     * @param everybody as with {@link #joined}
-     */
-    List<BranchNews> takeChanges(int connections, ChannelCounts counts, int everybody, long nowNanos) {
-        if (isToBeListed(everybody)) {
-            joined.putAll(audience.take(PORTION));
+    /** What has happened since the last changes or summary; empty if nothing that others must know at once. */
+    List<BranchNews> takeChanges(long nowNanos) {
+        if (isToBeListed()) {
+            members.announcedHere().stream().filter(entry -> entry.counted).limit(PORTION).forEach(entry -> {
+                audience.list(entry);
+                joined.put(entry.id(), entry);
+            });
         }
         List<BranchNews> changes = new ArrayList<>();
         for (ConnectionId id : metadataChanged) {
@@ -167,8 +172,8 @@ final class BranchBook {
         List<ConnectionId> gone = List.copyOf(left);
         Audience others = audience.tell(nowNanos);
         boolean first = true;
-        for (List<MemberFacts> page : MemberPages.of(facts(joined, entry -> entry.ageNanos(nowNanos)))) {
-            changes.add(new BranchNews.Change(channel, life, ++revision, connections, counts, page,
+        for (List<MemberFacts> page : MemberPages.of(facts(joined, nowNanos))) {
+            changes.add(new BranchNews.Change(channel, life, ++revision, members.size(), members.countsHere(), page,
                     first ? gone : List.of(), first ? others : others.withoutLatest(), List.of()));
             first = false;
         }
@@ -188,22 +193,23 @@ final class BranchBook {
     }
 
     /** Everything, as of now. */
-    List<BranchNews.Summary> summary(SessionId session, int connections, ChannelCounts counts, long nowNanos) {
+    List<BranchNews.Summary> summary(SessionId session, long nowNanos) {
         settle();
         revision++;
-        List<List<MemberFacts>> pages = MemberPages.of(facts(told, entry -> entry.ageNanos(nowNanos)));
+        List<List<MemberFacts>> pages = MemberPages.of(facts(told, nowNanos));
         Audience others = audience.tell(nowNanos);
         List<BranchNews.Summary> messages = new ArrayList<>();
         for (List<MemberFacts> page : pages) {
-            messages.add(new BranchNews.Summary(channel, life, revision, session, connections, counts,
+            messages.add(new BranchNews.Summary(channel, life, revision, session, members.size(), members.countsHere(),
                     new NewsPage(messages.size(), pages.size()), page, others.withoutLatest()));
         }
         return messages;
     }
 
     /** @param brief whether that is for the audience's sake only */
-    BranchNews check(int connections, ChannelCounts counts, boolean brief, long nowNanos) {
-        return new BranchNews.Check(channel, life, revision, connections, counts, hash, audience.tell(nowNanos), brief);
+    BranchNews check(boolean brief, long nowNanos) {
+        return new BranchNews.Check(channel, life, revision, members.size(), members.countsHere(), hash,
+                audience.tell(nowNanos), brief);
     }
 
     BranchNews closed() {
@@ -218,10 +224,9 @@ final class BranchBook {
         metadataChanged.clear();
     }
 
-    private static List<MemberFacts> facts(Map<ConnectionId, ChannelMembers.Entry> entries,
-            ToLongFunction<ChannelMembers.Entry> age) {
+    private static List<MemberFacts> facts(Map<ConnectionId, ChannelMembers.Entry> entries, long nowNanos) {
         return entries.values().stream()
-                .map(entry -> MemberFacts.of(entry.member, entry.transport(), age.applyAsLong(entry))
+                .map(entry -> MemberFacts.of(entry.member, entry.transport(), entry.ageNanos(nowNanos))
                         .moved(entry.moves()))
                 .toList();
     }

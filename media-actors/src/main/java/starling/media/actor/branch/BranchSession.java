@@ -13,7 +13,8 @@ import starling.core.rights.Identity;
 import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.ConnectionCommand;
 import starling.media.actor.command.NodeCommand;
-import starling.media.actor.elsewhere.RemoteMembers;
+import starling.media.actor.roster.CoordinatorStream;
+import starling.media.actor.roster.Roster;
 import starling.media.channel.NodeLife;
 import starling.media.move.ChannelCopy;
 import starling.media.port.Branch;
@@ -39,7 +40,7 @@ final class BranchSession implements SessionGate.Door {
 
     private final BranchContext branch;
     private final NodeContext node;
-    private final BranchRegister register;
+    private final ChannelTable table;
     private final ActorRef<NodeCommand> parent;
     private final ChannelId channel;
     private final ChannelMembers members;
@@ -66,12 +67,12 @@ final class BranchSession implements SessionGate.Door {
     * @param shared whether the channel has a session on other nodes
     * @param enter takes a member in
     */
-    BranchSession(BranchContext branch, BranchRegister register, ActorRef<NodeCommand> parent, boolean shared,
+    BranchSession(BranchContext branch, ChannelTable table, ActorRef<NodeCommand> parent, boolean shared,
             ChannelMembers members, ChannelReports reports,
-            LocalFeatures features, Consumer<BranchCommand.Join> enter) {
+            LocalFeatures features, Roster roster, Consumer<BranchCommand.Join> enter) {
         this.branch = branch;
         this.node = branch.node();
-        this.register = register;
+        this.table = table;
         this.parent = parent;
         this.channel = branch.channel();
         this.members = members;
@@ -79,7 +80,7 @@ final class BranchSession implements SessionGate.Door {
         this.features = features;
         this.enter = enter;
         this.shared = shared;
-        this.gate = new SessionGate(branch, shared, members, reports, this);
+        this.gate = new SessionGate(branch, shared, members, reports, roster, this);
     }
 
     SessionId session() {
@@ -108,7 +109,7 @@ final class BranchSession implements SessionGate.Door {
     /** A member is expected from another node. */
     void expect() {
         joins++;
-        gate.moveBegins();
+        gate.expect();
     }
 
     void restore(ChannelCopy copy, NodeLife lost) {
@@ -130,9 +131,13 @@ final class BranchSession implements SessionGate.Door {
     }
 
     /** Another node may leave the session's reports to this one, unless it has only a provisional copy, too, or this one is already ending. */
-    void onOtherNodes(RemoteMembers remote) {
-        provisional = provisional
-                && (ending.isDecided() || (remote.isEmpty() && remote.branchOn(formerOwner).isEmpty()));
+    void onOtherNodes(boolean alone, CoordinatorStream stream) {
+        provisional = provisional && (ending.isDecided() || (alone && stream.node(formerOwner).isEmpty()));
+    }
+
+    void notArriving() {
+        gate.notArriving();
+        leftOutside();
     }
 
     /** It is here. */
@@ -164,16 +169,16 @@ final class BranchSession implements SessionGate.Door {
 
     /** From now on the rest of the node finds the branch. */
     void begin() {
-        register.branchStarted(described(), branch.self(), branch.tally());
+        table.add(row());
     }
 
     /** Tells the rest of the node what the branch is now. */
     void register() {
-        register.branchChanged(described(), branch.self());
+        table.update(row());
     }
 
-    private Branch described() {
-        return new Branch(channel, session(), members.size());
+    private ChannelTable.Row row() {
+        return new ChannelTable.Row(new Branch(channel, session(), members.size()), branch.self(), branch.tally());
     }
 
     /** Nobody may be left: then the branch ends after a while. */
@@ -222,7 +227,7 @@ final class BranchSession implements SessionGate.Door {
         }
         boolean waits = node.settings().signaling().standby() && reportsEnd && members.isEmpty()
                 && (!isProvisional() || !features.revisions().isEmpty())
-                && register.lostParticipants().mayReturn(channel, session(),
+                && branch.lost().mayReturn(channel, session(),
                         name -> node.cluster().standbys().flatMap(nodes -> nodes.memberNamed(name)).isPresent(),
                         branch.now());
         if (waits) {
@@ -259,7 +264,7 @@ final class BranchSession implements SessionGate.Door {
      * @param alone whether no other node has members
      */
     void over(SessionEnd end, boolean alone) {
-        register.branchEnded(channel, branch.self());
+        table.remove(channel, branch.self());
         if (!gate.isOpen()) {
             return;
         }

@@ -14,7 +14,6 @@ import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.ConnectionCommand;
 import starling.media.actor.command.MemberMove;
 import starling.media.channel.NodeLife;
-import starling.media.members.EndOrder;
 import starling.media.move.ChannelCopy;
 
 /** Copies the local channel for the standbys of its connections, and restores it from such a copy. Part of {@link BranchActor}. */
@@ -26,18 +25,24 @@ final class ChannelCopies {
     private static final int CARRIERS = 2;
 
     private final BranchContext branch;
-    private final BranchParts parts;
+    private final ChannelMembers members;
+    private final LocalFeatures features;
+    private final BranchSession session;
+    private final CoordinatorLink link;
     private final Map<String, Set<ConnectionId>> byStandby = new HashMap<>(0);
     private List<?> version = List.of();
     private @Nullable NodeLife restoredFrom;
 
-    ChannelCopies(BranchContext branch, BranchParts parts) {
+    ChannelCopies(BranchContext branch, ChannelMembers members, LocalFeatures features, BranchSession session,
+            CoordinatorLink link) {
         this.branch = branch;
-        this.parts = parts;
+        this.members = members;
+        this.features = features;
+        this.session = session;
+        this.link = link;
     }
 
-    void checkpoint(BranchCommand.Checkpoint asked, GoingMembers going) {
-        ChannelMembers members = parts.members();
+    void checkpoint(BranchCommand.Checkpoint asked, Migrations migrations) {
         ChannelMembers.Entry entry = members.here(asked.connection());
         if (entry == null || !entry.announced()) {
             asked.reply().completeExceptionally(new IllegalStateException("it is not announced in its channel"));
@@ -54,18 +59,17 @@ final class ChannelCopies {
                 .map(each -> MemberFacts.of(each.member, each.transport(), each.ageNanos(now)).moved(each.moves())
                         .brief())
                 .toList();
-        MemberMove.Described described = going.copy(entry);
-        BranchSession session = parts.session();
+        MemberMove.Described described = migrations.copy(entry);
         asked.reply()
                 .complete(new BranchCommand.Copied(described.member(), described.belonging(),
                         new ChannelCopy(session.session(),
-                                session.gate().terms(), parts.features().states(), participants,
+                                session.gate().terms(), features.states(), participants,
                                 session.reports().shortPast(), isAlone())));
     }
 
     /** A node without participants may still be the one that reports the session. */
     private boolean isAlone() {
-        return parts.hearing().isAlone() && parts.session().reports().isTeller();
+        return link.isAlone() && session.reports().isTeller();
     }
 
     void released(BranchCommand.StandbyReleased message) {
@@ -80,9 +84,9 @@ final class ChannelCopies {
         if (byStandby.isEmpty()) {
             return;
         }
-        List<?> now = List.of(parts.features().revisions(), parts.session().gate().terms(),
-                parts.members().announcements(),
-                parts.members().announcedSize(), isAlone());
+        List<?> now = List.of(features.revisions(), session.gate().terms(),
+                members.announcements(),
+                members.announcedSize(), isAlone());
         if (!now.equals(version)) {
             version = now;
             byStandby.values().forEach(connections -> connections.stream().limit(CARRIERS).forEach(this::changed));
@@ -90,31 +94,28 @@ final class ChannelCopies {
     }
 
     void changed(ConnectionId id) {
-        ChannelMembers.Entry entry = parts.members().here(id);
+        ChannelMembers.Entry entry = members.here(id);
         if (entry != null && !byStandby.isEmpty()) {
             entry.send(new ConnectionCommand.CheckpointDue());
         }
     }
 
     /** A local channel that was in the session before knows more than the copy. One in a later session keeps its id and terms. Returns whether the coordinator needs a summary. */
-    boolean restore(MemberMove.Takeover takeover) {
+    boolean restore(MemberMove.Takeover takeover, ClusterUpdates updates) {
         ChannelCopy copy = takeover.channel();
-        BranchSession session = parts.session();
         boolean same = copy.session().equals(session.session());
         if (takeover.lost().equals(restoredFrom)
-                || (same && parts.hearing().hasSeenEndOf(takeover.lost()) && session.gate().isOpen())) {
+                || (same && updates.stream().isRemoved(takeover.lost()) && session.gate().isOpen())) {
             return false;
         }
         restoredFrom = takeover.lost();
-        parts.hearing().awaitTakeover(takeover.lost(), copy.participants());
-        takeover.missed()
-                .forEach(order -> parts.hearing().ordered(new BranchCommand.Ordered(new EndOrder.Aged(order, 0))));
+        updates.restore(takeover);
         if (same) {
-            parts.features().merge(copy.states());
+            features.merge(copy.states());
             session.reports().inherit(copy.past());
             session.restore(copy, takeover.lost());
         } else {
-            parts.features().combine(copy.states());
+            features.combine(copy.states());
         }
         return true;
     }

@@ -30,8 +30,8 @@ import starling.media.feature.Participants;
 import starling.media.port.MediaMeter;
 
 /**
- * The members of one channel as this node knows them, oldest first, and who of those on this node receives what. A pure
- * table: knows actors only as where to send, sends nothing itself.
+ * The participants that the {@link Roster} has put into the channel, oldest first, indexed for notifications and for the tracks that each connection here
+ * receives. It decides nothing about their presence. Pure.
  */
 final class ChannelMembers implements Participants {
 
@@ -135,6 +135,7 @@ final class ChannelMembers implements Participants {
     private final int[] roleCounts = new int[Role.values().length];
     private final int[] roleCountsHere = new int[Role.values().length];
     private long announcements;
+    private boolean tracksChanged;
     /** On other nodes, and not known one by one. */
     private ChannelCounts audienceElsewhere = ChannelCounts.NONE;
 
@@ -158,25 +159,15 @@ final class ChannelMembers implements Participants {
         newcomers.add(entry);
     }
 
-    /** Marks a member of this node as announced; null if it is unknown or was announced before. */
-    @Nullable
     Entry announce(ConnectionId id, TransportKind transport, long nowNanos) {
-        Entry entry = entries.get(id);
-        if (entry == null || entry.announced()) {
-            return null;
-        }
+        Entry entry = requireNonNull(entries.get(id));
         announcedHere.put(id, entry);
         announce(entry, transport, nowNanos);
         count(roleCountsHere, entry, 1);
         return entry;
     }
 
-    /** Takes in a member of another node; null if it is known. */
-    @Nullable
     Known addElsewhere(Member member, NodeLife node, TransportKind transport, long connectedNanos, int moves) {
-        if (announced.containsKey(member.connectionId()) || entries.containsKey(member.connectionId())) {
-            return null;
-        }
         Known known = new Known(member, node);
         known.moves = moves;
         announce(known, transport, connectedNanos);
@@ -236,6 +227,22 @@ final class ChannelMembers implements Participants {
         departed.put(entry.member.connectionId(), entry);
     }
 
+    @Nullable
+    Entry departed(ConnectionId id) {
+        return departed.get(id);
+    }
+
+    /** Whether it is announced, and not only counted. */
+    boolean isListed(ConnectionId id) {
+        Known known = announced.get(id);
+        return known != null && !(known instanceof Entry entry && entry.counted);
+    }
+
+    /** Whether a sender has come or gone since {@link #takeChanged}. */
+    boolean tracksChanged() {
+        return tracksChanged;
+    }
+
     void released(Entry entry) {
         departed.remove(entry.member.connectionId(), entry);
     }
@@ -277,7 +284,7 @@ final class ChannelMembers implements Participants {
     /** Takes a member of another node out; null if it is unknown. */
     @Nullable
     Known removeElsewhere(ConnectionId id) {
-        Known known = entries.containsKey(id) ? null : announced.get(id);
+        Known known = announced.get(id);
         if (known != null) {
             forget(known);
         }
@@ -336,12 +343,8 @@ final class ChannelMembers implements Participants {
         return counts(roleCountsHere);
     }
 
-    /**
-     * Those whose list of wanted tracks is not the one they were told last; marks them as told.
-     *
-     * @param tracksChanged since the last call; false: only newcomers may be among them
-     */
-    List<Entry> takeChanged(boolean tracksChanged) {
+    /** Those whose list of wanted tracks is not the one they were told last; marks them as told. */
+    List<Entry> takeChanged() {
         if (tracksChanged) {
             sent = tracks(true);
             unencrypted = senders.values().stream().anyMatch(known -> known.member.encrypted()) ? tracks(false) : sent;
@@ -355,6 +358,7 @@ final class ChannelMembers implements Participants {
             }
         }
         newcomers.clear();
+        tracksChanged = false;
         return changed;
     }
 
@@ -412,6 +416,7 @@ final class ChannelMembers implements Participants {
 
     private void countSender(Member member, int change) {
         if (!member.tracks().isEmpty()) {
+            tracksChanged = true;
             sendersByBundle.merge(member.bundleId(), change, Integer::sum);
             sendersByBundle.remove(member.bundleId(), 0);
         }

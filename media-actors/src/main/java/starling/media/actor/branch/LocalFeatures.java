@@ -7,7 +7,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import starling.core.id.ChannelId;
@@ -39,30 +41,24 @@ final class LocalFeatures implements LocalChannel {
     /** A feature's timer has fired, or another thread has something for it. */
     record Task(Runnable task) implements BranchCommand {}
 
-    /** What features need from the parts of the channel that are created after them. */
-    interface Surroundings {
-
-        boolean hasOtherNodes();
-
-        Stream<Member> migrating();
-    }
-
     private final BranchContext branch;
     private final ChannelMembers members;
     private final ChannelEvents events;
     private final ChannelReports reports;
-    private final Surroundings surroundings;
+    private final BooleanSupplier hasOtherNodes;
+    private final Supplier<Stream<Member>> migrating;
     private final Map<String, Replica<?>> replicas = new LinkedHashMap<>();
     private final Map<Class<?>, LocalPart> parts = new LinkedHashMap<>();
 
     LocalFeatures(List<ChannelFeature> features, BranchContext branch, ChannelMembers members, ChannelEvents events,
             ChannelReports reports,
-            Surroundings surroundings) {
+            BooleanSupplier hasOtherNodes, Supplier<Stream<Member>> migrating) {
         this.branch = branch;
         this.members = members;
         this.events = events;
         this.reports = reports;
-        this.surroundings = surroundings;
+        this.hasOtherNodes = hasOtherNodes;
+        this.migrating = migrating;
         Consumer<FeatureState> report = state -> branch.node().cluster()
                 .tell(StateMessages.toCoordinator(branch.channel(), branch.life(), state));
         features.forEach(
@@ -177,7 +173,7 @@ final class LocalFeatures implements LocalChannel {
 
     @Override
     public boolean hasOtherNodes() {
-        return surroundings.hasOtherNodes();
+        return hasOtherNodes.getAsBoolean();
     }
 
     @Override
@@ -187,7 +183,7 @@ final class LocalFeatures implements LocalChannel {
 
     @Override
     public Stream<Member> migrating() {
-        return surroundings.migrating();
+        return migrating.get();
     }
 
     @Override

@@ -1,6 +1,5 @@
 package starling.media.actor.branch;
 
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,17 +11,12 @@ import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
 import starling.core.member.Member;
+import starling.media.actor.roster.Deadline;
 import starling.media.channel.NodeLife;
 
 /** The participants of removed nodes that may still run. An API call that ends or restricts one of them has an unknown outcome. Thread safe. */
 @NullMarked
 public final class LostParticipants {
-    /** The relay serves a removed node for this long. Afterwards its clients reach nobody here. */
-    private static final long LIMIT_NANOS = Duration.ofSeconds(60).toNanos();
-
-    /** A node that has rejoined reports its participants within this time. */
-    private static final long REJOIN_NANOS = Duration.ofSeconds(5).toNanos();
-
     private record Lost(Member member, SessionId session, NodeLife node, long untilNanos) {}
 
     private final Map<ChannelId, Map<ConnectionId, Lost>> lost = new HashMap<>(0);
@@ -30,7 +24,7 @@ public final class LostParticipants {
     synchronized void add(List<Member> members, SessionId session, NodeLife node, long nowNanos) {
         List.copyOf(lost.keySet()).forEach(channel -> expire(channel, nowNanos));
         members.forEach(member -> lost.computeIfAbsent(member.channelId(), channel -> new HashMap<>())
-                .put(member.connectionId(), new Lost(member, session, node, nowNanos + LIMIT_NANOS)));
+                .put(member.connectionId(), new Lost(member, session, node, nowNanos + Deadline.REMOVED_NODE.nanos())));
     }
 
     synchronized void found(ChannelId channel, ConnectionId id) {
@@ -47,7 +41,7 @@ public final class LostParticipants {
                 table -> table
                         .replaceAll((id, each) -> each.session().equals(session) && hasRejoined.test(each.node().node())
                                 ? new Lost(each.member(), session, each.node(),
-                                        nowNanos + Math.min(each.untilNanos() - nowNanos, REJOIN_NANOS))
+                                        nowNanos + Math.min(each.untilNanos() - nowNanos, Deadline.REJOIN.nanos()))
                                 : each));
         return !nodesOf(channel, (member, in) -> in.equals(session), nowNanos).isEmpty();
     }

@@ -14,6 +14,7 @@ import starling.core.member.SessionTerms;
 import starling.core.rights.Identity;
 import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.ConnectionCommand;
+import starling.media.actor.roster.Roster;
 import starling.media.channel.BranchNews;
 import starling.media.channel.BranchNews.SessionPhase;
 import starling.media.channel.HubNews;
@@ -66,6 +67,7 @@ final class SessionGate {
     private final boolean shared;
     private final ChannelMembers members;
     private final ChannelReports reports;
+    private final Roster roster;
     private final Door door;
     private final Map<ConnectionId, BranchCommand.Join> waiting = new LinkedHashMap<>();
     private final SessionSeats seats;
@@ -75,19 +77,19 @@ final class SessionGate {
     private Optional<Member> first = Optional.empty();
     private CompletionStage<Optional<SessionTerms>> asked;
     private long heardNanos;
-    /** Members that are expected from other nodes, or have gone to them and are not released. */
-    private int moving;
     /** Whether this branch has failed to begin the session, and has not heard of the next one. */
     private boolean failed;
 
     /** @param shared whether other nodes may have branches */
-    SessionGate(BranchContext branch, boolean shared, ChannelMembers members, ChannelReports reports, Door door) {
+    SessionGate(BranchContext branch, boolean shared, ChannelMembers members, ChannelReports reports, Roster roster,
+            Door door) {
         this.branch = branch;
         this.node = branch.node();
         this.seats = new SessionSeats(branch);
         this.shared = shared;
         this.members = members;
         this.reports = reports;
+        this.roster = roster;
         this.door = door;
     }
 
@@ -113,7 +115,7 @@ final class SessionGate {
 
     /** Whether the channel may not end yet: somebody waits or moves, or an answer is to come. */
     boolean isBusy() {
-        return !waiting.isEmpty() || phase == SessionPhase.ASKING || moving > 0;
+        return !waiting.isEmpty() || phase == SessionPhase.ASKING || roster.hasMigrations();
     }
 
     void join(BranchCommand.Join join) {
@@ -131,16 +133,15 @@ final class SessionGate {
         }
     }
 
-    /** A member is on its way to this branch, or from it, until {@link #moveOver}. The session is one that has begun elsewhere. */
-    void moveBegins() {
-        moving++;
+    /** A participant is about to arrive, so the session has begun on another node. */
+    void expect() {
         if (phase == SessionPhase.IDLE && shared) {
             begin();
         }
     }
 
-    void moveOver() {
-        moving--;
+    /** An expected participant does not arrive. */
+    void notArriving() {
         if (!isBusy() && phase == SessionPhase.WAITING) {
             phase = SessionPhase.IDLE;
             report();
@@ -293,7 +294,7 @@ final class SessionGate {
             report();
             return;
         }
-        if (waiting.isEmpty() && moving > 0) {
+        if (waiting.isEmpty() && roster.hasMigrations()) {
             return; // the bookkeeping has not heard yet from the branch that has the session
         }
         door.adopt(session);

@@ -1,7 +1,6 @@
 package starling.media.actor.command;
 
 import akka.actor.typed.ActorRef;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import starling.core.id.ChannelId;
@@ -20,9 +19,6 @@ import starling.media.port.MovedConnection;
  * member all the time: nobody is told that it went or came.
  */
 public sealed interface MemberMove extends NodeCommand, BranchCommand {
-    /** Longer than it takes from {@link Describe} to {@link Depart}. */
-    Duration DESCRIBED = Duration.ofSeconds(20);
-
     ChannelId channel();
 
     /**
@@ -44,7 +40,7 @@ public sealed interface MemberMove extends NodeCommand, BranchCommand {
 
     /**
      * On its node: answered with {@link Described}, if it is an announced member. What is changed afterwards would not come along, so operations
-     * on its filters, pauses and metadata do not find it until {@link Stay}, for {@link #DESCRIBED} at most.
+     * on its filters, pauses and metadata do not find it until {@link Stay}, for 20 s at most.
      */
     record Describe(ChannelId channel, ConnectionId id) implements MemberMove {}
 

@@ -426,13 +426,13 @@ class BranchActorTest {
     @Test
     void shouldMakeABranchOfTheClusterAndEndIt() {
         Client first = sendrecv().join();
-        assertEquals(1, fixture.registry.branch(first.member.channelId()).orElseThrow().connections());
+        assertEquals(1, fixture.tables.branch(first.member.channelId()).orElseThrow().connections());
         assertInstanceOf(BranchNews.Summary.class, fixture.cluster.news.poll());
 
         channel.tell(new BranchCommand.Stop());
         parent.expectTerminated(channel);
 
-        assertTrue(fixture.registry.branch(first.member.channelId()).isEmpty());
+        assertTrue(fixture.tables.branch(first.member.channelId()).isEmpty());
         assertInstanceOf(BranchNews.Closed.class, fixture.cluster.news.poll());
         first.inbox.fishForMessage(first.inbox.getRemainingOrDefault(),
                 message -> message instanceof ConnectionCommand.Ended end
@@ -507,7 +507,7 @@ class BranchActorTest {
         Client first = sendrecv().join().connect();
         first.inbox.expectNoMessage(Duration.ofMillis(20));
 
-        fixture.pass(BranchHearing.HEARING_LIMIT);
+        fixture.pass(Presence.FIRST_LISTINGS);
 
         first.expectNotify("connection.created");
     }
@@ -580,7 +580,7 @@ class BranchActorTest {
         Client first = sendrecv().join().connect();
         BranchNews.Change change = next(BranchNews.Change.class);
 
-        fixture.pass(BranchVoice.LONE_CHECK_INTERVAL);
+        fixture.pass(CoordinatorLink.LONE_CHECK_INTERVAL);
 
         BranchNews.Check check = next(BranchNews.Check.class);
         assertEquals(summary.life(), check.life());
@@ -625,7 +625,7 @@ class BranchActorTest {
     private void leaveAndSettle(Client client) {
         client.leave();
         parent.awaitAssert(() -> {
-            assertEquals(0, fixture.registry.branch(client.member.channelId()).orElseThrow().connections());
+            assertEquals(0, fixture.tables.branch(client.member.channelId()).orElseThrow().connections());
             return null;
         });
     }

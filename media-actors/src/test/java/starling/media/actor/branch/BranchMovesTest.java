@@ -1,8 +1,5 @@
 package starling.media.actor.branch;
 
-import starling.media.channel.FeatureState;
-import starling.media.features.filters.FilterRequest;
-import starling.media.features.filters.LocalFilters;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
@@ -48,12 +45,16 @@ import starling.media.actor.command.ConnectionCommand;
 import starling.media.actor.command.MemberMove;
 import starling.media.actor.command.NodeCommand;
 import starling.media.actor.command.StreamChange;
+import starling.media.actor.roster.Deadline;
 import starling.media.channel.Audience;
 import starling.media.channel.BranchNews;
+import starling.media.channel.FeatureState;
 import starling.media.channel.HubNews;
 import starling.media.channel.Moderated;
 import starling.media.channel.NewsPage;
 import starling.media.channel.NodeLife;
+import starling.media.features.filters.FilterRequest;
+import starling.media.features.filters.LocalFilters;
 import starling.media.move.Belonging;
 import starling.media.move.ChannelTies;
 import starling.media.port.ChannelReport;
@@ -109,7 +110,7 @@ class BranchMovesTest {
         branch.tell(new MemberMove.Expect(ROOM, alice.connectionId(), session, actor(toAlice)));
         attach(List.of(), List.of());
         hears(new HubNews.OpenSession(life, session));
-        pass(ComingMembers.PATIENCE.toSeconds());
+        pass(Deadline.ARRIVAL.duration().toSeconds());
 
         assertEquals(List.of(new ConnectionCommand.Ended(CloseReason.CHANNEL_UNAVAILABLE)), toAlice);
         fixture.reports.expectNone();
@@ -180,7 +181,7 @@ class BranchMovesTest {
         branch.tell(new MemberMove.Stay(ROOM, alice.connectionId()));
         assertEquals(LocalFilters.Paused.DONE, pause());
         describe();
-        pass(MemberMove.DESCRIBED.toSeconds());
+        pass(Deadline.FREEZE.duration().toSeconds());
         assertEquals(LocalFilters.Paused.DONE, pause());
     }
 
@@ -204,7 +205,7 @@ class BranchMovesTest {
     void shouldGiveUpWhoNeverTurnsUp() {
         enterBoth();
         branch.tell(new MemberMove.Depart(describe()));
-        pass(GoingMembers.PATIENCE.toSeconds() - 1);
+        pass(Deadline.HANDOVER.duration().toSeconds() - 1);
         assertEquals(0, events("connection.destroyed", toBob));
 
         pass(1);
@@ -283,7 +284,7 @@ class BranchMovesTest {
         hears(new HubNews.Attached(++stream, life, session, List.of(), Set.of(A.node(), B.node()), true,
                 Optional.of(Audience.NONE)));
         branch.tell(new BranchCommand.NodeGone(A));
-        pass(BranchHearing.SEARCH_SECONDS - 1);
+        pass(Deadline.LISTING.duration().toSeconds() - 1);
         assertEquals(0, events("connection.destroyed", toBob));
 
         pass(1);

@@ -213,7 +213,7 @@ class BranchRecordingTest {
     }
 
     private void attached(long stream, List<NodeLife> others) {
-        SessionId session = fixture.registry.branch(new ChannelId(TestBranch.ROOM)).orElseThrow().session();
+        SessionId session = fixture.tables.branch(new ChannelId(TestBranch.ROOM)).orElseThrow().session();
         say(new HubNews.Attached(stream, branch.life, session, others, Set.of(), false));
     }
 

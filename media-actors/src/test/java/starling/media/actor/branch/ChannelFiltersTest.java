@@ -1,23 +1,10 @@
 package starling.media.actor.branch;
 
-import akka.actor.testkit.typed.javadsl.ActorTestKit;
-import akka.actor.testkit.typed.javadsl.TestInbox;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import starling.core.member.SessionTerms;
-import starling.media.actor.ActorFixture;
-import starling.media.actor.command.BranchCommand;
-import starling.media.actor.command.ConnectionCommand;
-import starling.media.actor.command.StreamChange;
-import starling.media.features.filters.FilterPage;
-import starling.media.features.filters.FilterRequest;
-import starling.media.features.filters.LocalFilters;
-import starling.media.features.moderation.LocalModeration;
-import starling.media.members.LocalRequest;
-import starling.media.port.NodeContext;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import akka.actor.testkit.typed.javadsl.TestInbox;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,6 +15,8 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import starling.core.id.BundleId;
 import starling.core.id.ChannelId;
@@ -45,13 +34,24 @@ import starling.core.member.ForwardingFilters;
 import starling.core.member.MediaTerms;
 import starling.core.member.Member;
 import starling.core.member.Role;
+import starling.core.member.SessionTerms;
 import starling.core.member.SimulcastTerms;
 import starling.core.member.VideoParameters;
 import starling.core.sdp.CodecFormat;
 import starling.core.sdp.OpusParameters;
+import starling.media.actor.ActorFixture;
+import starling.media.actor.command.BranchCommand;
+import starling.media.actor.command.ConnectionCommand;
+import starling.media.actor.command.StreamChange;
 import starling.media.channel.BranchNews;
 import starling.media.channel.HubNews;
+import starling.media.features.filters.FilterPage;
+import starling.media.features.filters.FilterRequest;
+import starling.media.features.filters.LocalFilters;
+import starling.media.features.moderation.LocalModeration;
+import starling.media.members.LocalRequest;
 import starling.media.port.MediaMeter;
+import starling.media.port.NodeContext;
 
 /** Filters of a channel and of receivers, as one node enforces them. */
 class ChannelFiltersTest {
@@ -67,8 +67,8 @@ class ChannelFiltersTest {
     private final NodeContext node = fixture.node(100);
     /** Without the shared bit rate, which needs timers. */
     private final LocalFeatures filters = new LocalFeatures(List.of(LocalFilters.FEATURE, LocalModeration.FEATURE),
-            new BranchContext(node, ROOM, LIFE, null, null, null), members, new ChannelEvents(node, members), null,
-            null);
+            new BranchContext(node, ROOM, LIFE, null, null, null, null, null, null), members,
+            new ChannelEvents(node, members), null, null, null);
     private final Map<String, TestInbox<ConnectionCommand>> inboxes = new HashMap<>();
     private final Map<ConnectionId, String> names = new HashMap<>();
     private final Map<String, Set<TrackKey>> told = new HashMap<>();
@@ -127,7 +127,7 @@ class ChannelFiltersTest {
                 .forEach(change -> told.put(name, ((StreamChange.Blocked) change).sources())));
         filters.each(part -> part.beforeFlush(true));
         assertTrue(inboxes.values().stream().noneMatch(TestInbox::hasMessages), "nobody is told twice");
-        members.takeChanged(true);
+        members.takeChanged();
         return told.entrySet().stream().filter(each -> !each.getValue().isEmpty()).sorted(Map.Entry.comparingByKey())
                 .map(each -> each.getKey() + ":" + each.getValue().stream()
                         .map(source -> names.get(source.connection()) + "-" + source.kind().text())

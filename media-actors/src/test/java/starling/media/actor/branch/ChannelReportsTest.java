@@ -193,7 +193,7 @@ class ChannelReportsTest {
         start(Optional.of(session));
         attached(List.of(OTHER));
         enter(alice);
-        fixture.pass(BranchHearing.HEARING_LIMIT);
+        fixture.pass(Presence.FIRST_LISTINGS);
         fixture.reports.expect(ChannelReport.ConnectionCreated.class);
         channel.tell(new BranchCommand.NodeGone(OTHER));
         attached(List.of(replaced ? new NodeLife("node-03@127.0.0.3", 33) : OTHER));
@@ -224,7 +224,7 @@ class ChannelReportsTest {
         parent.expectNoMessage(Duration.ofMillis(50));
         fixture.cluster.news.clear();
         parent.awaitAssert(() -> {
-            fixture.pass(BranchHearing.DOUBT);
+            fixture.pass(CoordinatorLink.END_TIMEOUT);
             assertTrue(fixture.cluster.news.stream().anyMatch(BranchNews.Summary.class::isInstance));
             return null;
         });
@@ -271,7 +271,7 @@ class ChannelReportsTest {
         fixture.pass(ActorFixture.SESSION_IDLE);
         fixture.cluster.news.clear();
         parent.awaitAssert(() -> {
-            fixture.pass(BranchHearing.DOUBT);
+            fixture.pass(CoordinatorLink.END_TIMEOUT);
             return parent.expectMessageClass(NodeCommand.ChannelIdle.class, Duration.ofMillis(20));
         });
 

@@ -39,6 +39,7 @@ import starling.media.actor.ActorFixture;
 import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.ConnectionCommand;
 import starling.media.actor.command.StreamChange;
+import starling.media.actor.roster.Deadline;
 import starling.media.channel.Audience;
 import starling.media.channel.BranchNews;
 import starling.media.channel.HubNews;
@@ -225,7 +226,7 @@ class RemoteBranchTest {
         assertNothingSent();
 
         fixture.media.arriving.clear();
-        fixture.pass(UnlistedSenders.CHECK_INTERVAL);
+        fixture.pass(Deadline.MEDIA.duration());
 
         assertSenderLeft();
     }
@@ -235,7 +236,7 @@ class RemoteBranchTest {
     void shouldKeepNoKickedSender(String when) throws Exception {
         EndOrder kick = new EndOrder(MemberSelection.of(new ChannelId(TestBranch.ROOM), arrivingSender().clientId()),
                 Optional.empty(), "", false);
-        OrderPort orders = fixture.orders();
+        OrderPort orders = fixture.registry.orders();
         if (when.startsWith("before")) {
             orders.record(kick);
         }
@@ -283,7 +284,7 @@ class RemoteBranchTest {
 
     private void assertNothingSent() {
         awaitMailbox();
-        fixture.pass(UnlistedSenders.CHECK_INTERVAL);
+        fixture.pass(Deadline.MEDIA.duration());
         awaitMailbox();
         branch.inbox.expectNoMessage(Duration.ofMillis(20));
     }

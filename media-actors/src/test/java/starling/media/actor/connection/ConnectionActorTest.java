@@ -125,7 +125,7 @@ class ConnectionActorTest {
     @BeforeEach
     void startNode() {
         node = fixture.node(LIMIT);
-        nodeActor = kit.spawn(NodeActor.create(node, fixture.registry));
+        nodeActor = kit.spawn(NodeActor.create(node, fixture.tables));
         probe = kit.createTestProbe();
     }
 
@@ -181,7 +181,7 @@ class ConnectionActorTest {
         });
         client.say("{\"type\":\"disconnect\"}");
         probe.awaitAssert(() -> {
-            assertEquals(0, fixture.registry.sockets());
+            assertEquals(0, fixture.sockets());
             return null;
         });
         assertEquals(List.of(), toldOfThemselves());
@@ -303,7 +303,7 @@ class ConnectionActorTest {
         AtomicReference<Instant> now = new AtomicReference<>(Instant.parse("2026-01-31T23:59:59.999Z"));
         node = fixture.node(
                 new ConnectionLimit(LIMIT, Optional.of(YearMonth.of(2026, 1)), new Clocks(System::nanoTime, now::get)));
-        nodeActor = kit.spawn(NodeActor.create(node, fixture.registry));
+        nodeActor = kit.spawn(NodeActor.create(node, fixture.tables));
         Client before = new Client().connected("sendrecv");
 
         now.set(Instant.parse("2026-02-01T00:00:00Z"));
@@ -419,7 +419,7 @@ class ConnectionActorTest {
             assertEquals(client.id.value(), readUntil(other, "connection.destroyed"));
             probe.awaitAssert(() -> {
                 assertEquals(1, node.limit().count());
-                assertEquals(1, fixture.registry.sockets());
+                assertEquals(1, fixture.sockets());
                 return null;
             });
         }
@@ -550,7 +550,7 @@ class ConnectionActorTest {
     @Test
     void shouldEndASessionWithItsConnectionsFirst() throws Exception {
         Client client = new Client().connected("sendonly");
-        SessionId session = fixture.registry.branch(new ChannelId("room")).orElseThrow().session();
+        SessionId session = fixture.tables.branch(new ChannelId("room")).orElseThrow().session();
         fixture.reports.expect(ChannelReport.SessionCreated.class);
         fixture.reports.expect(ChannelReport.ConnectionCreated.class);
 
@@ -560,7 +560,7 @@ class ConnectionActorTest {
         fixture.reports.expect(ChannelReport.ConnectionDestroyed.class);
         fixture.reports.expect(ChannelReport.SessionDestroyed.class);
         probe.awaitAssert(() -> {
-            assertTrue(fixture.registry.branch(new ChannelId("room")).isEmpty());
+            assertTrue(fixture.tables.branch(new ChannelId("room")).isEmpty());
             return null;
         });
     }
@@ -591,7 +591,7 @@ class ConnectionActorTest {
 
         assertEquals("close 4490 CHANNEL-UNAVAILABLE", readClose(client));
         probe.awaitAssert(() -> {
-            assertEquals(0, fixture.registry.sockets());
+            assertEquals(0, fixture.sockets());
             return null;
         });
     }
@@ -615,7 +615,7 @@ class ConnectionActorTest {
         probe.awaitAssert(() -> {
             fixture.pass(MediaNode.RETRY);
             assertEquals(0, fixture.media.open());
-            assertEquals(0, fixture.registry.sockets());
+            assertEquals(0, fixture.sockets());
             return null;
         });
     }

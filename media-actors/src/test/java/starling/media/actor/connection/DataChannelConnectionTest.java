@@ -64,7 +64,7 @@ class DataChannelConnectionTest {
 
     @BeforeEach
     void connect() throws InterruptedException {
-        nodeActor = kit.spawn(NodeActor.create(fixture.node(2), fixture.registry));
+        nodeActor = kit.spawn(NodeActor.create(fixture.node(2), fixture.tables));
         probe = kit.createTestProbe();
         join("room", true, DataChannels.MAX_MESSAGE_BYTES);
         input.closed();

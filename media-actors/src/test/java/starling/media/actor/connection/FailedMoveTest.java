@@ -43,6 +43,9 @@ import starling.core.signaling.Label;
 import starling.media.actor.NodeActor;
 import starling.media.actor.connection.migration.ArrivalActor;
 import starling.media.actor.connection.migration.Departure;
+import starling.media.actor.roster.RosterTest;
+import starling.media.channel.HubNews;
+import starling.media.channel.NodeLife;
 import starling.media.engine.MediaCloseReason;
 import starling.media.engine.MediaEvents;
 import starling.media.engine.MediaStats;
@@ -282,7 +285,7 @@ class FailedMoveTest extends TwoNodesAndACall {
     void shouldNotMoveToWhereItIs() {
         assertOutcome(REFUSED, lead(a, a));
 
-        assertEquals(1, a.registry.sockets());
+        assertEquals(1, a.fixture.sockets());
         assertCallOn(a);
     }
 
@@ -337,6 +340,8 @@ class FailedMoveTest extends TwoNodesAndACall {
 
         stop(a);
         b.deliver();
+        a.tables.tell(ROOM, new HubNews.Change(a.stream, 1, new NodeLife(b.node(), 1),
+                List.of(RosterTest.facts(id, 1)), List.of()));
 
         assertMoved(outcome);
         assertEquals(List.of(), a.sent(Label.SIGNALING, "\"close\""));

@@ -105,7 +105,7 @@ class MovedConnectionTest extends TwoNodesAndACall {
 
         assertOutcome(MoveOutcome.Kind.MOVED, away);
         assertOutcome(MoveOutcome.Kind.MOVED, back);
-        assertEquals(1, a.registry.sockets());
+        assertEquals(1, a.fixture.sockets());
         assertCallOn(a);
         assertNothingOn(b);
     }
@@ -249,7 +249,7 @@ class MovedConnectionTest extends TwoNodesAndACall {
         b.deliver();
         pass(20);
 
-        b.registry.tell(ROOM, new HubNews.Change(b.stream, 1, new NodeLife("nodeA", 1),
+        b.tables.tell(ROOM, new HubNews.Change(b.stream, 1, new NodeLife("nodeA", 1),
                 Stream.of(early, late).map(MovedConnectionTest::facts).toList(), List.of()));
 
         assertFalse(outcome.isDone());

@@ -31,8 +31,9 @@ import starling.core.terms.KeepAliveSettings;
 import starling.core.terms.SignalingLimits;
 import starling.core.terms.SignalingSettings;
 import starling.media.actor.ActorFixture;
-import starling.media.actor.LocalRegistry;
+import starling.media.actor.LocalMembers;
 import starling.media.actor.NodeActor;
+import starling.media.actor.NodeTables;
 import starling.media.channel.BranchNews;
 import starling.media.channel.HubNews;
 import starling.media.move.MoveAnswer;
@@ -57,7 +58,8 @@ final class MovingNode implements MoveTarget {
     final ActorFixture fixture;
     final ScriptedMediaNode media;
     final ScriptedMoves moves;
-    final LocalRegistry registry;
+    final LocalMembers registry;
+    final NodeTables tables;
     final ConnectionLimit limit;
     final ActorRef<NodeActor.Command> actor;
     /** What became of connections here, as listeners hear it. */
@@ -87,10 +89,11 @@ final class MovingNode implements MoveTarget {
             MemberNames names) {
         this.name = name;
         this.limit = limit;
-        fixture = new ActorFixture(kit);
+        fixture = new ActorFixture(kit, limit, standby);
         media = fixture.media;
         moves = new ScriptedMoves(media, name);
         registry = fixture.registry;
+        tables = fixture.tables;
         fixture.cluster.opensSessions = false;
         fixture.cluster.answer = CompletableFuture
                 .completedFuture(new Placement.Here(Optional.of(SESSION), ChannelCounts.NONE));
@@ -101,8 +104,9 @@ final class MovingNode implements MoveTarget {
         actor = kit.spawn(NodeActor.create(new NodeContext(
                 new NodeContext.Settings(NodeKey.of(name), signaling, ActorFixture.SESSION_IDLE,
                         ReportIntervals.STANDARD),
-                usual.clocks(), usual.random(), media, usual.cluster(), limit, NodeEvents.all(registry, new Listener()),
-                usual.approval(), usual.rpc(), usual.recorder()), registry));
+                usual.clocks(), usual.random(), media, usual.cluster(), limit,
+                NodeEvents.all(tables.events(), new Listener()),
+                usual.approval(), usual.rpc(), usual.recorder()), tables));
     }
 
     @Override
@@ -198,9 +202,9 @@ final class MovingNode implements MoveTarget {
         while (attaches && !fixture.cluster.news.isEmpty()) {
             if (fixture.cluster.news.remove() instanceof BranchNews.Summary summary) {
                 branchLife = summary.life();
-                registry.tell(ROOM, new HubNews.Attached(++stream, summary.life(), SESSION, List.of(),
+                tables.tell(ROOM, new HubNews.Attached(++stream, summary.life(), SESSION, List.of(),
                         Set.of(), true));
-                registry.tell(ROOM, new HubNews.SessionOpen(summary.life(), SESSION, terms));
+                tables.tell(ROOM, new HubNews.SessionOpen(summary.life(), SESSION, terms));
             }
         }
     }

@@ -42,7 +42,7 @@ class PlayerConnectionTest {
 
     @BeforeEach
     void startNode() {
-        nodeActor = kit.spawn(NodeActor.create(fixture.node(10), fixture.registry));
+        nodeActor = kit.spawn(NodeActor.create(fixture.node(10), fixture.tables));
         probe = kit.createTestProbe();
     }
 
@@ -131,7 +131,7 @@ class PlayerConnectionTest {
         awaitShown(player, first);
 
         BranchNews news = fixture.cluster.news.take();
-        fixture.registry.tell(new ChannelId("room"), new HubNews.Focus(news.life(), 1,
+        fixture.tables.tell(new ChannelId("room"), new HubNews.Focus(news.life(), 1,
                 new FocusState(5, List.of(new FocusState.Place(second.id(), false)))));
 
         awaitShown(player, second);

@@ -40,14 +40,14 @@ final class ScriptedStandbys {
     }
 
     static StandbyPort port(MovingNode node) {
-        return node.registry.service(StandbyPort.class).orElseThrow();
+        return node.registry.standbys().orElseThrow();
     }
 
     void join(MovingNode node) {
         NodeLife life = new NodeLife(node.node(), ++lives);
         members.put(life, node);
         node.fixture.cluster.standbys = Optional.of(new View(life));
-        node.registry.attachAll();
+        node.tables.attachAll();
     }
 
     /** The node is no member any more, but keeps running. */
@@ -55,13 +55,13 @@ final class ScriptedStandbys {
         NodeLife life = life(node);
         members.remove(life);
         node.fixture.cluster.standbys = Optional.empty();
-        members.values().forEach(other -> other.registry.nodeGone(life));
+        members.values().forEach(other -> other.tables.nodeGone(life));
     }
 
     /** The others have removed a hung node. It has no lease, but still has its old membership and gets answers. */
     void removeUnnoticed(MovingNode node) {
         node.fixture.cluster.serves = false;
-        members.values().stream().filter(other -> other != node).forEach(other -> other.registry.nodeGone(life(node)));
+        members.values().stream().filter(other -> other != node).forEach(other -> other.tables.nodeGone(life(node)));
     }
 
     void kill(MovingNode node) {
@@ -73,7 +73,7 @@ final class ScriptedStandbys {
 
     void drain(MovingNode node) {
         draining.add(life(node));
-        members.values().forEach(other -> other.registry.drainChanged());
+        members.values().forEach(other -> other.tables.drainChanged());
     }
 
     void heal() {

@@ -49,7 +49,7 @@ class SimulcastConnectionTest {
 
     @BeforeEach
     void startNode() {
-        nodeActor = kit.spawn(NodeActor.create(fixture.node(10), fixture.registry));
+        nodeActor = kit.spawn(NodeActor.create(fixture.node(10), fixture.tables));
         probe = kit.createTestProbe();
     }
 

@@ -77,7 +77,7 @@ class StandbyConnectionTest extends TwoNodesAndACall {
 
     private void callWithStandby() throws InterruptedException {
         call("");
-        a.registry.tell(MovingNode.ROOM, new HubNews.Teller(a.branchLife, true));
+        a.tables.tell(MovingNode.ROOM, new HubNews.Teller(a.branchLife, true));
         run(2_000);
         assertStandby(b);
     }
@@ -140,7 +140,7 @@ class StandbyConnectionTest extends TwoNodesAndACall {
         run(1_000);
 
         assertEquals(1, reports(b, ChannelReport.ConnectionDestroyed.class));
-        assertEquals(Optional.empty(), b.registry.branch(MovingNode.ROOM));
+        assertEquals(Optional.empty(), b.tables.branch(MovingNode.ROOM));
     }
 
     @Test
@@ -168,7 +168,7 @@ class StandbyConnectionTest extends TwoNodesAndACall {
         callWithStandby();
         RecordingOrder order = new RecordingOrder(RecordingId.random(a.fixture.random), MovingNode.SESSION,
                 Instant.EPOCH, new RecordingTerms(0, 0, false, JsonText.NONE));
-        a.registry.tell(MovingNode.ROOM, new HubNews.Recording(a.branchLife, 1, order.text()));
+        a.tables.tell(MovingNode.ROOM, new HubNews.Recording(a.branchLife, 1, order.text()));
         run(1_000);
         assertEquals(Set.of(id), a.fixture.recorder.continuable);
         assertEquals(false, a.fixture.recorder.shared);
@@ -195,9 +195,9 @@ class StandbyConnectionTest extends TwoNodesAndACall {
         Member member = a.reports.stream().filter(ChannelReport.ConnectionCreated.class::isInstance)
                 .map(ChannelReport.ConnectionCreated.class::cast).findAny().orElseThrow().facts().member();
         NodeLife owner = ScriptedStandbys.life(a);
-        b.registry.tell(MovingNode.ROOM,
+        b.tables.tell(MovingNode.ROOM,
                 new HubNews.Attached(++b.stream, b.branchLife, MovingNode.SESSION, List.of(owner), Set.of(), true));
-        b.registry.tell(MovingNode.ROOM, new HubNews.Listing(b.stream, 1, owner, NewsPage.ONLY,
+        b.tables.tell(MovingNode.ROOM, new HubNews.Listing(b.stream, 1, owner, NewsPage.ONLY,
                 List.of(MemberFacts.of(member, TransportKind.DIRECT_UDP, 0))));
         run(500);
         assertEquals(2, viewer.count("connection.created"));
@@ -451,15 +451,15 @@ class StandbyConnectionTest extends TwoNodesAndACall {
         a.terms = new SessionTerms(0, "{\"topic\":1}");
         callWithStandby();
         FeatureState state = new FeatureState("channel-state", 3, "{\"slide\":7}");
-        a.registry.tell(MovingNode.ROOM, new HubNews.State(a.branchLife, state));
-        a.registry.tell(MovingNode.ROOM, new HubNews.Streaming(a.branchLife, 2, true));
+        a.tables.tell(MovingNode.ROOM, new HubNews.State(a.branchLife, state));
+        a.tables.tell(MovingNode.ROOM, new HubNews.Streaming(a.branchLife, 2, true));
         run(1_000);
         b.attaches = false; // the coordinator dies, too
         cluster.kill(a);
         run(1_500);
 
         assertCallOn(b);
-        assertEquals(MovingNode.SESSION, b.registry.branch(MovingNode.ROOM).orElseThrow().session());
+        assertEquals(MovingNode.SESSION, b.tables.branch(MovingNode.ROOM).orElseThrow().session());
         assertEquals(0, reports(b, ChannelReport.SessionCreated.class));
         assertEquals(a.terms, lastNews(BranchNews.SessionState.class).standing().terms());
         assertEquals(state, lastNews(BranchNews.State.class).state());
@@ -504,7 +504,7 @@ class StandbyConnectionTest extends TwoNodesAndACall {
     }
 
     private static OrderPort orders(MovingNode node) {
-        return node.registry.service(OrderPort.class).orElseThrow();
+        return node.registry.orders();
     }
 
     private static EndOrder disconnect(MemberSelection selection) {
@@ -603,7 +603,7 @@ class StandbyConnectionTest extends TwoNodesAndACall {
     void shouldReplayTheTerminationOfASessionThatHasMergedSince(boolean mergedSince) throws InterruptedException {
         callWithStandby();
         a.attaches = false;
-        a.registry.tell(MovingNode.ROOM, new HubNews.Attached(++a.stream, a.branchLife,
+        a.tables.tell(MovingNode.ROOM, new HubNews.Attached(++a.stream, a.branchLife,
                 SessionId.random(a.fixture.random), List.of(), Set.of(), true));
         run(mergedSince ? 0 : 100);
 
@@ -620,12 +620,12 @@ class StandbyConnectionTest extends TwoNodesAndACall {
         assertEquals(List.of(b.node()), orders(a).standbyNodes(MovingNode.ROOM));
         orders(b).record(new ModerationOrder(MovingNode.ROOM, MovingNode.SESSION, locked, Optional.empty()));
         Set<Long> withoutA = Set.of(ScriptedStandbys.life(b).incarnation());
-        assertTrue(b.registry.awaitsRestore(MovingNode.ROOM, withoutA));
+        assertTrue(b.tables.awaitsRestore(MovingNode.ROOM, withoutA));
         b.attaches = false;
 
         cluster.remove(a);
 
-        assertFalse(b.registry.awaitsRestore(MovingNode.ROOM, withoutA));
+        assertFalse(b.tables.awaitsRestore(MovingNode.ROOM, withoutA));
         assertEquals(1, b.fixture.cluster.news.stream().filter(BranchNews.Summary.class::isInstance).count());
         assertEquals(List.of(id), lastNews(BranchNews.Summary.class).takeovers().orElseThrow().connections());
         assertEquals(locked, lastNews(BranchNews.Moderation.class).moderated());
@@ -657,7 +657,7 @@ class StandbyConnectionTest extends TwoNodesAndACall {
         callWithStandby();
         cluster.remove(a);
         run(100);
-        b.registry.tell(MovingNode.ROOM, new HubNews.Attached(++b.stream, b.branchLife, MovingNode.SESSION,
+        b.tables.tell(MovingNode.ROOM, new HubNews.Attached(++b.stream, b.branchLife, MovingNode.SESSION,
                 List.of(ScriptedStandbys.life(c)), Set.of(), false)); // a second standby node
         run(21_000);
 
@@ -668,7 +668,7 @@ class StandbyConnectionTest extends TwoNodesAndACall {
     @Test
     void shouldAskTheCoordinatorFirstIfAnIdleNodeReportsTheSession() throws InterruptedException {
         callWithStandby();
-        a.registry.tell(MovingNode.ROOM, new HubNews.Teller(a.branchLife, false));
+        a.tables.tell(MovingNode.ROOM, new HubNews.Teller(a.branchLife, false));
         run(1_000);
         b.attaches = false;
 
@@ -688,7 +688,7 @@ class StandbyConnectionTest extends TwoNodesAndACall {
         run(1_000);
 
         for (int number = 1; number <= 3; number++) {
-            b.registry.tell(MovingNode.ROOM,
+            b.tables.tell(MovingNode.ROOM,
                     new HubNews.Checked(b.stream, number, 0, Optional.empty(), Optional.of(List.of(pendingElsewhere))));
             run(5_000);
             assertEquals(List.of(lost.value()), b.sent(Label.NOTIFY, "connection.destroyed").stream()
@@ -699,7 +699,7 @@ class StandbyConnectionTest extends TwoNodesAndACall {
     @Test
     void shouldWaitForASlowCoordinator() throws InterruptedException {
         callWithStandby();
-        a.registry.tell(MovingNode.ROOM, new HubNews.Checked(a.stream, 1, 0,
+        a.tables.tell(MovingNode.ROOM, new HubNews.Checked(a.stream, 1, 0,
                 Optional.of(new Audience(new ChannelCounts(0, 0, 1), 1, Optional.empty()))));
         run(1_000);
         b.attaches = false;
@@ -752,7 +752,7 @@ class StandbyConnectionTest extends TwoNodesAndACall {
                     ",\"data_channel_signaling\":true,\"ignore_disconnect_websocket\":true");
             owner.media.events(id).dataChannelsOpened();
         }
-        owner.registry.tell(MovingNode.ROOM, new HubNews.Teller(owner.branchLife, true));
+        owner.tables.tell(MovingNode.ROOM, new HubNews.Teller(owner.branchLife, true));
         pass(1_100);
         owner.registry.joined().stream().flatMap(each -> Stream.ofNullable(standby.media.events(each)))
                 .forEach(MediaEvents::reached);
@@ -775,7 +775,7 @@ class StandbyConnectionTest extends TwoNodesAndACall {
         assertEquals(List.of(), List.copyOf(standby.fixture.cluster.news));
 
         if (asked) {
-            standby.registry.attach(MovingNode.ROOM);
+            standby.tables.attach(MovingNode.ROOM);
         } else {
             run(42_000);
         }
@@ -827,7 +827,7 @@ class StandbyConnectionTest extends TwoNodesAndACall {
         assertEquals(exited ? List.of() : List.of(a.node()), orders(b).record(mute).removedNodes());
         b.registry.endSession(MovingNode.ROOM, MovingNode.SESSION);
         run(1_000);
-        assertEquals(Optional.empty(), b.registry.branch(MovingNode.ROOM));
+        assertEquals(Optional.empty(), b.tables.branch(MovingNode.ROOM));
         assertEquals(exited ? List.of() : List.of(a.node()), orders(b).record(order).removedNodes());
         run(60_000);
         assertEquals(List.of(), orders(b).record(order).removedNodes());
@@ -862,7 +862,7 @@ class StandbyConnectionTest extends TwoNodesAndACall {
         b.media.events(id).clientTurned();
         cluster.remove(b);
         a.fixture.cluster.standbys = ending;
-        a.registry.drainChanged();
+        a.tables.drainChanged();
         run(2_000);
 
         cluster.join(b);

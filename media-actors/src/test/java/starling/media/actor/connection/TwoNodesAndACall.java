@@ -166,7 +166,7 @@ abstract class TwoNodesAndACall {
     /** Nothing of it is left there, and nobody waits for an answer. */
     static void assertNothingOn(MovingNode node) {
         assertEquals(List.of(), node.registry.joined());
-        assertEquals(List.of(0, 0, 0), List.of(node.limit.count(), node.media.open(), node.registry.sockets()),
+        assertEquals(List.of(0, 0, 0), List.of(node.limit.count(), node.media.open(), node.fixture.sockets()),
                 "places, media sessions, actors");
         assertTrue(node.answers.stream().allMatch(CompletableFuture::isDone), node.asked + ": " + node.answers);
     }

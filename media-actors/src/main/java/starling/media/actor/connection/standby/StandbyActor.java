@@ -1,6 +1,7 @@
 package starling.media.actor.connection.standby;
 
 import akka.actor.Cancellable;
+import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
 import akka.actor.typed.Signal;
@@ -167,6 +168,12 @@ public final class StandbyActor extends Receive<ConnectionCommand> {
         host.nodeActor().tell(new MemberMove.Expect(opening.connection().channel(), id, takeover.channel().session(),
                 context.getSelf(), Optional.of(takeover)));
         expireIn(WINDOW);
+        ActorRef<ConnectionCommand> self = context.getSelf();
+        node.cluster().hasExited(opening.owner()).thenAccept(exited -> {
+            if (exited) {
+                self.tell(new OwnerExited());
+            }
+        });
         return node.clocks().nanos() < turnedUntilNanos ? onBroken() : this;
     }
 

@@ -16,7 +16,7 @@ import starling.media.actor.command.ConnectionCommand;
 import starling.media.actor.command.MemberMove;
 import starling.media.channel.NodeLife;
 import starling.media.channel.StateMessages;
-import starling.media.members.EndOrders;
+import starling.media.members.EndLog;
 import starling.media.members.ModerationOrder;
 import starling.media.move.ChannelCopy;
 import starling.media.move.MoveAnswer;
@@ -68,7 +68,7 @@ final class StandbyChannel {
     }
 
     /** The channel by the newest checkpoint from that owner. The supplier parses it, so call that outside the lock. */
-    Supplier<MemberMove.Takeover> takeover(NodeLife owner, EndOrders orders) {
+    Supplier<MemberMove.Takeover> takeover(NodeLife owner, EndLog orders) {
         Optional<ModerationOrder> confirmed = moderation;
         Optional<StoredCheckpoint> newest = entries.stream().filter(entry -> entry.opening.owner().equals(owner))
                 .flatMap(entry -> Stream.ofNullable(entry.checkpoint))
@@ -77,7 +77,7 @@ final class StandbyChannel {
             ChannelCopy copy = newest.orElseThrow().read().channel();
             return new MemberMove.Takeover(owner, confirmed.filter(order -> order.session().equals(copy.session()))
                     .map(order -> copy.with(StateMessages.state(order.moderated()))).orElse(copy),
-                    orders.since(newest.orElseThrow().read().connection().member().channelId(),
+                    orders.ordersSince(newest.orElseThrow().read().connection().member().channelId(),
                             newest.orElseThrow().receivedNanos));
         };
     }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -20,22 +21,25 @@ import starling.core.id.ConnectionId;
 import starling.media.actor.command.ConnectionCommand;
 import starling.media.actor.command.MemberMove;
 import starling.media.actor.command.NodeCommand;
+import starling.media.actor.command.Takeovers;
 import starling.media.actor.connection.standby.StandbyChannel.Entry;
 import starling.media.channel.NodeLife;
+import starling.media.members.EndLog;
 import starling.media.members.EndOrder;
-import starling.media.members.EndOrders;
 import starling.media.members.ModerationOrder;
 import starling.media.move.MoveAnswer;
 import starling.media.move.MoveForm;
 import starling.media.move.StandbyPort;
 import starling.media.move.StandbyRequest;
-import starling.media.port.NodeContext;
+import starling.media.port.Clocks;
+import starling.media.port.ClusterPort;
+import starling.media.port.ConnectionLimit;
 
 /**
  * The table of this node's {@link StandbyActor}s, with their checkpoints. Bounded by the node's limit of connections. Thread safe.
  */
 @NullMarked
-public final class Standbys implements StandbyPort {
+public final class Standbys implements StandbyPort, Takeovers {
     /** Beyond this the oldest arrivals are forgotten, and a former owner that returns reports their end a second time. */
     private static final int MAX_ARRIVALS = 100_000;
     private static final int WARM_UPS = 300;
@@ -43,9 +47,10 @@ public final class Standbys implements StandbyPort {
     /** After the last takeover of a large failover, its clients need this long to answer. */
     private static final Duration SETTLING = Duration.ofSeconds(5);
 
-    private final NodeContext node;
-    private final ActorRef<NodeCommand> nodeActor;
-    private final EndOrders orders;
+    private final Clocks clocks;
+    private final ConnectionLimit limit;
+    private final Consumer<NodeCommand> nodeActor;
+    private final EndLog orders;
     private final Map<ConnectionId, Entry> entries = new HashMap<>();
     private final Map<ChannelId, StandbyChannel> channels = new HashMap<>();
     private final Map<ConnectionId, Integer> arrivals = new LinkedHashMap<>();
@@ -54,9 +59,10 @@ public final class Standbys implements StandbyPort {
     private long backlogUntilNanos = Long.MIN_VALUE;
     private int warmUps;
 
-    public Standbys(NodeContext node, ActorRef<NodeCommand> nodeActor, EndOrders orders) {
+    public Standbys(Clocks clocks, ConnectionLimit limit, Consumer<NodeCommand> nodeActor, EndLog orders) {
         this.orders = orders;
-        this.node = node;
+        this.clocks = clocks;
+        this.limit = limit;
         this.nodeActor = nodeActor;
     }
 
@@ -65,13 +71,13 @@ public final class Standbys implements StandbyPort {
         NodeCommand.StandBy asked = new NodeCommand.StandBy(request, new CompletableFuture<>());
         Entry entry = entries.get(request.connection());
         if (request.step() == StandbyRequest.Step.OPEN) {
-            nodeActor.tell(asked);
+            nodeActor.accept(asked);
         } else if (entry == null || entry.appointment != request.appointment()) {
             asked.reply().complete(MoveAnswer.refused("it is not the standby of this connection"));
         } else {
             if (request.step() == StandbyRequest.Step.COPY) {
                 warmUp(request.body());
-                entry.checkpoint = new StoredCheckpoint(request.body(), node.clocks().nanos());
+                entry.checkpoint = new StoredCheckpoint(request.body(), clocks.nanos());
             }
             entry.actor.tell(asked);
             return request.step() == StandbyRequest.Step.RELEASE ? entry.released : asked.reply();
@@ -84,21 +90,21 @@ public final class Standbys implements StandbyPort {
         if (warmUps < WARM_UPS) {
             warmUps++;
             var unused = CompletableFuture.runAsync(() -> MoveForm.CHECKPOINT.decompress(checkpoint),
-                    node.clocks().timers().background());
+                    clocks.timers().background());
         }
     }
 
     /** Called by the node's actor, which {@code start} needs. */
-    public synchronized void open(NodeCommand.StandBy asked,
+    public synchronized void open(NodeCommand.StandBy asked, ClusterPort cluster,
             Function<StandbyRequest.Opening, ActorRef<ConnectionCommand>> start) {
         StandbyRequest request = asked.request();
-        Optional<String> refusal = refusal(request.connection());
+        Optional<String> refusal = refusal(request.connection()).or(cluster::refusesMoves);
         if (refusal.isPresent()) {
             asked.reply().complete(MoveAnswer.refused(refusal.get()));
             return;
         }
         StandbyRequest.Opening opening = MoveForm.OPENING.read(request.body());
-        Entry entry = new Entry(request, opening, start.apply(opening), node.clocks().nanos());
+        Entry entry = new Entry(request, opening, start.apply(opening), clocks.nanos());
         channels.computeIfAbsent(entry.channel(), any -> new StandbyChannel()).entries.add(entry);
         entries.put(request.connection(), entry);
         entry.actor.tell(asked);
@@ -108,10 +114,10 @@ public final class Standbys implements StandbyPort {
         if (entries.containsKey(id)) {
             return Optional.of("it still is the standby by an earlier appointment");
         }
-        if (node.limit().expired() || node.limit().count() + entries.size() >= node.limit().max()) {
-            return Optional.of("it has no room within its max_connections of " + node.limit().max());
+        if (limit.expired() || limit.count() + entries.size() >= limit.max()) {
+            return Optional.of("it has no room within its max_connections of " + limit.max());
         }
-        return hasBacklog() ? Optional.of("it is taking over the calls of a dead node") : node.cluster().refusesMoves();
+        return hasBacklog() ? Optional.of("it is taking over the calls of a dead node") : Optional.empty();
     }
 
     /** The cluster has removed a node: its connections are pending from now on. Returns the task that starts their takeovers, channel by channel. */
@@ -123,15 +129,9 @@ public final class Standbys implements StandbyPort {
                     .forEach(entry -> messages.put(entry.actor, orphan(entry, takeover)));
         }
         if (messages.size() > TakeoverQueue.MAX_RUNNING) {
-            backlogUntilNanos = node.clocks().nanos() + SETTLING.toNanos();
+            backlogUntilNanos = clocks.nanos() + SETTLING.toNanos();
         }
-        return () -> {
-            messages.forEach(ActorRef::tell);
-            if (!messages.isEmpty()) {
-                node.cluster().hasExited(gone).thenAccept(exited -> messages.keySet().stream()
-                        .filter(any -> exited).forEach(actor -> actor.tell(new StandbyActor.OwnerExited())));
-            }
-        };
+        return () -> messages.forEach(ActorRef::tell);
     }
 
     private ConnectionCommand orphan(Entry entry, Supplier<MemberMove.Takeover> takeover) {
@@ -140,7 +140,7 @@ public final class Standbys implements StandbyPort {
         if (own == null) {
             return new ConnectionCommand.ShutDown();
         }
-        List<EndOrder> missed = orders.since(entry.channel(), entry.openedNanos);
+        List<EndOrder> missed = orders.ordersSince(entry.channel(), entry.openedNanos);
         // A terminated session must not be restored. The actor checks the other orders, because that needs its checkpoint.
         entry.pending = missed.stream()
                 .noneMatch(order -> order.session().equals(Optional.of(entry.opening.connection().session())));
@@ -151,11 +151,12 @@ public final class Standbys implements StandbyPort {
         return Stream.ofNullable(channels.get(id)).flatMap(StandbyChannel::pending).toList();
     }
 
+    @Override
     public Set<ConnectionId> pending(ChannelId id) {
         return pendingEntries(id).stream().map(entry -> entry.id).collect(Collectors.toSet());
     }
 
-    /** Empty unless the channel has pending connections here. */
+    @Override
     public Optional<MemberMove.Takeover> takeover(ChannelId id) {
         Optional<Supplier<MemberMove.Takeover>> found;
         synchronized (this) {
@@ -209,7 +210,7 @@ public final class Standbys implements StandbyPort {
             }
             if (remove(id, arrive.connection())) {
                 takenOver++;
-                backlogUntilNanos = hasBacklog() ? node.clocks().nanos() + SETTLING.toNanos() : backlogUntilNanos;
+                backlogUntilNanos = hasBacklog() ? clocks.nanos() + SETTLING.toNanos() : backlogUntilNanos;
             }
         }
     }
@@ -247,6 +248,6 @@ public final class Standbys implements StandbyPort {
 
     @Override
     public synchronized boolean hasBacklog() {
-        return takeovers.hasBacklog() || node.clocks().nanos() < backlogUntilNanos;
+        return takeovers.hasBacklog() || clocks.nanos() < backlogUntilNanos;
     }
 }

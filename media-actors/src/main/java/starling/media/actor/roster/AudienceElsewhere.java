@@ -1,11 +1,11 @@
-package starling.media.actor.elsewhere;
+package starling.media.actor.roster;
 
 import java.util.Optional;
 import starling.core.member.ChannelCounts;
 import starling.media.channel.Audience;
 
 /** How many there are on other nodes that are in no list, as the channel's bookkeeping tells it. Pure; not thread safe. */
-final class AudienceElsewhere {
+public final class AudienceElsewhere {
     private Audience told = Audience.NONE;
     private Optional<Audience.Passage> latest = Optional.empty();
     /** So many had been there by the word of a bookkeeping that is no more, and not by that of the next one. */
@@ -30,7 +30,7 @@ final class AudienceElsewhere {
     }
 
     /** Who has moved away is elsewhere, and who has come is not, before the bookkeeping says so. */
-    void away(ChannelCounts now) {
+    public void away(ChannelCounts now) {
         away = now;
     }
 
@@ -45,23 +45,23 @@ final class AudienceElsewhere {
         latest = now.latest();
     }
 
-    long forgotten() {
+    public long forgotten() {
         return forgotten;
     }
 
     /** A branch that is older than this one knows of so many. */
-    void forgotten(long total) {
+    public void forgotten(long total) {
         forgotten = Math.max(forgotten, total);
     }
 
     /** Without the latest. */
-    Audience audience() {
+    public Audience audience() {
         return new Audience(saysBack ? told.counts().plus(away).minus(awayHeard) : told.counts(),
                 told.total() + forgotten, Optional.empty());
     }
 
     /** Who came or went last; told once. */
-    Optional<Audience.Passage> takeLatest() {
+    public Optional<Audience.Passage> takeLatest() {
         Optional<Audience.Passage> taken = latest;
         latest = Optional.empty();
         return taken;

@@ -9,6 +9,7 @@ import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.TextNode;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +32,7 @@ import starling.core.media.TransportKind;
 import starling.core.member.Member;
 import starling.core.member.NotifyMetadata;
 import starling.core.member.Role;
+import starling.media.actor.branch.ChannelTable;
 import starling.media.actor.branch.SessionTally;
 import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.ConnectionCommand;
@@ -38,25 +40,26 @@ import starling.media.actor.command.MemberMove;
 import starling.media.actor.command.NodeCommand;
 import starling.media.actor.connection.ScriptedMediaNode;
 import starling.media.actor.connection.TestSocket;
+import starling.media.actor.roster.Deadline;
 import starling.media.members.Examined;
 import starling.media.members.ListedConnection;
 import starling.media.members.ListedSession;
 import starling.media.members.MemberSelection;
 import starling.media.move.Belonging;
 import starling.media.port.Branch;
-import starling.media.port.Clocks;
 import starling.media.port.MediaMeter;
 import starling.media.port.MovedConnection;
 
-class LocalRegistryTest {
+class LocalMembersTest {
     private static final ChannelId ROOM = new ChannelId("room");
-    private static final Instant NOW = Instant.parse("2026-11-23T15:00:00Z");
+    private static final Instant NOW = Instant.EPOCH.minusSeconds(5);
 
     private static ActorTestKit kit;
 
     private final ActorFixture fixture = new ActorFixture(kit);
-    private Instant now = NOW;
-    private final LocalRegistry registry = new LocalRegistry(new Clocks(System::nanoTime, () -> now));
+    private final LocalMembers registry = fixture.registry;
+    private final NodeTables tables = fixture.tables;
+    private final ConnectionTable table = tables.connections;
     private final SessionId session = SessionId.random(fixture.random);
     private final TestProbe<BranchCommand> branch = kit.createTestProbe();
     private final List<TestProbe<ConnectionCommand>> inboxes = new ArrayList<>();
@@ -75,17 +78,22 @@ class LocalRegistryTest {
         Member member = fixture.member(channel, role, true, true, "");
         TestProbe<ConnectionCommand> inbox = kit.createTestProbe();
         inboxes.add(inbox);
-        registry.connectionStarted(member.connectionId(), inbox.getRef(), new TestSocket());
-        registry.connectionJoined(member);
+        table.opened(member.connectionId(), inbox.getRef(), new TestSocket());
+        table.joined(member);
         return member;
     }
 
     private void connect(Member member) {
-        registry.connectionCreated(member, session, TransportKind.TURN_UDP, 0);
+        table.connectionCreated(member, session, TransportKind.TURN_UDP, 0);
+    }
+
+    private Optional<ChannelId> end(Member member) {
+        return table.ended(member.connectionId(), table.actor(member.connectionId()).orElse(null));
     }
 
     private void open(String channel) {
-        registry.branchStarted(new Branch(new ChannelId(channel), session, 1), branch.getRef(), new SessionTally(NOW));
+        tables.channels.add(new ChannelTable.Row(new Branch(new ChannelId(channel), session, 1), branch.getRef(),
+                new SessionTally(NOW)));
     }
 
     @Test
@@ -94,17 +102,17 @@ class LocalRegistryTest {
         Member member = join("room", Role.SENDONLY);
         ConnectionId id = member.connectionId();
         connect(member);
-        now = now.plusSeconds(90);
-        MovedConnection moved = new MovedConnection(member, new Belonging("a", 1, session, 0, registry.luggage(id)),
+        fixture.setClock(Duration.ofSeconds(90));
+        MovedConnection moved = new MovedConnection(member, new Belonging("a", 1, session, 0, table.luggage(id)),
                 "b",
                 TransportKind.DIRECT_UDP);
         TestProbe<ConnectionCommand> next = kit.createTestProbe();
 
-        registry.moved(new MemberMove.Depart(moved));
+        table.departed(moved);
         assertEquals(Optional.empty(), registry.connection(id));
         assertEquals(0, registry.sessions(Optional.empty(), Optional.empty(), 1).get(0).total());
-        registry.moved(new MemberMove.Arrive(moved, next.getRef(), MediaMeter.NONE));
-        assertEquals(Optional.empty(), registry.connectionGone(id, inboxes.get(0).getRef()));
+        table.arrived(new MemberMove.Arrive(moved, next.getRef(), MediaMeter.NONE));
+        assertEquals(Optional.empty(), table.ended(id, inboxes.get(0).getRef()));
 
         assertEquals(NOW, registry.connection(id).orElseThrow().created());
         assertEquals(List.of(new ListedSession(ROOM, session, NOW, 1, 1, 1, "", false)),
@@ -119,16 +127,14 @@ class LocalRegistryTest {
         Member member = join("room", Role.SENDONLY);
         ConnectionId id = member.connectionId();
         connect(member);
-        MovedConnection moved = new MovedConnection(member, new Belonging("a", 1, session, 0, registry.luggage(id)),
+        MovedConnection moved = new MovedConnection(member, new Belonging("a", 1, session, 0, table.luggage(id)),
                 "b", TransportKind.DIRECT_UDP);
 
-        for (MemberMove last : List.of(new MemberMove.Stay(ROOM, id), new MemberMove.Depart(moved))) {
-            registry.moved(new MemberMove.Describe(ROOM, id));
+        for (Runnable last : List.<Runnable>of(() -> table.stayed(id), () -> table.departed(moved))) {
+            table.freeze(id);
             CompletableFuture<?> waiting = registry.afterMove(id).toCompletableFuture();
-            registry.moved(last);
             assertFalse(waiting.isDone());
-
-            registry.passedOn(last);
+            last.run();
             assertTrue(registry.afterMove(id).toCompletableFuture().isDone());
             assertEquals(true, waiting.join());
         }
@@ -142,12 +148,12 @@ class LocalRegistryTest {
         connect(member);
         NotifyMetadata.Edit edit = new NotifyMetadata.Put(JsonNodeFactory.instance.objectNode());
 
-        registry.moved(new MemberMove.Describe(ROOM, id));
+        table.freeze(id);
         assertInstanceOf(NotifyMetadata.NoConnection.class, registry.editMetadata(ROOM, id, edit));
-        registry.moved(new MemberMove.Stay(ROOM, id));
+        table.stayed(id);
         assertInstanceOf(NotifyMetadata.Done.class, registry.editMetadata(ROOM, id, edit));
-        registry.moved(new MemberMove.Describe(ROOM, id));
-        now = now.plus(MemberMove.DESCRIBED);
+        table.freeze(id);
+        fixture.setClock(Deadline.FREEZE.duration());
         assertInstanceOf(NotifyMetadata.Done.class, registry.editMetadata(ROOM, id, edit));
     }
 
@@ -183,7 +189,7 @@ class LocalRegistryTest {
             Member member = join(i < 3 ? "room" : "other", Role.SENDRECV);
             connect(member);
             connected.add(member.connectionId());
-            now = now.plusSeconds(1);
+            fixture.setClock(Duration.ofSeconds(1));
         }
         join("room", Role.SENDRECV);
 
@@ -229,21 +235,21 @@ class LocalRegistryTest {
         connect(first);
         connect(first);
         connect(second);
-        assertEquals(Optional.of(ROOM), registry.connectionGone(second.connectionId()));
+        assertEquals(Optional.of(ROOM), end(second));
         Member third = join("room", Role.SENDRECV);
         connect(third);
-        registry.connectionGone(first.connectionId());
+        end(first);
         Member failed = join("room", Role.SENDRECV);
-        registry.connectionGone(failed.connectionId());
+        end(failed);
 
         assertEquals(List.of(new ListedSession(ROOM, session, NOW, 1, 3, 2, "", false)),
                 registry.sessions(Optional.empty(), Optional.empty(), 10));
         assertEquals(List.of(), registry.sessions(Optional.empty(), Optional.of(ROOM), 10));
-        assertTrue(registry.hasMembers(ROOM));
-        registry.connectionGone(third.connectionId());
-        assertFalse(registry.hasMembers(ROOM));
+        assertFalse(table.occupants(ROOM).isEmpty());
+        end(third);
+        assertTrue(table.occupants(ROOM).isEmpty());
         assertEquals(List.of(), registry.connections(Optional.empty(), Optional.empty(), 10));
-        registry.branchEnded(ROOM, branch.getRef());
+        tables.channels.remove(ROOM, branch.getRef());
         assertEquals(List.of(), registry.sessions(Optional.of(ROOM), Optional.empty(), 10));
     }
 
@@ -251,10 +257,10 @@ class LocalRegistryTest {
     void shouldForgetWhoEndedBeforeEntering() {
         Member member = fixture.member("room", Role.SENDRECV, true, true, "");
 
-        registry.connectionJoined(member);
+        table.joined(member);
 
         assertEquals(Optional.empty(), registry.channelOf(member.connectionId()));
-        assertEquals(Optional.empty(), registry.connectionGone(member.connectionId()));
+        assertEquals(Optional.empty(), end(member));
     }
 
     /** Who ends has messages left that tell of it. */
@@ -263,19 +269,19 @@ class LocalRegistryTest {
         TestProbe<BranchCommand> next = kit.createTestProbe();
         Branch old = new Branch(ROOM, session, 1);
         Branch successor = new Branch(ROOM, SessionId.random(fixture.random), 1);
-        registry.branchStarted(old, branch.getRef(), new SessionTally(NOW));
-        registry.branchStarted(successor, next.getRef(), new SessionTally(NOW));
+        tables.channels.add(new ChannelTable.Row(old, branch.getRef(), new SessionTally(NOW)));
+        tables.channels.add(new ChannelTable.Row(successor, next.getRef(), new SessionTally(NOW)));
 
-        registry.branchChanged(old, branch.getRef());
-        registry.branchEnded(ROOM, branch.getRef());
+        tables.channels.update(new ChannelTable.Row(old, branch.getRef(), new SessionTally(NOW)));
+        tables.channels.remove(ROOM, branch.getRef());
 
-        assertEquals(Optional.of(successor), registry.branch(ROOM));
+        assertEquals(Optional.of(successor), tables.branch(ROOM));
     }
 
     @Test
     void shouldEndOnlyTheSessionThatIsNamed() {
         TestProbe<NodeCommand> node = kit.createTestProbe();
-        registry.nodeStarted(node.getRef(), new ScriptedMediaNode());
+        tables.nodeActor.complete(node.getRef());
         open("room");
 
         assertFalse(registry.endSession(ROOM, SessionId.random(fixture.random)));
@@ -288,8 +294,7 @@ class LocalRegistryTest {
     /** All at once would fill the heap of a node with ten thousand connections every minute. */
     @Test
     void shouldReviewManyConnectionsInPortions() {
-        ScriptedMediaNode media = new ScriptedMediaNode();
-        registry.nodeStarted(kit.<NodeCommand>createTestProbe().getRef(), media);
+        ScriptedMediaNode media = fixture.media;
         open("room");
         for (int i = 0; i < 250; i++) {
             Member member = join("room", Role.RECVONLY);
