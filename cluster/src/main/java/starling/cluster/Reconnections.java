@@ -73,8 +73,11 @@ final class Reconnections implements AuthPort, NodeEvents {
             return next.authorize(question, client);
         }
         invitations.put(question.connectionId(), "");
-        return clocks.timers().completeOnTimeout(ends.whenComplete(), false, LOG_WAIT)
-                .thenCompose(complete -> authorize(question, client, question.resume().get()));
+        Resume resume = question.resume().get();
+        return resume.previous().isEmpty() && resume.ticket().isEmpty()
+                ? authorize(question, client, resume)
+                : clocks.timers().completeOnTimeout(ends.whenFetched(), false, LOG_WAIT)
+                        .thenCompose(complete -> authorize(question, client, resume));
     }
 
     private CompletionStage<AuthVerdict> authorize(AuthQuestion question, InetAddress client, Resume resume) {

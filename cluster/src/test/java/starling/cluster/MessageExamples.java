@@ -226,10 +226,11 @@ final class MessageExamples {
                 new BranchesActor.FindBranch(new ChannelId("sora"), asker(), Set.of()),
                 new BranchesActor.FindBranch(new ChannelId("sora"), asker(), Set.of(7L)),
                 new MembersActor.Reached(true, 3, Optional.of(List.of(NODE.name())), List.of(LIFE.node())),
-                new MembersActor.AskEnds(1L << 62, asker()),
+                new MembersActor.AskEnds(Optional.of(new EndLog.End(MemberSelection.all(BRANCH.channel()), "", 1)),
+                        asker()),
                 new MembersActor.Ends(
                         new EndLog.Page(List.of(new EndLog.End(MemberSelection.all(BRANCH.channel()), "REMOVED", 1000)),
-                                Optional.of(7L), true)),
+                                true, true)),
                 new MembersActor.AskOrders(List.of(BRANCH.channel()), asker()),
                 new MembersActor.Orders(List.of(new EndOrder.Aged(new EndOrder(MemberSelection.all(BRANCH.channel()),
                         Optional.of(BRANCH.session()), "{}", true), 1500))),

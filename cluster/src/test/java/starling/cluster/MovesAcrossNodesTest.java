@@ -166,6 +166,21 @@ class MovesAcrossNodesTest {
 
     @Test
     @Order(1)
+    void shouldBroadcastOnlyUntilTheEntityKnowsTheNodeAndTwiceForAnEnd() throws Exception {
+        ConnectionId moved = enter(1, 2);
+        assertEquals(at(2, 0), locate(1, moved));
+        long before = broadcasts();
+
+        assertEquals(List.of(3, 1, 2), way(3, moved));
+        assertEquals(before, broadcasts());
+
+        table(2).here.clear();
+        assertEquals(List.of(1), way(1, moved));
+        assertEquals(before + 2, broadcasts());
+    }
+
+    @Test
+    @Order(1)
     void shouldSendACallAfterAConnectionThatIsBeingHandedOver() throws Exception {
         ConnectionId moving = enter(1, 1);
         table(1).handedOver = new CompletableFuture<>();
@@ -370,6 +385,11 @@ class MovesAcrossNodesTest {
                 () -> get(directory(asked).locate(connection).thenApply(Located::location)
                         .exceptionally(unavailable -> Optional.empty())),
                 Optional::isPresent).orElseThrow();
+    }
+
+    private static long broadcasts() {
+        return IntStream.rangeClosed(1, 3)
+                .mapToLong(node -> cluster.node(node).current().orElseThrow().view().local().lookupBroadcasts()).sum();
     }
 
     private static Location at(int node, int epoch) {

@@ -26,9 +26,6 @@ public record LostSession(ChannelId channel, SessionId session, int total, List<
 
     /** With the connections of both. */
     LostSession plus(LostSession other) {
-        if (connections.size() == MAX_CONNECTIONS && other.total <= total) {
-            return this;
-        }
         List<ConnectionId> both = Stream.concat(connections.stream(), other.connections.stream()).distinct().toList();
         return new LostSession(channel, session, Math.max(both.size(), Math.max(total, other.total)), both);
     }

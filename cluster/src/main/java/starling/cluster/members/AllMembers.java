@@ -207,22 +207,12 @@ public final class AllMembers {
     public CompletionStage<CapturedPart> takeCapture(ConnectionId connection, String capture, boolean stop) {
         Function<ActorRef<MembersActor.Captured>, MembersActor.TakeCapture> question = to -> new MembersActor.TakeCapture(
                 connection, capture, stop, to);
-        Predicate<MembersActor.Captured> found = answer -> answer.part().state() != CapturedPart.State.NO_CAPTURE;
+        Predicate<MembersActor.Captured> missed = answer -> answer.part().state() == CapturedPart.State.NO_CAPTURE;
         MembersActor.Captured own = new MembersActor.Captured(here.captures().next(connection, capture, stop));
-        Optional<ConnectionRouter> router = router(connection);
-        if (found.test(own) || router.isEmpty()) {
-            return done(own.part());
-        }
-        return router.get().askOrigin(MembersActor.Captured.class, question).exceptionally(silent -> Optional.empty())
-                .thenCompose(origin -> origin.filter(found).map(AllMembers::done).orElseGet(
-                        () -> router.get().locator().calls().askAll(MembersActor.Captured.class, question)
-                                .thenApply(all -> {
-                                    Optional<MembersActor.Captured> any = all.stream()
-                                            .flatMap(each -> each.value().stream()).filter(found).findAny();
-                                    refuseIfUnknown(any.isPresent(), all);
-                                    return any.orElse(own);
-                                })))
-                .thenApply(MembersActor.Captured::part);
+        return router(connection).filter(router -> missed.test(own))
+                .map(router -> router.anywhere(MembersActor.Captured.class, question, missed)
+                        .thenApply(found -> found.orElse(own)))
+                .orElseGet(() -> done(own)).thenApply(MembersActor.Captured::part);
     }
 
     /** Has a receiver get another simulcast encoding. */

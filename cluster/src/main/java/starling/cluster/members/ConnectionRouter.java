@@ -37,6 +37,19 @@ record ConnectionRouter(Locator locator, ConnectionId connection) {
                 .orElseGet(own));
     }
 
+    /** For data that stays on a node after the connection has left it: the first answer of any node that is no miss. */
+    <A> CompletionStage<Optional<A>> anywhere(Class<A> type,
+            Function<ActorRef<A>, ? extends MembersActor.Question<A>> question, Predicate<A> missed) {
+        CompletionStage<Optional<A>> origin = locator.origin(connection).filter(MemberNode::reachable).isPresent()
+                ? askOrigin(type, question)
+                : CompletableFuture.completedStage(Optional.empty());
+        return origin.thenCompose(answer -> answer.filter(missed.negate()).isPresent()
+                ? origin
+                : Locator.askAll(locator.calls().others(), node -> locator.calls().ask(node, type, question),
+                        missed.negate(), Locator::mayHost)
+                        .thenApply(all -> all.stream().filter(missed.negate()).findAny()));
+    }
+
     /** Empty if the origin is this node, or no member. */
     <A> CompletionStage<Optional<A>> askOrigin(Class<A> type,
             Function<ActorRef<A>, ? extends MembersActor.Question<A>> question) {

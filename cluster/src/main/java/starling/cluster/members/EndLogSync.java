@@ -10,10 +10,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import starling.cluster.membership.MemberNode;
 import starling.cluster.membership.NodeRef;
 import starling.cluster.node.ProtocolLevel;
 import starling.core.id.ChannelId;
+import starling.media.members.EndLog;
 import starling.media.members.EndOrder;
 import starling.media.members.OrderPort;
 import starling.media.port.Clocks;
@@ -21,6 +24,8 @@ import starling.media.port.Clocks;
 /** Keeps the nodes' copies of the {@link EndLog} alike: pushes this node's dismissals, and fetches what it has missed while it was no member. Thread safe. */
 @NullMarked
 public final class EndLogSync {
+
+    private static final Logger LOG = LoggerFactory.getLogger(EndLogSync.class);
 
     /** Fits into a message between nodes even if every character is escaped. */
     private static final int BATCH = 50;
@@ -93,11 +98,16 @@ public final class EndLogSync {
         List<MemberNode> sources = calls.others().stream()
                 .filter(node -> !copied.contains(node.ref()) && node.mayUnderstand(ProtocolLevel.END_LOG)).toList();
         if (sources.isEmpty() || attempts == 0) {
-            fetched.complete(true);
+            if (!sources.isEmpty()) {
+                LOG.warn(
+                        "END-LOG-INCOMPLETE | silent={}: clients that were removed while this node was away may reconnect through it",
+                        sources.stream().map(MemberNode::name).toList());
+            }
+            fetched.complete(sources.isEmpty());
             return;
         }
         MemberNode source = sources.get(attempts % sources.size());
-        copy(source, 0).whenComplete((complete, failure) -> {
+        copy(source, Optional.empty()).whenComplete((complete, failure) -> {
             if (failure != null) {
                 clocks.timers().after(RETRY, () -> fetchLog(copied, attempts - 1));
             } else if (complete) {
@@ -110,12 +120,14 @@ public final class EndLogSync {
     }
 
     /** Returns whether the source's log was complete from the first page on. */
-    private CompletionStage<Boolean> copy(MemberNode source, long cursor) {
-        return calls.ask(source, MembersActor.Ends.class, to -> new MembersActor.AskEnds(cursor, to))
+    private CompletionStage<Boolean> copy(MemberNode source, Optional<EndLog.End> after) {
+        return calls.ask(source, MembersActor.Ends.class, to -> new MembersActor.AskEnds(after, to))
                 .thenApply(MembersActor.Ends::page).thenCompose(page -> {
                     page.ends().forEach(here.log()::add);
-                    return page.next().map(next -> copy(source, next).thenApply(rest -> page.complete()))
-                            .orElseGet(() -> CompletableFuture.completedStage(page.complete()));
+                    return page.last()
+                            ? CompletableFuture.completedStage(page.complete())
+                            : copy(source, Optional.of(page.ends().get(page.ends().size() - 1)))
+                                    .thenApply(rest -> page.complete());
                 });
     }
 }

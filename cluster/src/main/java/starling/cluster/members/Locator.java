@@ -1,10 +1,15 @@
 package starling.cluster.members;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import starling.cluster.members.ConnectionEntity.Located;
 import starling.cluster.members.ConnectionEntity.Location;
@@ -119,26 +124,34 @@ public final class Locator {
     /** @param everyNode whether the highest epoch is needed. Otherwise the first node that has the connection will do, and only possible hosts must answer */
     private CompletionStage<Located> broadcast(ConnectionId connection, boolean everyNode) {
         view.local().countLookupBroadcast();
-        CompletableFuture<Located> result = new CompletableFuture<>();
+        return askAll(view.table().nodes().stream().filter(MemberNode::serving).toList(), node -> ask(node, connection),
+                answer -> !everyNode && answer.location().isPresent(), node -> everyNode || mayHost(node))
+                .thenApply(answers -> answers.stream().reduce(Located.NOWHERE, Located::merge));
+    }
+
+    /** Completes with the first answer that is enough, or else with all. Fails if a required node is silent. */
+    static <A> CompletionStage<List<A>> askAll(List<MemberNode> nodes, Function<MemberNode, CompletionStage<A>> ask,
+            Predicate<A> enough, Predicate<MemberNode> required) {
+        CompletableFuture<List<A>> result = new CompletableFuture<>();
+        Queue<A> answers = new ConcurrentLinkedQueue<>();
         Set<String> silent = new ConcurrentSkipListSet<>();
-        view.table().nodes().stream().filter(MemberNode::serving)
-                .map(node -> ask(node, connection).handle((answer, failure) -> {
-                    // A node reports with a delay that it is a host, so the others are asked too.
-                    if (failure != null
-                            && (everyNode || node.facts().filter(facts -> facts.sharing().hosts()).isPresent())) {
+        var unused = CompletableFuture
+                .allOf(nodes.stream().map(node -> ask.apply(node).whenComplete((answer, failure) -> {
+                    if (failure == null && answers.add(answer) && enough.test(answer)) {
+                        result.complete(List.of(answer));
+                    } else if (failure != null && required.test(node)) {
                         silent.add(node.name().value());
-                    } else if (failure == null && !everyNode && answer.location().isPresent()) {
-                        result.complete(answer);
                     }
-                    return failure == null ? answer : Located.NOWHERE;
-                }))
-                .reduce(CompletableFuture.completedStage(Located.NOWHERE),
-                        (one, other) -> one.thenCombine(other, Located::merge))
-                .thenApply(all -> silent.isEmpty()
-                        ? result.complete(all)
+                }).toCompletableFuture()).toArray(CompletableFuture[]::new)).handle((all, failure) -> silent.isEmpty()
+                        ? result.complete(List.copyOf(answers))
                         : result.completeExceptionally(
                                 new ClusterException(ClusterError.NODE_UNREACHABLE, silent + " did not answer")));
         return result;
+    }
+
+    /** A node reports that with a delay, so the others are asked too, but their silence is no error. */
+    static boolean mayHost(MemberNode node) {
+        return node.facts().filter(facts -> facts.sharing().hosts()).isPresent();
     }
 
     private CompletionStage<Located> ask(MemberNode node, ConnectionId connection) {

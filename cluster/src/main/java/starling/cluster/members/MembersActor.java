@@ -137,11 +137,6 @@ public final class MembersActor {
     /** Asks for the epoch of a connection on that node. */
     public record AskEpoch(ConnectionId connection, ActorRef<Epoch> replyTo) implements Question<Epoch>, TaggedMessage {
         @Override
-        public ProtocolLevel needs() {
-            return ProtocolLevel.EPOCHS;
-        }
-
-        @Override
         public CompletionStage<Epoch> answer(MemberPort here) {
             return done(Epoch.of(here, connection));
         }
@@ -411,8 +406,8 @@ public final class MembersActor {
     /** The answer to {@link AskOrders}. */
     public record Orders(List<EndOrder.Aged> orders) implements TaggedMessage {}
 
-    /** Asks for the page of that node's log of ends after this cursor. */
-    public record AskEnds(long after, ActorRef<Ends> replyTo) implements Question<Ends>, TaggedMessage {
+    /** Asks for the page of that node's log of ends after the last end of the previous page. */
+    public record AskEnds(Optional<EndLog.End> after, ActorRef<Ends> replyTo) implements Question<Ends>, TaggedMessage {
         @Override
         public ProtocolLevel needs() {
             return ProtocolLevel.END_LOG;

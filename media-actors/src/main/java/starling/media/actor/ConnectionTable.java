@@ -28,7 +28,6 @@ import starling.media.actor.branch.SessionTally;
 import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.ConnectionCommand;
 import starling.media.actor.command.MemberMove;
-import starling.media.actor.command.NodeCommand;
 import starling.media.actor.roster.Deadline;
 import starling.media.members.MemberSelection;
 import starling.media.move.Belonging;
@@ -67,6 +66,8 @@ final class ConnectionTable implements NodeEvents {
     /** A change now would not migrate with the participant. */
     private record Freeze(Instant until, CompletableFuture<Boolean> over) {}
 
+    private record Waiting(ConnectionCommand.MoveStep step, Supplier<ActorRef<ConnectionCommand>> start) {}
+
     private static final class Entry {
         final ActorRef<ConnectionCommand> actor;
         /** Of a WHIP or WHEP client. */
@@ -82,7 +83,8 @@ final class ConnectionTable implements NodeEvents {
         /** The migration by which it is about to arrive. */
         OptionalLong attempt = OptionalLong.empty();
         /** The first step of a later migration. It waits for this entry's end, because media loops and channels know a connection by its id alone. */
-        ConnectionCommand.@Nullable MoveStep next;
+        @Nullable
+        Waiting next;
 
         Entry(ActorRef<ConnectionCommand> actor, @Nullable SignalingSocket resource) {
             this.actor = actor;
@@ -93,14 +95,12 @@ final class ConnectionTable implements NodeEvents {
     final RtcStatsTable rtcStats = new RtcStatsTable();
     private final Clocks clocks;
     private final ChannelTable channels;
-    private final Consumer<NodeCommand> nodeActor;
     private final Map<ConnectionId, Entry> entries = new ConcurrentHashMap<>();
     private final Map<ChannelId, Map<ConnectionId, Entry>> byChannel = new ConcurrentHashMap<>();
 
-    ConnectionTable(Clocks clocks, ChannelTable channels, Consumer<NodeCommand> nodeActor) {
+    ConnectionTable(Clocks clocks, ChannelTable channels) {
         this.clocks = clocks;
         this.channels = channels;
-        this.nodeActor = nodeActor;
     }
 
     void opened(ConnectionId id, ActorRef<ConnectionCommand> actor, SignalingSocket socket) {
@@ -113,7 +113,7 @@ final class ConnectionTable implements NodeEvents {
         long move = step.request().move();
         Entry entry = entries.get(id);
         if (step.request().step() == MoveRequest.Step.CANCEL) {
-            if (entry != null && entry.next != null && entry.next.request().move() == move) {
+            if (entry != null && entry.next != null && entry.next.step.request().move() == move) {
                 replaceNext(entry, null);
             } else if (entry != null && entry.attempt.equals(OptionalLong.of(move))) {
                 cancelAttempt(id, entry);
@@ -122,7 +122,7 @@ final class ConnectionTable implements NodeEvents {
         } else if (entry != null && entry.row != null && entry.freeze == null) {
             step.reply().complete(MoveAnswer.refused("it has the connection already"));
         } else if (entry != null && (entry.attempt.isPresent() || entry.channel != null)) {
-            replaceNext(entry, step);
+            replaceNext(entry, new Waiting(step, start));
             cancelAttempt(id, entry);
         } else {
             entry = entryOf(id, start.get());
@@ -136,11 +136,11 @@ final class ConnectionTable implements NodeEvents {
                 new MoveRequest(id, move, MoveRequest.Step.CANCEL, 0, new byte[0]), new CompletableFuture<>())));
     }
 
-    private static void replaceNext(Entry entry, ConnectionCommand.@Nullable MoveStep step) {
+    private static void replaceNext(Entry entry, @Nullable Waiting next) {
         if (entry.next != null) {
-            entry.next.reply().complete(MoveAnswer.refused("it does not expect the connection by this move"));
+            entry.next.step.reply().complete(MoveAnswer.refused("it does not expect the connection by this move"));
         }
-        entry.next = step;
+        entry.next = next;
     }
 
     void expected(MemberMove.Expect expect) {
@@ -201,13 +201,15 @@ final class ConnectionTable implements NodeEvents {
         Freeze freeze = entry == null ? null : entry.freeze;
         if (entry != null && freeze != null) {
             entry.freeze = null;
+            replaceNext(entry, null);
             freeze.over().complete(true);
         }
     }
 
     /** Its actor remains until the other nodes know where it is. */
     void departed(MovedConnection moved) {
-        vacate(moved.member().connectionId(), tally -> tally.departed(moved.belonging().ties().share()));
+        vacate(moved.member().connectionId(), tally -> tally.departed(moved.belonging().ties().share()))
+                .ifPresent(next -> prepare(next.step, next.start));
     }
 
     void unlist(ConnectionId id) {
@@ -221,16 +223,20 @@ final class ConnectionTable implements NodeEvents {
             return Optional.empty();
         }
         Optional<ChannelId> channel = Optional.ofNullable(entry.channel);
-        vacate(id, SessionTally::left);
+        Optional<Waiting> next = vacate(id, SessionTally::left);
         entries.remove(id);
+        next.ifPresent(waiting -> prepare(waiting.step, waiting.start));
         return channel;
     }
 
-    private void vacate(ConnectionId id, Consumer<SessionTally> count) {
+    /** Takes it out of its channel. Returns the migration that has waited for that. */
+    private Optional<Waiting> vacate(ConnectionId id, Consumer<SessionTally> count) {
         Entry entry = entries.get(id);
         if (entry == null) {
-            return;
+            return Optional.empty();
         }
+        Optional<Waiting> next = Optional.ofNullable(entry.next);
+        entry.next = null;
         synchronized (entry) {
             Optional.ofNullable(entry.row).filter(row -> row.created().isPresent())
                     .ifPresent(row -> tally(row.member().channelId(), count));
@@ -243,17 +249,14 @@ final class ConnectionTable implements NodeEvents {
         }
         rtcStats.remove(id);
         stayed(id);
-        if (entry.next != null) {
-            nodeActor.accept(new NodeCommand.Receive(entry.next));
-            entry.next = null;
-        }
+        return next;
     }
 
     private Entry entryOf(ConnectionId id, ActorRef<ConnectionCommand> actor) {
         Entry entry = entries.get(id);
         if (entry == null || !entry.actor.equals(actor)) {
-            vacate(id, SessionTally::left);
             entry = new Entry(actor, null);
+            entry.next = vacate(id, SessionTally::left).orElse(null);
             entries.put(id, entry);
         }
         return entry;

@@ -30,7 +30,6 @@ import starling.media.members.ConnectionHistory;
 import starling.media.members.ConnectionRtcStats;
 import starling.media.members.ConnectionStats;
 import starling.media.members.EncodingWish;
-import starling.media.members.EndLog;
 import starling.media.members.Examined;
 import starling.media.members.ExaminedChannel;
 import starling.media.members.ListedChannel;
@@ -189,7 +188,7 @@ public final class LocalMembers implements MemberPort {
     public boolean endSession(ChannelId channel, SessionId session) {
         boolean here = tables.endSession(channel, session);
         if (here) { // for clients whose ticket was checked before the session ended
-            tables.ends.add(new EndLog.End(MemberSelection.all(channel), "", node.clocks().ofDay().millis()));
+            tables.ends.revoke(MemberSelection.all(channel), node.cluster().serves());
         }
         return here;
     }

@@ -42,7 +42,7 @@ public final class NodeTables implements BranchPort {
 
     public NodeTables(Clocks clocks, ConnectionLimit limit, boolean hasStandbys) {
         this.hasStandbys = hasStandbys;
-        connections = new ConnectionTable(clocks, channels, this::tellNode);
+        connections = new ConnectionTable(clocks, channels);
         ends = new EndLog(clocks);
         standbys = new Standbys(clocks, limit, this::tellNode, ends);
         moves = new LocalMoves(connections, this::tellNode, clocks.timers());

@@ -1,20 +1,23 @@
 package starling.media.members;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 import starling.core.id.ChannelId;
 import starling.core.id.ClientId;
 import starling.core.id.ConnectionId;
@@ -27,146 +30,134 @@ import starling.media.port.Clocks;
 @NullMarked
 public final class EndLog {
 
-    /** For orders and for dismissals each, so that orders for made-up clients push out no dismissal. Beyond it the oldest are forgotten. */
-    public static final int CAPACITY = 20_000;
+    /** For each kind, so that orders for made-up clients push out no dismissal. Beyond it the oldest are forgotten. */
+    static final int CAPACITY = 20_000;
     private static final int MAX_ORDERS_PER_MESSAGE = 100;
     /** Fits into a message between nodes at three bytes for each character. */
     private static final int MAX_PAGE_CHARS = 60_000;
-    /** Orders are numbered from here, so that one cursor pages through both kinds. */
-    private static final long FIRST_ORDER = 1L << 62;
+    private static final int MAX_PAGE_ENDS = 1_000;
+    private static final Comparator<End> NEWEST_FIRST = Comparator.comparingLong(End::atMillis).reversed()
+            .thenComparing(
+                    end -> end.selection.connection().map(ConnectionId::value).orElseGet(end.selection::toString));
 
     /**
-     * What a reconnecting client is checked against. Crosses nodes.
+     * What a reconnecting client is checked against: it revokes the selected clients' earlier tickets. Crosses nodes.
      *
-     * @param selection names both the client and the connection for a dismissal
+     * @param selection a channel or a client; for a dismissal a client and its connection
      * @param reason the close reason of a dismissal
      * @param atMillis wall clock time, as in a session ticket
      */
-    public record End(MemberSelection selection, String reason, long atMillis) {
-        boolean isDismissal() {
-            return selection.client().isPresent() && selection.connection().isPresent();
-        }
+    public record End(MemberSelection selection, String reason, long atMillis) {}
 
-        /** A ticket names neither a connection nor a role. */
-        boolean revokesTickets() {
-            return isDismissal() || (selection.connection().isEmpty() && selection.role().isEmpty());
-        }
-    }
+    /** @param complete whether this copy has caught up with the cluster */
+    public record Page(List<End> ends, boolean last, boolean complete) {}
 
-    /**
-     * @param next the cursor of the following page; empty after the last
-     * @param complete whether this copy has caught up with the cluster
-     */
-    public record Page(List<End> ends, Optional<Long> next, boolean complete) {}
-
-    /** @param timely false if it may be much older, because this node has hung. Other nodes do not get it then */
     private record Received(EndOrder order, long atNanos, boolean timely) {}
 
-    /** @param received null unless it is an order that has reached this node */
-    private record Entry(End end, @Nullable Received received) {
-        /** A termination is repeated, so it could revoke the tickets of the channel's next session. */
-        boolean revokesTickets() {
-            return end.revokesTickets() && (received == null || received.order.session().isEmpty());
+    /** The ends of one kind. */
+    private static final class Ends {
+        final NavigableSet<End> newestFirst = new TreeSet<>(NEWEST_FIRST);
+        final Map<MemberSelection, End> latest = new HashMap<>();
+
+        void add(End end) {
+            newestFirst.add(end);
+            keys(end).forEach(key -> latest.merge(key, end, BinaryOperator.minBy(NEWEST_FIRST)));
+            if (newestFirst.size() > CAPACITY) {
+                End oldest = requireNonNull(newestFirst.pollLast());
+                keys(oldest).forEach(key -> latest.remove(key, oldest));
+            }
+        }
+
+        private static Stream<MemberSelection> keys(End end) {
+            ChannelId channel = end.selection.channel();
+            return Stream.concat(end.selection.connection().map(id -> MemberSelection.of(channel, id)).stream(),
+                    Stream.of(
+                            new MemberSelection(channel, end.selection.client(), Optional.empty(), Optional.empty())));
         }
     }
 
     private final Clocks clocks;
-    /** Oldest first, with their cursors. */
-    private final Map<Entry, Long> dismissals = new LinkedHashMap<>();
-    private final Map<Entry, Long> orders = new LinkedHashMap<>();
-    /** An index, newest first. */
-    private final Map<ChannelId, Deque<Entry>> byChannel = new HashMap<>();
-    private long added;
+    private final Deque<Received> orders = new ArrayDeque<>();
+    private final Ends dismissed = new Ends();
+    private final Ends ordered = new Ends();
+    private final Ends orderedLate = new Ends();
     private CompletableFuture<Boolean> complete = CompletableFuture.completedFuture(true);
 
     public EndLog(Clocks clocks) {
         this.clocks = clocks;
     }
 
-    public void add(EndOrder order, boolean timely) {
-        add(new Entry(new End(order.selection(), "", clocks.ofDay().millis()),
-                new Received(order, clocks.nanos(), timely)));
+    /** @param timely false if the order may be much older, because this node has hung. Other nodes do not get it then */
+    public synchronized void add(EndOrder order, boolean timely) {
+        orders.addFirst(new Received(order, clocks.nanos(), timely));
+        if (orders.size() > CAPACITY) {
+            orders.removeLast();
+        }
+        // A ticket names neither a connection nor a role. A termination is repeated, and must spare the channel's next session.
+        if (order.selection().connection().isEmpty() && order.selection().role().isEmpty()
+                && order.session().isEmpty()) {
+            revoke(order.selection(), timely);
+        }
     }
 
-    /** A duplicate changes nothing. */
-    public void add(End end) {
-        add(new Entry(end, null));
+    public synchronized void revoke(MemberSelection clients, boolean timely) {
+        (timely ? ordered : orderedLate).add(new End(clients, "", clocks.ofDay().millis()));
     }
 
-    private synchronized void add(Entry entry) {
-        Map<Entry, Long> kind = entry.end.isDismissal() ? dismissals : orders;
-        if (kind.putIfAbsent(entry, ++added + (entry.end.isDismissal() ? 0 : FIRST_ORDER)) == null) {
-            byChannel.computeIfAbsent(entry.end.selection.channel(), any -> new ArrayDeque<>(1)).addFirst(entry);
-        }
-        if (kind.size() > CAPACITY) {
-            Entry oldest = kind.keySet().iterator().next();
-            kind.remove(oldest);
-            byChannel.computeIfPresent(oldest.end.selection.channel(),
-                    (any, entries) -> entries.removeLastOccurrence(oldest) && entries.isEmpty() ? null : entries);
-        }
+    /** A dismissal, or an end from another node's copy. A duplicate changes nothing. */
+    public synchronized void add(End end) {
+        (end.selection.connection().isPresent() ? dismissed : ordered).add(end);
     }
 
     /** The close reason, if that connection was ended on purpose. */
     public synchronized Optional<String> reason(ChannelId channel, ConnectionId connection) {
-        Optional<ConnectionId> wanted = Optional.of(connection);
-        return of(channel).map(Entry::end).filter(end -> end.isDismissal() && end.selection.connection().equals(wanted))
-                .map(End::reason).findFirst();
+        return Optional.ofNullable(dismissed.latest.get(MemberSelection.of(channel, connection))).map(End::reason);
     }
 
     public synchronized boolean isRevoked(ChannelId channel, ClientId client, long issuedMillis) {
-        return of(channel).anyMatch(entry -> entry.end.atMillis >= issuedMillis && entry.revokesTickets()
-                && entry.end.selection.client().orElse(client).equals(client));
+        return Stream.of(dismissed, ordered, orderedLate)
+                .flatMap(kind -> Stream.of(MemberSelection.of(channel, client), MemberSelection.all(channel))
+                        .map(kind.latest::get))
+                .anyMatch(end -> end != null && end.atMillis >= issuedMillis);
     }
 
     /** The channel's orders that have reached this node since that monotonic time, newest first. */
     public synchronized List<EndOrder> ordersSince(ChannelId channel, long nanos) {
-        return received(channel).takeWhile(each -> each.atNanos - nanos >= 0).map(Received::order).toList();
+        return orders.stream().takeWhile(each -> each.atNanos - nanos >= 0).map(Received::order)
+                .filter(order -> order.selection().channel().equals(channel)).toList();
     }
 
-    /** The newest orders of these channels, for a node that may have missed them. */
+    /** The newest orders of these channels, with their ages, for a node that may have missed them. */
     public synchronized List<EndOrder.Aged> recentOrders(List<ChannelId> channels) {
         long now = clocks.nanos();
-        return channels.stream().distinct().flatMap(this::received).filter(Received::timely)
-                .sorted(Comparator.comparingLong(each -> now - each.atNanos)).limit(MAX_ORDERS_PER_MESSAGE)
+        return orders.stream().filter(each -> each.timely && channels.contains(each.order.selection().channel()))
+                .limit(MAX_ORDERS_PER_MESSAGE)
                 .map(each -> new EndOrder.Aged(each.order, TimeUnit.NANOSECONDS.toMillis(now - each.atNanos))).toList();
     }
 
-    /** For a node that joins. The first page is after cursor 0. */
-    public synchronized Page page(long after) {
+    /** For a node that joins. The newest come first, because it may have to admit clients before it has all. */
+    public synchronized Page page(Optional<End> after) {
+        Iterator<End> rest = Stream.of(dismissed, ordered)
+                .flatMap(
+                        kind -> after.map(end -> kind.newestFirst.tailSet(end, false)).orElse(kind.newestFirst).stream()
+                                .limit(MAX_PAGE_ENDS))
+                .sorted(NEWEST_FIRST).iterator();
         List<End> ends = new ArrayList<>();
-        int chars = 0;
-        for (Map<Entry, Long> kind : List.of(dismissals, orders)) {
-            for (Map.Entry<Entry, Long> each : kind.entrySet()) {
-                Entry entry = each.getKey();
-                if (each.getValue() > after && entry.revokesTickets()
-                        && (entry.received == null || entry.received.timely)) {
-                    ends.add(entry.end);
-                    chars += entry.end.toString().length();
-                    if (chars > MAX_PAGE_CHARS) {
-                        return new Page(ends, Optional.of(each.getValue()), complete.isDone());
-                    }
-                }
-            }
+        // The text of an end has over 100 characters, so a page is full before one kind runs out here.
+        for (int chars = 0; chars < MAX_PAGE_CHARS
+                && rest.hasNext(); chars += ends.get(ends.size() - 1).toString().length()) {
+            ends.add(rest.next());
         }
-        return new Page(ends, Optional.empty(), complete.isDone());
+        return new Page(ends, !rest.hasNext(), complete.getNow(false));
     }
 
-    /** This node has been out of the cluster. The caller completes the result when it has fetched what it missed. */
+    /** This node has been out of the cluster. The caller completes the result with whether it has fetched all that it missed. */
     public synchronized CompletableFuture<Boolean> beginFetch() {
         complete = new CompletableFuture<>();
         return complete;
     }
 
-    public synchronized CompletableFuture<Boolean> whenComplete() {
+    public synchronized CompletableFuture<Boolean> whenFetched() {
         return complete.copy();
-    }
-
-    private Stream<Received> received(ChannelId channel) {
-        return of(channel).map(Entry::received).filter(Objects::nonNull);
-    }
-
-    private Stream<Entry> of(ChannelId channel) {
-        Deque<Entry> entries = byChannel.get(channel);
-        return entries == null ? Stream.empty() : entries.stream();
     }
 }

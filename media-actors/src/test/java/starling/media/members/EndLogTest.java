@@ -26,18 +26,23 @@ class EndLogTest {
 
     private final SplittableRandom random = new SplittableRandom(1);
     private long millis = 100;
+    /** More than a page of them share a millisecond. */
+    private int dismissals;
     private final Clocks clocks = new Clocks(() -> millis * 1_000_000, () -> Instant.ofEpochMilli(millis));
     private final EndLog log = new EndLog(clocks);
 
     @Test
     void shouldForgetTheOldestDismissalButNotForOrders() {
-        List<ConnectionId> dismissed = Stream.generate(() -> dismiss(ROOM)).limit(EndLog.CAPACITY + 1).toList();
+        millis = 200;
+        List<ConnectionId> dismissed = Stream.generate(() -> dismiss(ROOM)).limit(EndLog.CAPACITY).toList();
+        millis = 100;
+        ConnectionId oldest = dismiss(ROOM); // a copy arrives after newer ends
         for (int i = 0; i <= EndLog.CAPACITY; i++) {
             order(MemberSelection.of(HALL, new ClientId("made up " + i)), true);
         }
 
-        assertEquals(Optional.empty(), log.reason(ROOM, dismissed.get(0)));
-        assertEquals(Optional.of("REMOVED"), log.reason(ROOM, dismissed.get(1)));
+        assertEquals(Optional.empty(), log.reason(ROOM, oldest));
+        assertTrue(dismissed.stream().allMatch(id -> log.reason(ROOM, id).equals(Optional.of("REMOVED"))));
         assertEquals(Optional.empty(), log.reason(HALL, dismissed.get(1)));
         assertEquals(EndLog.CAPACITY, log.ordersSince(HALL, 0).size());
     }
@@ -72,14 +77,13 @@ class EndLogTest {
     void shouldCopyItselfInPagesWhileItGrows() {
         order(MemberSelection.of(HALL, ADA), true);
         order(MemberSelection.of(HALL, BOB), false);
-        List<ConnectionId> dismissed = Stream.generate(() -> dismiss(ROOM)).limit(1_000).toList();
+        List<ConnectionId> dismissed = Stream.generate(() -> dismiss(ROOM)).limit(3_000).toList();
         EndLog copy = new EndLog(clocks);
         int pages = 0;
-        for (Optional<Long> cursor = Optional.of(0L); cursor.isPresent(); pages++) {
-            EndLog.Page page = log.page(cursor.get());
+        for (Optional<EndLog.End> after = Optional.empty(); pages == 0 || after.isPresent(); pages++) {
+            EndLog.Page page = log.page(after);
             page.ends().forEach(copy::add);
-            page.ends().forEach(copy::add);
-            cursor = page.next();
+            after = Optional.of(page.ends().get(page.ends().size() - 1)).filter(any -> !page.last());
             dismiss(ROOM);
         }
 
@@ -99,7 +103,7 @@ class EndLogTest {
         ConnectionId id = ConnectionId.random(random, 1);
         log.add(new EndLog.End(
                 new MemberSelection(channel, Optional.of(new ClientId(id.value())), Optional.of(id), Optional.empty()),
-                "REMOVED", millis));
+                "REMOVED", millis + dismissals++ / 1_500));
         return id;
     }
 }

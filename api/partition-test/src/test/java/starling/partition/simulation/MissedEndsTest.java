@@ -9,10 +9,13 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import starling.partition.system.Client;
+import starling.partition.system.Command;
 import starling.partition.system.History;
 import starling.partition.system.Scenario;
 import starling.partition.system.Testbed;
@@ -56,6 +59,23 @@ class MissedEndsTest {
         }
     }
 
+    /** More than one batch. */
+    @Test
+    void shouldRefuseAllThatAnotherMemberHasRemoved() throws IOException {
+        try (SimulatedCluster cluster = new SimulatedCluster(new SimulatedCluster.Shape(3, 3, false), 1)) {
+            cluster.backend = body -> authorize(cluster.history(), body);
+            cluster.sleep(20_000);
+            List<Client> removed = Stream.generate(() -> join(cluster, 1, "")).limit(55).toList();
+            cluster.await(cluster.call(1, "Sora_20151104.DisconnectChannel", "{\"channel_id\":\"room\"}"));
+            cluster.sleep(1_000);
+
+            assertTrue(removed.stream().allMatch(client -> client.joined != History.NEVER));
+            assertTrue(
+                    removed.stream().allMatch(client -> join(cluster, 2, client.connectionId).joined == History.NEVER));
+            assertNotEquals(History.NEVER, join(cluster, 2, "").joined);
+        }
+    }
+
     private static Testbed.Repair fail(SimulatedCluster cluster, Scenario.Fault fault, int node) {
         return switch (fault) {
             case KILL -> cluster.kill(node);
@@ -65,7 +85,7 @@ class MissedEndsTest {
     }
 
     private static Client join(SimulatedCluster cluster, int node, String previousId) {
-        Client client = new Client(CHANNEL, "client" + cluster.nextSerial(), Client.Kind.WEBSOCKET,
+        Client client = new Client(CHANNEL, Command.VIEWER + cluster.nextSerial(), Client.Kind.WEBSOCKET,
                 cluster.history().now());
         client.previousId = previousId;
         cluster.await(cluster.join(client, node));

@@ -174,7 +174,7 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
         } else if (effect instanceof Effect.Left left) {
             presence.leftElsewhere(left.id());
         } else if (effect instanceof Effect.Lost lost) {
-            branch.node().cluster().lost(lost.node(), branch.channel(), session.session(), List.of(lost.id()));
+            presence.lost(lost.id(), lost.node());
         } else if (effect instanceof Effect.Stayed stayed) {
             features.each(part -> part.stayed(stayed.id()));
             flushLater();
@@ -239,6 +239,7 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
     }
 
     private void poll() {
+        roster.unaccepted().forEach(migrations::answer);
         link.poll();
         flushLater();
     }

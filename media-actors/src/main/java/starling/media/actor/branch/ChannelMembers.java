@@ -228,7 +228,7 @@ final class ChannelMembers implements Participants {
     }
 
     @Nullable
-    Entry departed(ConnectionId id) {
+    Entry leaving(ConnectionId id) {
         return departed.get(id);
     }
 

@@ -88,8 +88,7 @@ record ClusterUpdates(BranchContext branch, Roster roster, CoordinatorStream str
     }
 
     private void putMetadata(NodeLife node, ConnectionId id, String json) {
-        ChannelMembers.Known known = members.announced(id);
-        if (known != null && node.equals(known.node())) {
+        if (roster.isListedBy(node, id)) {
             members.putMetadata(id, NotifyMetadata.read(json));
         }
     }
@@ -101,7 +100,10 @@ record ClusterUpdates(BranchContext branch, Roster roster, CoordinatorStream str
                 && roster.nodes().allMatch(other -> other.equals(node.node()) || other.compareTo(self) > 0)) {
             session.standIn();
         }
-        orphan(node, branch.node().settings().signaling().standby());
+        if (orphan(node, branch.node().settings().signaling().standby())) {
+            stream.discard();
+            link.attach();
+        }
         if (stream.knowsAllNodes()) {
             roster.allNodesKnown();
         }
@@ -113,14 +115,15 @@ record ClusterUpdates(BranchContext branch, Roster roster, CoordinatorStream str
         }
     }
 
-    /** Takes the participants of a removed node from a standby's copy. They have missed these orders. */
+    /** Takes the participants of a removed node from a standby's copy. Sends nothing, because the state is not restored yet. */
     void restore(MemberMove.Takeover takeover) {
         takeover.channel().participants().forEach(facts -> roster.restore(takeover.lost(), facts));
         orphan(takeover.lost(), true);
         takeover.missed().forEach(order -> onOrder(new EndOrder.Aged(order, 0)));
     }
 
-    private void orphan(NodeLife node, boolean standbys) {
+    /** See {@link Roster#nodeRemoved}. */
+    private boolean orphan(NodeLife node, boolean standbys) {
         List<Member> lost = members.announced().stream().filter(known -> node.equals(known.node()))
                 .map(known -> known.member).toList();
         if (!lost.isEmpty()) {
@@ -132,8 +135,8 @@ record ClusterUpdates(BranchContext branch, Roster roster, CoordinatorStream str
             });
         }
         stream.nodeRemoved(node);
-        roster.nodeRemoved(node, standbys);
         link.startPolling();
+        return roster.nodeRemoved(node, standbys);
     }
 
     /** Only senders matter here: their media must stop even if their node has missed the order. */

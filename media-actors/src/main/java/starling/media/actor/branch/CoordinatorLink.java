@@ -198,7 +198,7 @@ final class CoordinatorLink {
         checksAlone = alone;
     }
 
-    /** While participants migrate, both nodes must agree on who is listed and who is only counted. */
+    /** While participants may be frozen, both nodes must agree on who is listed and who is only counted. */
     void onMigrationStep() {
         migratingUntilNanos = branch.now() + Deadline.FREEZE.nanos();
         book.steady(true);

@@ -69,11 +69,11 @@ final class Migrations {
 
     void onStep(MemberMove step) {
         if (step instanceof MemberMove.Expect expect) {
-            roster.expect(expect);
+            roster.expectArrival(expect);
             session.expect();
             answer(expect);
         } else if (step instanceof MemberMove.Forget forget) {
-            if (roster.forget(forget.id())) {
+            if (roster.cancelArrival(forget.id())) {
                 session.notArriving();
             }
         } else if (step instanceof MemberMove.Arrive arrive) {
@@ -97,10 +97,10 @@ final class Migrations {
         boolean ready = open && stream.knowsAllNodes();
         if (arrival.takeover().map(takeover -> ready || (open && takeover.channel().alone()))
                 .orElse(ready && arrival.session().equals(session.session()))) {
-            roster.accept(arrival.id());
+            roster.acceptArrival(arrival.id());
             arrival.connection().tell(new MemberMove.Expected());
         } else if (ready) {
-            roster.forget(arrival.id());
+            roster.cancelArrival(arrival.id());
             refuse(arrival.connection());
         }
     }
@@ -113,7 +113,7 @@ final class Migrations {
     private void arrive(MemberMove.Arrive arrival) {
         ConnectionId id = arrival.moved().member().connectionId();
         if (!roster.mayArrive(id)) {
-            roster.forget(id);
+            roster.cancelArrival(id);
             refuse(arrival.connection());
             return;
         }
@@ -223,13 +223,13 @@ final class Migrations {
             book.unlist(id);
             session.gate().left(id);
         }
-        released.add(requireNonNull(members.departed(id)));
+        released.add(requireNonNull(members.leaving(id)));
     }
 
     /** Those whose state may have been copied, and whose target has not listed them yet. */
     Stream<Member> underWay() {
         return Stream.concat(roster.waitingIn(Roster.State.FROZEN).map(members::here),
-                roster.waitingIn(Roster.State.LEAVING).map(members::departed))
+                roster.waitingIn(Roster.State.LEAVING).map(members::leaving))
                 .map(entry -> requireNonNull(entry).member);
     }
 
@@ -259,7 +259,7 @@ final class Migrations {
 
     void close() {
         roster.expected().forEach(arrival -> arrival.connection().tell(UNAVAILABLE));
-        Stream.concat(released.stream(), roster.waitingIn(Roster.State.LEAVING).map(members::departed))
+        Stream.concat(released.stream(), roster.waitingIn(Roster.State.LEAVING).map(members::leaving))
                 .forEach(entry -> requireNonNull(entry).send(new MemberMove.Released()));
     }
 }

@@ -2,6 +2,10 @@ package starling.media.actor.branch;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
@@ -34,6 +38,7 @@ final class Presence {
     private final LocalFeatures features;
     private final SenderPlaces places;
     private final Queue<BranchCommand.Connected> held = new ArrayDeque<>(0);
+    private final Map<NodeLife, List<ConnectionId>> lost = new LinkedHashMap<>(0);
     private boolean holding;
     private boolean othersChanged;
 
@@ -119,6 +124,10 @@ final class Presence {
         }
     }
 
+    void lost(ConnectionId id, NodeLife node) {
+        lost.computeIfAbsent(node, any -> new ArrayList<>()).add(id);
+    }
+
     /** Applies a message of the coordinator together with its number of viewers. If that has changed, some event must carry it to the clients. */
     void withAudience(Runnable update) {
         boolean changed = countAudience(); // first, because each event has the counts
@@ -149,6 +158,8 @@ final class Presence {
 
     /** After each message, so that the features see a whole listing as one change. */
     void afterMessage() {
+        lost.forEach((node, ids) -> branch.node().cluster().lost(node, branch.channel(), reports.sessionId(), ids));
+        lost.clear();
         if (othersChanged) {
             othersChanged = false;
             features.each(LocalPart::othersChanged);

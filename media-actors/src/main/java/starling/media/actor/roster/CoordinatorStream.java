@@ -136,6 +136,11 @@ public final class CoordinatorStream {
         awaited.remove(node.node());
     }
 
+    /** Ignores the rest of this stream. The caller attaches again. */
+    public void discard() {
+        attached = false;
+    }
+
     public boolean isRemoved(NodeLife node) {
         return removed.contains(node);
     }

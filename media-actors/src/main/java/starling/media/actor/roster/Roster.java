@@ -3,14 +3,12 @@ package starling.media.actor.roster;
 import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Queue;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -58,7 +56,7 @@ public final class Roster {
         ORPHANED,
         /** Suspect: no node lists it, but its packets still arrive. Its node may be about to rejoin. */
         SENDING,
-        /** Not in the channel. The entry remains only for its epoch. */
+        /** On no node that lists it. The entry remains only for its epoch. */
         ENDED;
 
         boolean isListed() {
@@ -86,12 +84,17 @@ public final class Roster {
         NodeLife node;
         /** Meaningful while it is in {@link Roster#timed}. */
         long deadlineNanos;
-        /** Whether this node has its connection. In the states from {@code REMOTE} on, that is an old copy, and the clients here see no change yet. */
+        /**
+         * Whether this node has a connection for it. In the states from {@code REMOTE} on, that is an old copy which has not noticed its
+         * {@link Roster#successor}. Effects are then held back until {@link Roster#depart}.
+         */
         boolean here;
         /** Whether the cluster has removed its node. Any other node that lists it is right then, whatever the epoch. */
         boolean nodeRemoved;
         /** Whether an API call has ended it, or may have. Its packets do not keep it then. */
         boolean ordered;
+        /** Whether a former node lists it too. */
+        boolean listedTwice;
 
         Entry(ConnectionId id) {
             this.id = id;
@@ -110,7 +113,7 @@ public final class Roster {
     private final Set<Entry> timed = new LinkedHashSet<>(0);
     /** Bounded by the node's limit of connections. */
     private final Map<ConnectionId, Arrival> arrivals = new LinkedHashMap<>(0);
-    private final Queue<Entry> ended = new ArrayDeque<>(0);
+    private final Set<Entry> ended = new LinkedHashSet<>(0);
     private final int[] counts = new int[State.values().length];
     /** All orphans share a deadline, because their takeovers wait for each other. */
     private long orphansDeadlineNanos;
@@ -175,7 +178,7 @@ public final class Roster {
     }
 
     /** A connection of another node is about to arrive. Replaces an earlier attempt. */
-    public void expect(MemberMove.Expect request) {
+    public void expectArrival(MemberMove.Expect request) {
         Arrival arrival = new Arrival(request, false, clock.getAsLong() + Deadline.ARRIVAL.nanos());
         arrivals.put(request.id(), arrival);
         if (arrival.hasDeadline()) {
@@ -184,18 +187,18 @@ public final class Roster {
     }
 
     /** The channel is ready for this expected connection. */
-    public void accept(ConnectionId id) {
+    public void acceptArrival(ConnectionId id) {
         arrivals.computeIfPresent(id, (any, arrival) -> new Arrival(arrival.request, true, 0));
     }
 
     /** It does not arrive. Returns whether it was expected. */
-    public boolean forget(ConnectionId id) {
+    public boolean cancelArrival(ConnectionId id) {
         return arrivals.remove(id) != null;
     }
 
     /** Applies only if it {@link #mayArrive}. */
     public void arrive(ConnectionId id, int epoch) {
-        if (mayArrive(id) && forget(id)) {
+        if (mayArrive(id) && cancelArrival(id)) {
             takeHere(entry(id), State.LOCAL, epoch);
         }
     }
@@ -207,8 +210,10 @@ public final class Roster {
         Entry entry = entry(participant.connectionId());
         int epoch = participant.moves();
         if (isStale(entry, epoch)) {
+            entry.listedTwice = true;
             return false;
         }
+        entry.listedTwice |= entry.state.isListed() && !entry.isListedBy(node.node());
         boolean known = entry.state.isListed() && node.equals(entry.node) && epoch == entry.epoch;
         if (!known && !entry.here) {
             effects.accept(new Effect.Located(participant, node));
@@ -223,6 +228,8 @@ public final class Roster {
         Entry entry = entries.get(id);
         if (entry != null && entry.isListedBy(node.node())) {
             end(entry);
+        } else if (entry != null) {
+            entry.listedTwice = false;
         }
     }
 
@@ -282,8 +289,13 @@ public final class Roster {
         }
     }
 
-    /** @param standbys whether the cluster has them */
-    public void nodeRemoved(NodeLife node, boolean standbys) {
+    /**
+     * Returns whether the other nodes' listings are needed again: a client that never followed its takeover is still on its former node, whose listing
+     * was stale until now.
+     *
+     * @param standbys whether the cluster has them
+     */
+    public boolean nodeRemoved(NodeLife node, boolean standbys) {
         orphansDeadlineNanos = clock.getAsLong() + Deadline.TAKEOVER.nanos();
         List<Entry> lost = select(
                 each -> node.equals(each.node) && (each.state.isListed() || each.state == State.LEAVING));
@@ -297,10 +309,7 @@ public final class Roster {
                 set(entry, State.MISSING, Deadline.LISTING);
             }
         }
-        // A client that never followed its takeover is still on its former node, whose listing was stale until now.
-        if (lost.stream().anyMatch(entry -> entry.state == State.ORPHANED && entry.epoch > 0)) {
-            effects.accept(new Effect.Attach());
-        }
+        return lost.stream().anyMatch(entry -> entry.state == State.ORPHANED && entry.listedTwice);
     }
 
     /** An API call has ended a participant of another node. That node reports the end, unless it is out of the cluster and has missed the call. */
@@ -336,7 +345,7 @@ public final class Roster {
             if (now - arrival.deadlineNanos < 0) {
                 wakeAt(arrival.deadlineNanos);
             } else {
-                forget(arrival.request.id());
+                cancelArrival(arrival.request.id());
                 effects.accept(new Effect.Refused(arrival.request));
             }
         }
@@ -373,6 +382,11 @@ public final class Roster {
     /** The names of the nodes that list participants. */
     public Stream<String> nodes() {
         return select(entry -> entry.state.isListed()).stream().map(entry -> requireNonNull(entry.node).node());
+    }
+
+    public boolean isListedBy(NodeLife node, ConnectionId id) {
+        Entry entry = entries.get(id);
+        return entry != null && entry.isListedBy(node.node());
     }
 
     /** Where a connection of this node has continued, before that connection has noticed. */
@@ -419,6 +433,7 @@ public final class Roster {
         if (entry.state == State.ORPHANED) {
             orphansDeadlineNanos = clock.getAsLong() + Deadline.TAKEOVER.nanos();
         }
+        ended.remove(entry);
         entry.node = node;
         entry.epoch = epoch;
         entry.nodeRemoved = false;
@@ -455,11 +470,12 @@ public final class Roster {
         if (entry.epoch == 0 || entry.nodeRemoved) {
             drop(entry);
         } else if (ended.add(entry) && ended.size() > MAX_ENDED) {
-            drop(ended.remove());
+            drop(ended.iterator().next());
         }
     }
 
     private void drop(Entry entry) {
+        ended.remove(entry);
         if (entry.state == State.ENDED && !entry.here) {
             entries.remove(entry.id, entry);
         }

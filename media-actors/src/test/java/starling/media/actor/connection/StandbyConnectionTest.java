@@ -631,6 +631,21 @@ class StandbyConnectionTest extends TwoNodesAndACall {
         assertEquals(locked, lastNews(BranchNews.Moderation.class).moderated());
     }
 
+    @Test
+    void shouldRestoreBeforeTheFirstSummaryAlsoAfterAnEarlierTakeover() throws InterruptedException {
+        callWithStandby();
+        cluster.kill(a);
+        run(5_000);
+        Moderated locked = new Moderated(1, new Moderation(true, Map.of()).text());
+        orders(c).record(new ModerationOrder(MovingNode.ROOM, MovingNode.SESSION, locked, Optional.empty()));
+        c.attaches = false;
+
+        cluster.remove(b);
+
+        assertEquals(List.of(1L), c.fixture.cluster.news.stream().filter(BranchNews.Summary.class::isInstance)
+                .map(summary -> ((BranchNews.Summary) summary).moderated()).toList());
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void shouldReportAPendingGuestToTheLockOnlyIfItGetsTickets(boolean tickets) throws InterruptedException {

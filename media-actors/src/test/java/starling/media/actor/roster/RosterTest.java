@@ -178,8 +178,8 @@ public class RosterTest {
                 no takeover pending        ORPHANED    > ENDED       Lost Left
                 restored                   ENDED       > REMOTE      Located
                 node removed               LEAVING     > ENDED       Lost Left Released
-                node removed               REMOTE      > ORPHANED    Attach
-                node removed               UNCONFIRMED > ORPHANED    Attach
+                node removed               REMOTE      > ORPHANED
+                node removed               UNCONFIRMED > ORPHANED
                 node removed, no standbys  LEAVING     > ENDED       Lost Left Released
                 node removed, no standbys  REMOTE      > MISSING
                 node removed, no standbys  UNCONFIRMED > MISSING
@@ -248,6 +248,18 @@ public class RosterTest {
     }
 
     @Test
+    void shouldAskForListingsOnlyIfAFormerNodeStillListsAnOrphan() {
+        list(A, 0);
+        list(B, 1);
+        roster.unlisted(A, id);
+        assertFalse(roster.nodeRemoved(B, true));
+
+        list(A, 2);
+        list(new NodeLife(B.node(), 3), 1);
+        assertTrue(roster.nodeRemoved(A, true));
+    }
+
+    @Test
     void shouldNotKeepASenderThatAnOrderHasEnded() {
         list(A, 0);
         roster.ordered(id, false);
@@ -261,16 +273,16 @@ public class RosterTest {
     void shouldRefuseOnlyAMigrationThatWasNotAcceptedInTime() {
         ConnectionId accepted = ConnectionId.random(random, 1);
         ConnectionId takenOver = ConnectionId.random(random, 1);
-        roster.expect(expectation(id, false));
-        roster.expect(expectation(id, false));
-        roster.expect(expectation(accepted, false));
-        roster.accept(accepted);
-        roster.expect(expectation(takenOver, true));
+        roster.expectArrival(expectation(id, false));
+        roster.expectArrival(expectation(id, false));
+        roster.expectArrival(expectation(accepted, false));
+        roster.acceptArrival(accepted);
+        roster.expectArrival(expectation(takenOver, true));
         assertFalse(roster.mayArrive(id));
 
         pass(Deadline.ARRIVAL.duration());
         assertEquals(List.of("Refused"), effects);
-        assertFalse(roster.forget(id));
+        assertFalse(roster.cancelArrival(id));
         assertTrue(roster.mayArrive(accepted));
         assertEquals(List.of(takenOver), roster.unaccepted().stream().map(MemberMove.Expect::id).toList());
     }
@@ -301,8 +313,8 @@ public class RosterTest {
     }
 
     private void arrive(int epoch) {
-        roster.expect(expectation(id, false));
-        roster.accept(id);
+        roster.expectArrival(expectation(id, false));
+        roster.acceptArrival(id);
         roster.arrive(id, epoch);
     }
 
