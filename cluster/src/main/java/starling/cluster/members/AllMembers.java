@@ -162,11 +162,15 @@ public final class AllMembers {
         if (order.apply(nobody.narrow()).selection().connection().isEmpty()) {
             return deliver(order).ended(Optional.empty());
         }
-        return TakeoverPendingException.recover(reach(order)
-                .thenCompose(owner -> owner.members() > 0 && here.standbys().isEmpty()
-                        ? done(owner)
-                        : deliver(order).ended(Optional.of(owner.nodes().orElse(List.of())))
-                                .thenApply(all -> owner.members() == 0 && all.members() > 0 ? all : owner)),
+        // One connection: its node comes first. All nodes get the order only if it was not found there, or a standby must know.
+        CompletionStage<MembersActor.Reached> served = reach(order).thenCompose(owner -> {
+            if (owner.members() > 0 && here.standbys().isEmpty()) {
+                return done(owner);
+            }
+            return deliver(order).ended(Optional.of(owner.nodes().orElse(List.of())))
+                    .thenApply(all -> owner.members() == 0 && all.members() > 0 ? all : owner);
+        });
+        return TakeoverPendingException.recover(served,
                 () -> deliver(order).ended(Optional.of(List.of())).thenApply(AllMembers::requireSomebody));
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
@@ -25,15 +26,18 @@ class LostSessionsTest {
     }
 
     @Test
-    void shouldKeepWhatKnowsMostOfASession() {
+    void shouldAddUpWhatIsKnownOfASession() {
         LostSession less = session(1);
         LostSession more = session(less.session(), 2);
         lost.add(NODE, less);
         lost.add(NODE, more);
+        lost.add(NODE, less);
         lost.add(NODE, session(less.session(), 0));
         lost.add("another", less);
 
-        assertEquals(List.of(more), lost.take(NODE, 10));
+        assertEquals(List.of(new LostSession(less.channel(), less.session(), 3,
+                Stream.concat(less.connections().stream(), more.connections().stream()).toList())),
+                lost.take(NODE, 10));
         assertEquals(List.of(), lost.take(NODE, 10));
         assertEquals(List.of(less), lost.take("another", 10));
     }

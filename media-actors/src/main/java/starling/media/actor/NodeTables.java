@@ -105,11 +105,12 @@ public final class NodeTables implements BranchPort {
         channels.tell(channel, new BranchCommand.HubSaid(news));
     }
 
+    /** This node has joined the cluster. Meanwhile the others have given up their standbys here, and may have taken over its connections. */
     @Override
     public void attachAll() {
         channels.rows().forEach(row -> row.actor().tell(new BranchCommand.Attach()));
         standbys.rejoined();
-        drainChanged();
+        recheckStandbys();
     }
 
     @Override
@@ -118,12 +119,16 @@ public final class NodeTables implements BranchPort {
         Runnable takeOver = standbys.orphan(gone);
         channels.rows().forEach(row -> row.actor().tell(new BranchCommand.NodeGone(gone)));
         takeOver.run();
-        drainChanged();
+        recheckStandbys();
     }
 
-    /** Each connection checks whether it needs another standby. */
     @Override
     public void drainChanged() {
+        recheckStandbys();
+    }
+
+    /** Each connection checks whether it must release its standby, and appoint another. */
+    private void recheckStandbys() {
         if (hasStandbys) {
             connections.actors().forEach(actor -> actor.tell(new ConnectionCommand.MembershipChanged()));
         }

@@ -77,10 +77,12 @@ public final class EndLog {
     }
 
     private final Clocks clocks;
+    /** For takeovers and rejoining nodes, newest first. */
     private final Deque<Received> orders = new ArrayDeque<>();
+    /** For reconnections: dismissals, tickets that orders have revoked, and those of orders that are not passed on. */
     private final Ends dismissed = new Ends();
-    private final Ends ordered = new Ends();
-    private final Ends orderedLate = new Ends();
+    private final Ends revoked = new Ends();
+    private final Ends revokedLate = new Ends();
     private CompletableFuture<Boolean> complete = CompletableFuture.completedFuture(true);
 
     public EndLog(Clocks clocks) {
@@ -101,12 +103,12 @@ public final class EndLog {
     }
 
     public synchronized void revoke(MemberSelection clients, boolean timely) {
-        (timely ? ordered : orderedLate).add(new End(clients, "", clocks.ofDay().millis()));
+        (timely ? revoked : revokedLate).add(new End(clients, "", clocks.ofDay().millis()));
     }
 
     /** A dismissal, or an end from another node's copy. A duplicate changes nothing. */
     public synchronized void add(End end) {
-        (end.selection.connection().isPresent() ? dismissed : ordered).add(end);
+        (end.selection.connection().isPresent() ? dismissed : revoked).add(end);
     }
 
     /** The close reason, if that connection was ended on purpose. */
@@ -115,7 +117,7 @@ public final class EndLog {
     }
 
     public synchronized boolean isRevoked(ChannelId channel, ClientId client, long issuedMillis) {
-        return Stream.of(dismissed, ordered, orderedLate)
+        return Stream.of(dismissed, revoked, revokedLate)
                 .flatMap(kind -> Stream.of(MemberSelection.of(channel, client), MemberSelection.all(channel))
                         .map(kind.latest::get))
                 .anyMatch(end -> end != null && end.atMillis >= issuedMillis);
@@ -137,7 +139,7 @@ public final class EndLog {
 
     /** For a node that joins. The newest come first, because it may have to admit clients before it has all. */
     public synchronized Page page(Optional<End> after) {
-        Iterator<End> rest = Stream.of(dismissed, ordered)
+        Iterator<End> rest = Stream.of(dismissed, revoked)
                 .flatMap(
                         kind -> after.map(end -> kind.newestFirst.tailSet(end, false)).orElse(kind.newestFirst).stream()
                                 .limit(MAX_PAGE_ENDS))

@@ -208,7 +208,7 @@ public final class Roster {
     /** A node lists the participant. Returns true if it has done so before, when only the metadata can be new. */
     public boolean listed(NodeLife node, MemberFacts participant) {
         Entry entry = entry(participant.connectionId());
-        int epoch = participant.moves();
+        int epoch = participant.moves(); // the name on the wire
         if (isStale(entry, epoch)) {
             entry.listedTwice = true;
             return false;
