@@ -182,10 +182,10 @@ public final class History {
                 .anyMatch(outage -> outage.from <= last.from && outage.nodes.contains(client.nodeAt(last.from))));
     }
 
-    /** A cut can break a connection without causing a removal, after which nodes would attach again. */
+    /** A cut of TCP can break a connection without causing a removal, after which nodes would attach again. */
     boolean mayHaveLostMessages() {
         return outages.stream().anyMatch(outage -> outage.fault == Scenario.Fault.LOSE_MESSAGES
-                || (!outage.peers.isEmpty() && removals.isEmpty()));
+                || (!outage.peers.isEmpty() && outage.fault != Scenario.Fault.CUT_UDP && removals.isEmpty()));
     }
 
     long firstFault() {

@@ -223,10 +223,10 @@ final class CoordinatorLink {
         boolean orphans = roster.waitingIn(Roster.State.ORPHANED).anyMatch(id -> !pending.contains(id));
         boolean missing = roster.has(Roster.State.MISSING);
         boolean unaccepted = !roster.unaccepted().isEmpty();
+        // Never both: the answer to a check would give orphans up just before the takeovers, whose clients would miss that.
         if (unaccepted || !reported.equals(pending) || (orphans && deferred) || (missing && !stream.isComplete())) {
             attach();
-        }
-        if (orphans || roster.has(Roster.State.LEAVING) || checkedUntilNanos - branch.now() > 0) {
+        } else if (orphans || roster.has(Roster.State.LEAVING) || checkedUntilNanos - branch.now() > 0) {
             sendCheck();
         }
         boolean migrating = unaccepted || migratingUntilNanos - branch.now() > 0;

@@ -43,11 +43,15 @@ public final class Roster {
     /** docs/architecture.md has the diagram. */
     public enum State {
         /** On this node; its media is not connected yet. */
-        JOINING, LOCAL,
+        JOINING,
+        /** On this node, and announced to the others. */
+        LOCAL,
         /** On this node; its state has been copied for a migration. */
         FROZEN,
         /** Handed to another node. This one lists it until that one does, so that no third node sees a gap. */
-        LEAVING, REMOTE,
+        LEAVING,
+        /** Another node lists it. */
+        REMOTE,
         /** Suspect: the coordinator did not name its node, but may not have found that node yet. */
         UNCONFIRMED,
         /** Suspect: its node no longer has it, but other nodes' listings are still to come. */
