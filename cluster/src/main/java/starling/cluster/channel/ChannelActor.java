@@ -297,6 +297,7 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
 
     private Behavior<Command> onAudienceDue(AudienceDue message) {
         audience.tell();
+        armAudience(); // a viewer that was taken over is missing from the count until its migration times out
         return this;
     }
 
