@@ -1,5 +1,7 @@
 package starling.cluster;
 
+import static java.util.Objects.requireNonNull;
+
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
@@ -17,6 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import starling.cluster.channel.BranchesActor;
 import starling.cluster.channel.ChannelActor;
 import starling.cluster.channel.ChannelSlots;
@@ -73,8 +76,8 @@ final class ClusterSystem {
     private volatile ActorRef<OverviewActor.Command> overview;
     private volatile ActorRef<PurgeReportActor.Command> purgeReport;
     private volatile MemberCalls memberCalls;
-    private volatile Locator locator;
-    private volatile EndLogSync ends;
+    private volatile @Nullable Locator locator;
+    private volatile @Nullable EndLogSync ends;
     private volatile Optional<ClusterMoves> moves = Optional.empty();
 
     /** Starts the actors in a system that is in no cluster yet. */
@@ -137,16 +140,16 @@ final class ClusterSystem {
         memberCalls = new MemberCalls(context, members);
         locator = new Locator(context, memberCalls, members);
         ends = new EndLogSync(memberCalls, members.orders(), context.clocks());
-        here.whenJoined(() -> ends.fetch(here.branches().branches().stream().map(Branch::channel).toList()));
-        moves = Optional.of(ClusterMoves.start(context, memberCalls, locator.directory(), members, arrivals));
+        here.whenJoined(() -> ends().fetch(here.branches().branches().stream().map(Branch::channel).toList()));
+        moves = Optional.of(ClusterMoves.start(context, memberCalls, locator().directory(), members, arrivals));
     }
 
     Locator locator() {
-        return locator;
+        return requireNonNull(locator, "members are not served");
     }
 
     EndLogSync ends() {
-        return ends;
+        return requireNonNull(ends, "members are not served");
     }
 
     /** The way for connections to other nodes; empty until members are served. */
