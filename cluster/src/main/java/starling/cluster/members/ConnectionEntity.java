@@ -19,6 +19,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import starling.cluster.node.ProtocolLevel;
 import starling.cluster.node.TaggedMessage;
 import starling.core.id.ConnectionId;
 
@@ -62,11 +63,19 @@ public final class ConnectionEntity extends ExtensibleBehavior<Object> {
         }
     }
 
+    /** Nobody waits for one. */
+    sealed interface Report extends TaggedMessage {
+        @Override
+        default ProtocolLevel needs() {
+            return ProtocolLevel.TAKEOVERS;
+        }
+    }
+
     /** The connection has joined, migrated or been taken over. */
-    public record Arrived(Location location) implements TaggedMessage {}
+    public record Arrived(Location location) implements Report {}
 
     /** The connection has ended on that node. */
-    public record Ended(String node) implements TaggedMessage {}
+    public record Ended(String node) implements Report {}
 
     /**
      * Asks to migrate the connection if {@code from} is its current location. Sent again, it renews the grant.

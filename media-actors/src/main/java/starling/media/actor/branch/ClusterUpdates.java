@@ -100,7 +100,8 @@ record ClusterUpdates(BranchContext branch, Roster roster, CoordinatorStream str
                 && roster.nodes().allMatch(other -> other.equals(node.node()) || other.compareTo(self) > 0)) {
             session.standIn();
         }
-        if (orphan(node, branch.node().settings().signaling().standby())) {
+        boolean attaches = orphan(node, branch.node().settings().signaling().standby());
+        if (attaches) {
             stream.discard();
             link.attach();
         }
@@ -110,7 +111,7 @@ record ClusterUpdates(BranchContext branch, Roster roster, CoordinatorStream str
         // The coordinator may have been on that node, and its successor should learn of this one soon.
         if (session.isStaying()) {
             link.askToEnd();
-        } else if (!wasAlone) {
+        } else if (!wasAlone && !attaches) {
             link.sendCheck();
         }
     }
