@@ -471,11 +471,17 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
         armTick();
     }
 
+    private void dropStateIfLost() {
+        if (features.closed()) {
+            replies.drop();
+        }
+    }
+
     private void answerWaiting() {
         if (roll.close(now())) {
             streams.complete(true);
             audienceChanged();
-            features.closed();
+            dropStateIfLost();
         }
         checkReports();
         waiting.answer(this::decide);
@@ -506,7 +512,7 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
         }
         for (ChannelBook.Held lost : gone) {
             streams.close(lost.node());
-            features.closed();
+            dropStateIfLost();
             desk.gone(lost.node());
             List<ConnectionId> members = book.lostWith(lost);
             boolean vacated = home.hasSeenMoves() && !book.isEmpty() && lost.connections() == 0 && members.isEmpty();

@@ -165,12 +165,14 @@ final class CoordinatorFeatures implements Coordinator {
         parts.values().forEach(part -> part.resend(to));
     }
 
-    /** Local channels have ended. The session and its state end with the last one, unless a standby restores it. */
-    void closed() {
-        if (book.isEmpty() && knowsAllNodes()) {
+    /** Local channels have ended. The session and its state end with the last one, unless a standby restores it. Returns whether they have. */
+    boolean closed() {
+        boolean ends = book.isEmpty() && knowsAllNodes();
+        if (ends) {
             replicas.values().forEach(Replica::reset);
         }
         participantsLeft();
+        return ends;
     }
 
     void participantsLeft() {

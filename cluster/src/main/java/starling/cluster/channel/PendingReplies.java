@@ -72,6 +72,11 @@ final class PendingReplies {
         probe();
     }
 
+    /** The state was lost with its last node. That node may return without it, and must not confirm these changes then. */
+    void drop() {
+        replies.forEach(reply -> reply.cancel(false));
+    }
+
     private void probe(List<CompletableFuture<Boolean>> waiting) {
         CompletableFuture<Boolean> change = delivered;
         CompletableFuture<Boolean> answered = new CompletableFuture<>();
