@@ -1,5 +1,7 @@
 package starling.cluster.channel;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,7 +32,6 @@ import starling.media.feature.CoordinatorPart;
 import starling.media.feature.CoordinatorRequest;
 import starling.media.feature.Replica;
 import starling.media.feature.StateKey;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Runs the features of one channel coordinator and replicates their state. The local channels are the coordinator's memory: a new coordinator takes over the

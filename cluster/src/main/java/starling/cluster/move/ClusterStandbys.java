@@ -57,6 +57,11 @@ public record ClusterStandbys(ClusterView view, MemberCalls calls, MemberPort he
     }
 
     @Override
+    public boolean isReachable(String node) {
+        return view.table().byName(node).filter(MemberNode::reachable).isPresent();
+    }
+
+    @Override
     public void disconnect(ChannelId channel, ConnectionId connection, String reason) {
         calls.askAll(MembersActor.Reached.class,
                 to -> new MembersActor.Disconnect(MemberSelection.of(channel, connection), reason, to));

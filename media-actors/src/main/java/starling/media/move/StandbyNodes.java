@@ -19,6 +19,9 @@ public interface StandbyNodes {
 
     Optional<NodeLife> memberNamed(String node);
 
+    /** Whether it is a member that no other has reported as unreachable. */
+    boolean isReachable(String node);
+
     default boolean isMember(NodeLife node) {
         return memberNamed(node.node()).filter(node::equals).isPresent();
     }

@@ -228,7 +228,7 @@ final class BranchSession implements SessionGate.Door {
         boolean waits = node.settings().signaling().standby() && reportsEnd && members.isEmpty()
                 && (!isProvisional() || !features.revisions().isEmpty())
                 && branch.lost().mayReturn(channel, session(),
-                        name -> node.cluster().standbys().flatMap(nodes -> nodes.memberNamed(name)).isPresent(),
+                        name -> node.cluster().standbys().filter(nodes -> nodes.isReachable(name)).isPresent(),
                         branch.now());
         if (waits) {
             branch.later(new IdleElapsed(), Duration.ofSeconds(1));

@@ -17,14 +17,18 @@ import starling.media.channel.NodeLife;
 /** The participants of removed nodes that may still run. An API call that ends or restricts one of them has an unknown outcome. Thread safe. */
 @NullMarked
 public final class LostParticipants {
-    private record Lost(Member member, SessionId session, NodeLife node, long untilNanos) {}
+    private static final long AWAY = Long.MIN_VALUE;
+
+    /** @param backNanos since when its node is back, or {@link #AWAY} */
+    private record Lost(Member member, SessionId session, NodeLife node, long untilNanos, long backNanos) {}
 
     private final Map<ChannelId, Map<ConnectionId, Lost>> lost = new HashMap<>(0);
 
     synchronized void add(List<Member> members, SessionId session, NodeLife node, long nowNanos) {
         List.copyOf(lost.keySet()).forEach(channel -> expire(channel, nowNanos));
         members.forEach(member -> lost.computeIfAbsent(member.channelId(), channel -> new HashMap<>())
-                .put(member.connectionId(), new Lost(member, session, node, nowNanos + Deadline.REMOVED_NODE.nanos())));
+                .put(member.connectionId(),
+                        new Lost(member, session, node, nowNanos + Deadline.REMOVED_NODE.nanos(), AWAY)));
     }
 
     synchronized void found(ChannelId channel, ConnectionId id) {
@@ -35,14 +39,20 @@ public final class LostParticipants {
         edit(channel, table -> table.values().removeIf(each -> each.node().equals(node)));
     }
 
-    /** Whether a removed node may still bring participants back into the session. */
-    synchronized boolean mayReturn(ChannelId channel, SessionId session, Predicate<String> hasRejoined, long nowNanos) {
+    /**
+     * Whether a removed node may still bring participants back into the session. Call it every second while it does.
+     *
+     * @param isBack whether a node is a member again, and all others reach it. The one that does not may have the coordinator
+     */
+    synchronized boolean mayReturn(ChannelId channel, SessionId session, Predicate<String> isBack, long nowNanos) {
         edit(channel,
-                table -> table
-                        .replaceAll((id, each) -> each.session().equals(session) && hasRejoined.test(each.node().node())
-                                ? new Lost(each.member(), session, each.node(),
-                                        nowNanos + Math.min(each.untilNanos() - nowNanos, Deadline.REJOIN.nanos()))
-                                : each));
+                table -> table.replaceAll((id, each) -> isBack.test(each.node().node()) == (each.backNanos() == AWAY)
+                        ? new Lost(each.member(), each.session(), each.node(), each.untilNanos(),
+                                each.backNanos() == AWAY ? nowNanos : AWAY)
+                        : each));
+        edit(channel,
+                table -> table.values().removeIf(each -> each.session().equals(session) && each.backNanos() != AWAY
+                        && nowNanos - each.backNanos() >= Deadline.REJOIN.nanos()));
         return !nodesOf(channel, (member, in) -> in.equals(session), nowNanos).isEmpty();
     }
 

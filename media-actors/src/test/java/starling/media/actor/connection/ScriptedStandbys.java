@@ -100,6 +100,11 @@ final class ScriptedStandbys {
         }
 
         @Override
+        public boolean isReachable(String name) {
+            return memberNamed(name).isPresent();
+        }
+
+        @Override
         public void disconnect(ChannelId channel, ConnectionId connection, String reason) {
             members.values().forEach(node -> node.registry.disconnect(MemberSelection.of(channel, connection), reason));
         }
