@@ -247,8 +247,21 @@ public final class LogFiles implements AutoCloseable {
         writer.close();
     }
 
+    /**
+     * Formats a message before it takes the appender's lock. An argument's {@code toString} may wait for a lock whose holder
+     * is about to log, as in the Raft library.
+     */
+    private abstract static class FileAppender extends AppenderBase<ILoggingEvent> {
+        @Override
+        @SuppressWarnings("UnsynchronizedOverridesSynchronized")
+        public void doAppend(ILoggingEvent event) {
+            event.getFormattedMessage();
+            super.doAppend(event);
+        }
+    }
+
     /** Lines of {@code sora.jsonl} and {@code cluster.jsonl}. Logback calls one appender from one thread at a time. */
-    private final class Problems extends AppenderBase<ILoggingEvent> {
+    private final class Problems extends FileAppender {
         private final JsonlFile file;
         private final List<String> domain;
         private final boolean ofCluster;
@@ -280,7 +293,7 @@ public final class LogFiles implements AutoCloseable {
     }
 
     /** Lines of {@code internal.jsonl}: everything, in an amount that no library exceeds. */
-    private final class Internals extends AppenderBase<ILoggingEvent> {
+    private final class Internals extends FileAppender {
         private final JsonlFile file = open(LogFile.INTERNAL);
         private final RateLimit limit = new RateLimit(INTERNAL_LINES_PER_LOGGER);
         private final SplittableRandom random = new SplittableRandom();
@@ -295,7 +308,7 @@ public final class LogFiles implements AutoCloseable {
         }
     }
 
-    private final class Calls extends AppenderBase<ILoggingEvent> {
+    private final class Calls extends FileAppender {
         private final JsonlFile file = open(LogFile.API);
 
         @Override

@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -63,6 +65,21 @@ class LogFilesTest {
         assertEquals(3, line.get("count").intValue());
         assertTrue(ConnectionId.isValid(line.get("id").textValue()));
         assertTrue(line.get("timestamp").textValue().matches("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\\.\\d{6}Z"));
+    }
+
+    @Test
+    void shouldLetOthersLogWhileAnArgumentWaitsForThem() throws IOException {
+        Logger raft = LoggerFactory.getLogger("org.apache.ratis.server.RaftServer");
+        Object waitsForALock = new Object() {
+            @Override
+            public String toString() {
+                return CompletableFuture.runAsync(() -> raft.info("holds the lock")).thenApply(done -> "free")
+                        .completeOnTimeout("deadlocked", 5, TimeUnit.SECONDS).join();
+            }
+        };
+        log(() -> raft.info("state: {}", waitsForALock));
+
+        assertEquals("state: free", beginning("state: ", "internal.jsonl").get(0).get("msg").textValue());
     }
 
     @Test
