@@ -223,8 +223,8 @@ public final class LocalMembers implements MemberPort {
             return CompletableFuture.completedStage(List.of());
         }
         return node.media().stats(listed.stream().map(ListedConnection::connection).toList())
-                .thenApply(stats -> listed.stream().filter(item -> stats.containsKey(item.connection()))
-                        .map(item -> new ConnectionStats(item, stats.get(item.connection()))).toList());
+                .thenApply(stats -> listed.stream().flatMap(item -> Stream.ofNullable(stats.get(item.connection()))
+                        .map(media -> new ConnectionStats(item, media))).toList());
     }
 
     @Override
