@@ -260,7 +260,7 @@ final class NodeSupervisor implements ClusterPort, ClusterOperations {
     @Override
     public Optional<StandbyNodes> standbys() {
         return lives.current().filter(life -> life.view().member())
-                .map(life -> new ClusterStandbys(life.view(), life.memberCalls(), members.orElseThrow()));
+                .map(life -> new ClusterStandbys(life.view(), life.memberCalls()));
     }
 
     @Override

@@ -20,12 +20,12 @@ import starling.cluster.membership.NodeFacts;
 import starling.cluster.membership.NodeRef;
 import starling.cluster.node.CpuLoad;
 import starling.cluster.node.NodeMode;
+import starling.cluster.node.ProtocolLevel;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.id.RegionName;
 import starling.core.load.LoadLevel;
 import starling.media.channel.NodeLife;
-import starling.media.members.MemberPort;
 import starling.media.members.MemberSelection;
 import starling.media.move.MoveAnswer;
 import starling.media.move.StandbyNodes;
@@ -33,7 +33,7 @@ import starling.media.move.StandbyRequest;
 
 /** The standby nodes of one life of the clustered half, reached through their {@link MovesActor}s. Thread safe. */
 @NullMarked
-public record ClusterStandbys(ClusterView view, MemberCalls calls, MemberPort here) implements StandbyNodes {
+public record ClusterStandbys(ClusterView view, MemberCalls calls) implements StandbyNodes {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     /** So many ids fit into one message. */
     private static final int PAGE = 2000;
@@ -69,7 +69,7 @@ public record ClusterStandbys(ClusterView view, MemberCalls calls, MemberPort he
 
     @Override
     public List<NodeLife> candidates(ChannelId channel, List<String> allowedRegions) {
-        if (MoveObstacle.in(view).isPresent() || here.hasTakeoverBacklog()) {
+        if (MoveObstacle.in(view).isPresent()) {
             return List.of();
         }
         List<MemberNode> able = calls.others().stream()
@@ -96,6 +96,11 @@ public record ClusterStandbys(ClusterView view, MemberCalls calls, MemberPort he
     @Override
     public boolean isDraining(NodeLife node) {
         return member(node).filter(MemberNode::blocksConnections).isPresent();
+    }
+
+    @Override
+    public boolean knowsPromotion(NodeLife node) {
+        return member(node).filter(there -> view.speaks(there, ProtocolLevel.PROMOTION)).isPresent();
     }
 
     @Override

@@ -90,9 +90,10 @@ public final class MoveRound {
             notBeforeNanos = nowNanos;
         }
 
-        /** Where it has gone counts for more than any company. */
-        Map<String, Integer> preferences(Map<String, Integer> members) {
+        /** Standbys count as company. Where it has gone counts for more than any. */
+        Map<String, Integer> preferences(Map<String, Integer> members, List<String> standbys) {
             Map<String, Integer> all = new HashMap<>(members);
+            standbys.forEach(standby -> all.merge(standby, waiting.size(), Integer::sum));
             if (!node.isEmpty()) {
                 all.put(node, Integer.MAX_VALUE);
             }
@@ -181,7 +182,7 @@ public final class MoveRound {
                 .filter(node -> !group.forbidden.contains(node.region()))
                 .toList();
         return choice
-                .choose(nodes, destinations.region(), group.preferences(group.company.join()), group.waiting.size(),
+                .choose(nodes, destinations.region(), group.preferences(group.company.join(), port.standbyNodes(group.channel)), group.waiting.size(),
                         nowNanos)
                 .map(chosen -> send(group, chosen.node(), Math.min(PORTION, chosen.room()), nowNanos))
                 .orElseGet(() -> giveUp(group, group.refusals.isEmpty() ? group.noRoom : refusals(group)));

@@ -13,9 +13,11 @@ public enum ProtocolLevel {
     /** Pending takeovers, orders, dismissals, reports to entities and activity events. Build b07657a0. */
     TAKEOVERS,
     /** A joining node can fetch the log of ends. */
-    END_LOG;
+    END_LOG,
+    /** A standby can be promoted, and needs a channel's participants in only one of its checkpoints. */
+    PROMOTION;
 
-    public static final ProtocolLevel CURRENT = END_LOG;
+    public static final ProtocolLevel CURRENT = PROMOTION;
 
     /** A level from a later version counts as the current one. */
     public static ProtocolLevel of(int level) {

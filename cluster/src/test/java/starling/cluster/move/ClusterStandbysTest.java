@@ -52,8 +52,7 @@ class ClusterStandbysTest {
             StandbyNodes nodes = new ClusterStandbys(view,
                     new MemberCalls(
                             new ClusterContext(view, new AkkaTransport(kit.system()), Clocks.SYSTEM, new Random()),
-                            here),
-                    here);
+                            here));
 
             ChannelId room = new ChannelId("room");
             assertEquals(List.of(new NodeLife("ready@127.0.0.1", 1)), nodes.candidates(room, List.of()));

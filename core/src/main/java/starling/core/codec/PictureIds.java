@@ -23,7 +23,17 @@ public final class PictureIds {
     private static final int KEY_SHIFT = 23;
     private static final int KEY_MASK = 0x1F;
 
+    /** Three spatial layers at 60 frames a second take a number more rarely than this. */
+    private static final long NANOS_PER_NUMBER = 5_000_000;
+    /** Less than half of the 15-bit picture ids. */
+    private static final int MAX_SKIP = 16_000;
+
     private PictureIds() {}
+
+    /** Numbers of any codec that are ahead of all that can have followed {@code last} in this time. */
+    public static int after(int last, long nanos) {
+        return (last & ~0xFFFF) | ((last + (int) Math.min(nanos / NANOS_PER_NUMBER, MAX_SKIP)) & 0xFFFF);
+    }
 
     /**
      * Whether packets of the codec may have any.

@@ -136,6 +136,11 @@ public final class DataChannels {
         association.resynchronize();
     }
 
+    /** See {@link SctpAssociation#isSynchronized}. */
+    public boolean isSynchronized() {
+        return association.isSynchronized();
+    }
+
     /** After a pause in which packets were lost, here or on another node: what is unacknowledged is repeated quickly. */
     public void onNewWay(long nowNanos) {
         association.onNewWay(nowNanos);

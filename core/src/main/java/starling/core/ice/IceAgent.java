@@ -160,9 +160,20 @@ public abstract sealed class IceAgent permits ServerIceAgent, ClientIceAgent {
         updateDeadline();
     }
 
+    /** Whether to leave out the quick checks of a disconnected peer. */
+    public final void checkSlowly(boolean slow) {
+        monitor.slow = slow;
+    }
+
+    /** Checks paths, but nominates none until {@link #outrank}. */
+    public final void withholdNomination() {
+        selection.nominates = false;
+    }
+
     /** From now on this agent's nominations beat those of nodes with a lower standby generation, which the client would otherwise keep to. */
     public final void outrank(int generation, long nowNanos) {
         codec.nomination = generation + 1;
+        selection.nominates = true;
         IcePair selected = selection.selected();
         if (generation > 0 && selected != null) {
             selected.nominated = false;

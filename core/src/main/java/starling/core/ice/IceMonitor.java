@@ -18,6 +18,9 @@ final class IceMonitor {
     private long silentAtNanos = Long.MAX_VALUE;
     private long consentEndsNanos = Long.MAX_VALUE;
 
+    /** Whether a disconnected peer is checked only as often as a checking one. */
+    boolean slow;
+
     IceMonitor(IceTimers timers, IceCounters counters) {
         this.timers = timers;
         this.counters = counters;
@@ -39,7 +42,7 @@ final class IceMonitor {
             }
             case DISCONNECTED -> {
                 counters.disconnectedReq++;
-                nextCheckNanos = nowNanos + timers.disconnectedIntervalNanos();
+                nextCheckNanos = nowNanos + (slow ? timers.checkingIntervalNanos() : timers.disconnectedIntervalNanos());
             }
             case NEW, FAILED -> {
             }

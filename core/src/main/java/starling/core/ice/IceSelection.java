@@ -23,6 +23,8 @@ final class IceSelection {
     private final IceChallenge challenge = new IceChallenge();
     private final HeadStart udpFirst = new HeadStart();
     private IcePair selected;
+    /** False while the peer is to stay with another node. */
+    boolean nominates = true;
 
     IceSelection(IceRole role, IcePairs pairs, IceChecks checks, IceMonitor monitor, IceCounters counters) {
         this.role = role;
@@ -76,7 +78,7 @@ final class IceSelection {
         if (pair == selected) {
             monitor.onCheckSent(nowNanos);
         }
-        checks.send(pair, role.isControlling() && pair == selected, nowNanos);
+        checks.send(pair, nominates && role.isControlling() && pair == selected, nowNanos);
     }
 
     /** The selected path; the others, too, while it is silent, and any time those that would be better. */
@@ -137,7 +139,7 @@ final class IceSelection {
             onOtherPathWorks(pair, first, nowNanos);
             return;
         }
-        if (pair.nominated || !role.isControlling()) {
+        if (pair.nominated || !nominates || !role.isControlling()) {
             pair.stopRetries();
         }
         challenge.onSelectedAnswered(sentNanos);

@@ -110,6 +110,11 @@ public final class SctpAssociation {
         incoming.resynchronize();
     }
 
+    /** Whether the peer has acknowledged the skip of {@link #resynchronize}, if there was one. */
+    public boolean isSynchronized() {
+        return sender.acknowledgedTsn() >= proofTsn;
+    }
+
     private void sayAgain(long nowNanos) {
         incoming.acknowledgeAgain();
         reset.requestAgain(nowNanos);
@@ -288,7 +293,7 @@ public final class SctpAssociation {
         int at = reader.at();
         int length = reader.length();
         switch (type) {
-            case ChunkType.DATA -> check(sender.acknowledgedTsn() < proofTsn || incoming.onData(reader, nowNanos));
+            case ChunkType.DATA -> check(!isSynchronized() || incoming.onData(reader, nowNanos));
             case ChunkType.FORWARD_TSN -> check(incoming.onForwardTsn(b, at, length));
             case ChunkType.SACK -> count(isFirstSack() && sender.onSack(b, at, length, nowNanos));
             case ChunkType.RE_CONFIG -> count(reset.onReConfig(writer, b, at, length));

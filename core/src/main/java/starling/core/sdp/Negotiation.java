@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import starling.core.client.ClientQuirks;
@@ -142,9 +143,15 @@ public final class Negotiation {
         standbyCandidates = List.of();
     }
 
-    /** Gives all outgoing tracks SSRCs that the former owner never uses, so that no SRTP index can repeat. */
-    public void takeOver() {
-        plan.renumber();
+    /** Outgoing tracks without {@code reserved} SRTP indices get SSRCs that the former owner never uses, so that no index can repeat. */
+    public void takeOver(Set<Integer> reserved) {
+        plan.skipOwnersSsrcs();
+        plan.renumber(reserved);
+    }
+
+    /** Gives all outgoing tracks new SSRCs; true if that needs an offer. */
+    public boolean renumber() {
+        return plan.renumber(Set.of());
     }
 
     /** The next offer. */

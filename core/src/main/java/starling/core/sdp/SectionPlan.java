@@ -141,9 +141,18 @@ final class SectionPlan {
         return changed;
     }
 
-    void renumber() {
+    void skipOwnersSsrcs() {
         latestSsrc += SSRC_RESERVE * ssrcStep;
-        sections.stream().filter(section -> section.use == Section.Use.REMOTE).forEach(this::assignSsrcs);
+    }
+
+    /** Gives new SSRCs to each remote track, unless all of its own are to be kept; true if there was one. */
+    boolean renumber(Set<Integer> kept) {
+        List<Section> changed = sections.stream().filter(section -> section.use == Section.Use.REMOTE)
+                .filter(section -> !kept.contains((int) section.ssrc)
+                        || (section.rtxSsrc >= 0 && !kept.contains((int) section.rtxSsrc)))
+                .toList();
+        changed.forEach(this::assignSsrcs);
+        return !changed.isEmpty();
     }
 
     private void assignSsrcs(Section section) {

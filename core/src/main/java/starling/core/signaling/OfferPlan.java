@@ -26,7 +26,7 @@ public record OfferPlan(Map<TrackKey, CodecFormat> tracks, List<ReceiveTrack> pa
     public enum Flag {
         LOSSY_UPLINK, ENCRYPTED_RED,
         // Requests, which the offer that serves them clears.
-        ICE_RESTART, NEW_STANDBY, PROBE, TAKEOVER,
+        ICE_RESTART, NEW_STANDBY, NEW_SSRCS, PROBE, TAKEOVER,
         /** Never desired. The SDP may deviate from such a plan: another node wrote it, or a migration offer turned RED off. */
         PROVISIONAL
     }
@@ -52,6 +52,11 @@ public record OfferPlan(Map<TrackKey, CodecFormat> tracks, List<ReceiveTrack> pa
     /** Forces an offer that must be answered. A client that a standby has taken over does not get it, so its connection ends here. */
     public OfferPlan withProbe() {
         return with(Flag.PROBE);
+    }
+
+    /** The SRTP indices of some SSRC are running out. */
+    public OfferPlan withNewSsrcs() {
+        return with(Flag.NEW_SSRCS);
     }
 
     OfferPlan withTracks(Map<TrackKey, CodecFormat> remote) {

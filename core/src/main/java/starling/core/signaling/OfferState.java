@@ -44,8 +44,8 @@ sealed interface OfferState {
         }
     }
 
-    /** The client follows to another node. If the migration is aborted, {@code fallback} lets this node answer its checks. */
-    record Relocated(Effect.Restart fallback) implements OfferState {
+    /** The client follows to another node. If that took an ICE restart and is aborted, {@code fallback} lets this node answer its checks. */
+    record Relocated(Optional<Effect.Restart> fallback) implements OfferState {
         @Override
         public Name name() {
             return Name.RELOCATED;

@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.NullMarked;
@@ -46,6 +47,8 @@ public final class Renegotiation {
     private OfferPlan agreed = OfferPlan.EMPTY;
     private OfferState state = STABLE;
     private long restUntilNanos = Long.MIN_VALUE;
+    /** Until an answer shows that the client listens to this node and to no standby. */
+    private boolean probing;
 
     Renegotiation(Negotiation negotiation, Member member, SignalingLimits limits) {
         this.negotiation = negotiation;
@@ -88,11 +91,12 @@ public final class Renegotiation {
         if (desired.has(Flag.ENCRYPTED_RED)) {
             negotiation.onEncryptedRed(); // a handover must have it even before the next offer
         }
+        probing |= desired.has(Flag.PROBE);
         boolean resumes = !desired.paused().equals(before.paused()) && isResuming();
         if (resumes) {
             restUntilNanos = Long.MIN_VALUE;
         }
-        boolean urgent = resumes || desired.has(Flag.PROBE) || !desired.tracks().equals(before.tracks());
+        boolean urgent = resumes || desired.has(Flag.PROBE) || desired.has(Flag.NEW_SSRCS) || !desired.tracks().equals(before.tracks());
         state = switch (state.name()) {
             case STABLE -> settle(nowNanos);
             case SCHEDULED -> resumes ? settle(nowNanos) : state;
@@ -134,12 +138,20 @@ public final class Renegotiation {
 
     /** Whether nothing is under way that a move would get in the way of; other offers it waits for. */
     boolean isCalm() {
-        return !desired.has(Flag.ICE_RESTART) && offeredIce().isEmpty() && desired.target().isEmpty();
+        return !desired.has(Flag.ICE_RESTART) && offeredIce().isEmpty() && desired.target().isEmpty()
+                && !(state instanceof Relocated);
     }
 
-    /** The server's ICE credentials, which a standby shares; empty if the client cannot get another standby. */
+    /** Makes no offer until {@link #stay}, so that the standby can continue without one. False if one is due, or the next node would have to end a pause. */
+    public boolean holdForPromotion() {
+        boolean holds = state instanceof OfferState.Stable && agreed.paused().isEmpty();
+        state = holds ? new Relocated(Optional.empty()) : state;
+        return holds;
+    }
+
+    /** The server's ICE credentials, which a standby shares; empty if the client cannot get another standby, or not yet. */
     public Optional<IceCredentials> standbyCredentials() {
-        return negotiation.standbyCredentials();
+        return probing ? Optional.empty() : negotiation.standbyCredentials();
     }
 
     /** Offers the standby's candidates. Returns its generation, which no earlier standby of the connection had. */
@@ -157,9 +169,10 @@ public final class Renegotiation {
         negotiation.withdrawStandby();
     }
 
-    /** On the standby: repeats the former owner's last offer with new SSRCs. */
-    public void takeOver(long nowNanos) {
-        negotiation.takeOver();
+    /** On the standby: repeats the former owner's last offer, with new SSRCs in place of all but the {@code reserved} ones. */
+    public void takeOver(Set<Integer> reserved, long nowNanos) {
+        negotiation.takeOver(reserved);
+        probing = true;
         desired = desired.with(Flag.TAKEOVER);
         state = new Scheduled(nowNanos);
     }
@@ -171,7 +184,7 @@ public final class Renegotiation {
 
     /** Aborts the migration. Returns what lets a client that has answered find this node again. */
     Optional<Effect> stay(long nowNanos) {
-        Optional<Effect> back = state instanceof Relocated left ? Optional.of(left.fallback()) : Optional.empty();
+        Optional<Effect> back = state instanceof Relocated left ? left.fallback().map(Effect.class::cast) : Optional.empty();
         desired = desired.withTarget(Optional.empty());
         state = switch (state.name()) {
             case RELOCATED -> settle(nowNanos);
@@ -213,8 +226,9 @@ public final class Renegotiation {
             state = switch (state.name()) {
                 case AWAITING -> {
                     agreed = open().plan().withTarget(Optional.empty());
+                    probing &= desired.has(Flag.PROBE) || desired.has(Flag.TAKEOVER);
                     boolean follows = open().plan().target().isPresent() && desired.target().isPresent();
-                    yield follows ? new Relocated(restart.orElseThrow()) : settle(nowNanos);
+                    yield follows ? new Relocated(Optional.of(restart.orElseThrow())) : settle(nowNanos);
                 }
                 case STABLE, SCHEDULED, RELOCATED -> state; // a late answer to a migration offer
             };
@@ -235,11 +249,13 @@ public final class Renegotiation {
 
     /** Applies the desired plan to the SDP. A plan that changes nothing there is agreed without an offer. */
     private Optional<Awaiting> prepare(RandomGenerator random, long nowNanos) {
-        OfferPlan plan = desired;
-        if (plan.has(Flag.TAKEOVER)) {
+        if (desired.has(Flag.TAKEOVER)) {
             return Optional.of(prepareTakeover(nowNanos));
         }
-        boolean changesMedia = negotiation.update(plan.tracks());
+        boolean changesMedia = desired.has(Flag.NEW_SSRCS) && negotiation.renumber();
+        desired = desired.without(Flag.NEW_SSRCS);
+        OfferPlan plan = desired;
+        changesMedia |= negotiation.update(plan.tracks());
         if (plan.target().isPresent()) {
             return Optional.of(prepareMigration(plan.target().get().ice(), nowNanos));
         }

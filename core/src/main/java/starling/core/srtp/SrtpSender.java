@@ -1,6 +1,7 @@
 package starling.core.srtp;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.IntPredicate;
 
 /**
@@ -9,6 +10,15 @@ import java.util.function.IntPredicate;
  */
 public final class SrtpSender {
     private static final int MAX_RTCP_INDEX = Integer.MAX_VALUE;
+
+    /** Hears, from within {@link SrtpSendContext#protect}, how much is left of the indices below a standby's. */
+    public interface IndexWatcher {
+        /** Half of them are used. */
+        void checkpointDue();
+
+        /** Three quarters are used. Without a confirmation the SSRC has to be replaced. */
+        void indicesRunOut();
+    }
 
     private final PacketProtection protection;
     private final SsrcMap<SrtpSendContext> contexts = new SsrcMap<>(Integer.MAX_VALUE);
@@ -51,6 +61,26 @@ public final class SrtpSender {
         return context;
     }
 
+    /** Begins a checkpoint, in which the standby has no indices but those of the {@link #reserve} calls that follow. */
+    public void beginReservations() {
+        contexts.forEach(SrtpSendContext::withdrawReservation);
+    }
+
+    /**
+     * Leaves the indices from some point on to a standby, with immediate effect. Empty if the receiver could not follow the jump to there.
+     *
+     * @param untilFirstPacket whether the next checkpoint is due as soon as anything is sent
+     */
+    public Optional<SrtpSendContext.Start> reserve(int ssrc, int nextSequence, boolean untilFirstPacket,
+            IndexWatcher watcher) {
+        return context(ssrc).reserve(nextSequence, untilFirstPacket, watcher);
+    }
+
+    /** The standby holds the latest checkpoint, so those before it no longer limit this sender. */
+    public void confirmReservations() {
+        contexts.forEach(SrtpSendContext::confirmReservation);
+    }
+
     /** SSRCs with state. */
     public int ssrcCount() {
         return contexts.size();
@@ -90,8 +120,14 @@ public final class SrtpSender {
         return rtcpIndex;
     }
 
-    void resume(Map<Integer, Long> highest, int nextRtcp) {
-        highest.forEach((ssrc, index) -> context(ssrc).sent().noteUpTo(index));
+    Map<Integer, Long> skipped() {
+        Map<Integer, Long> skipped = contexts.numbers(SrtpSendContext::skipped);
+        skipped.values().removeIf(distance -> distance == 0);
+        return skipped;
+    }
+
+    void resume(Map<Integer, Long> highest, Map<Integer, Long> skipped, int nextRtcp) {
+        highest.forEach((ssrc, index) -> context(ssrc).resume(index, skipped.getOrDefault(ssrc, 0L).intValue()));
         rtcpIndex = nextRtcp;
     }
 }

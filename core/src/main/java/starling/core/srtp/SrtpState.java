@@ -1,5 +1,7 @@
 package starling.core.srtp;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -8,28 +10,44 @@ import java.util.Map;
  *
  * @param sentRtp the highest index by SSRC, as the two of what was received; -1: none yet
  * @param nextRtcp the first index that was not sent
+ * @param skippedRtp by SSRC, how far takeovers have moved its index beyond what the receiver is known to have
  */
 public record SrtpState(Map<Integer, Long> sentRtp, int nextRtcp, Map<Integer, Long> receivedRtp,
-        Map<Integer, Long> receivedRtcp) {
+        Map<Integer, Long> receivedRtcp, @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<Integer, Long> skippedRtp) {
     /** More SRTCP packets than a node sends in the three minutes between its last checkpoint and noticing a takeover. */
     private static final int RTCP_RESERVE = 1 << 22;
 
+    public SrtpState {
+        skippedRtp = skippedRtp == null ? Map.of() : skippedRtp;
+    }
+
+    public SrtpState(Map<Integer, Long> sentRtp, int nextRtcp, Map<Integer, Long> receivedRtp,
+            Map<Integer, Long> receivedRtcp) {
+        this(sentRtp, nextRtcp, receivedRtp, receivedRtcp, Map.of());
+    }
+
     public static SrtpState of(SrtpSender sender, SrtpReceiver receiver) {
-        return new SrtpState(sender.highest(), sender.nextRtcp(), receiver.highestRtp(), receiver.highestRtcp());
+        return new SrtpState(sender.highest(), sender.nextRtcp(), receiver.highestRtp(), receiver.highestRtcp(), sender.skipped());
     }
 
     /** Has two new ones with the same keys go on from here. */
     public void resume(SrtpSender sender, SrtpReceiver receiver) {
-        sender.resume(sentRtp, nextRtcp);
+        sender.resume(sentRtp, skippedRtp, nextRtcp);
         receiver.resume(receivedRtp, receivedRtcp);
     }
 
     /**
-     * The state that a standby begins with. It sends under SSRCs of its own, so only the SRTCP index has to skip.
+     * The state that a standby begins with. It must send under no SSRC of the owner but the reserved ones.
      *
      * @throws ArithmeticException if the index has no room left
      */
-    public SrtpState forStandby() {
-        return new SrtpState(Map.of(), Math.addExact(nextRtcp, RTCP_RESERVE), receivedRtp, receivedRtcp);
+    public SrtpState forStandby(Map<Integer, SrtpSendContext.Start> reserved) {
+        Map<Integer, Long> highest = new HashMap<>();
+        Map<Integer, Long> skipped = new HashMap<>();
+        reserved.forEach((ssrc, start) -> {
+            highest.put(ssrc, start.index() - 1);
+            skipped.put(ssrc, (long) start.skipped());
+        });
+        return new SrtpState(highest, Math.addExact(nextRtcp, RTCP_RESERVE), receivedRtp, receivedRtcp, skipped);
     }
 }

@@ -2,6 +2,7 @@ package starling.core.srtp;
 
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.ToLongFunction;
 
@@ -74,6 +75,15 @@ final class SsrcMap<T> {
         for (int i = 0; i < oldKeys.length; i++) {
             if (oldValues[i] != null && wanted.test(oldKeys[i])) {
                 add(oldKeys[i], oldValues[i]);
+            }
+        }
+    }
+
+    @SuppressWarnings("unchecked")
+    void forEach(Consumer<T> action) {
+        for (Object value : values) {
+            if (value != null) {
+                action.accept((T) value);
             }
         }
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
@@ -104,7 +105,7 @@ class OfferPropertyTest {
         if (random.nextBoolean()) {
             client = new Conversation(SignalingSession.resume(RelocationTest.settings(true), member,
                     client.session.state(client.now), standby, generation, random, client.now), client.now);
-            client.session.offers().takeOver(client.now);
+            client.session.offers().takeOver(Set.of(), client.now);
             paused = List.of();
             lossy = false;
             open = false;

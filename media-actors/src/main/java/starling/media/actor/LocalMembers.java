@@ -109,7 +109,7 @@ public final class LocalMembers implements MemberPort {
 
     @Override
     public boolean hasBranch(ChannelId channel) {
-        return tables.channels.row(channel).isPresent();
+        return tables.channels.row(channel).isPresent() || tables.standbys.expedite(channel);
     }
 
     @Override

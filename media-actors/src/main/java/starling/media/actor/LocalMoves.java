@@ -2,12 +2,15 @@ package starling.media.actor;
 
 import akka.actor.typed.ActorRef;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.media.actor.command.ConnectionCommand;
 import starling.media.actor.command.NodeCommand;
@@ -28,12 +31,14 @@ final class LocalMoves implements MovePort {
 
     private final ConnectionTable connections;
     private final Consumer<NodeCommand> nodeActor;
+    private final Function<ChannelId, List<String>> standbyNodes;
     private final Timers timers;
     /** Outcomes that are not known yet, and who was asked: a connection that comes back has two actors for a while. */
     private final Set<Wish> awaited = ConcurrentHashMap.newKeySet();
 
-    LocalMoves(ConnectionTable connections, Consumer<NodeCommand> nodeActor, Timers timers) {
+    LocalMoves(ConnectionTable connections, Function<ChannelId, List<String>> standbyNodes, Consumer<NodeCommand> nodeActor, Timers timers) {
         this.connections = connections;
+        this.standbyNodes = standbyNodes;
         this.nodeActor = nodeActor;
         this.timers = timers;
     }
@@ -58,6 +63,11 @@ final class LocalMoves implements MovePort {
     @Override
     public Optional<Integer> epoch(ConnectionId connection) {
         return connections.row(connection).map(ConnectionTable.Row::epoch);
+    }
+
+    @Override
+    public List<String> standbyNodes(ChannelId channel) {
+        return standbyNodes.apply(channel);
     }
 
     /** It has ended and is found no more, perhaps with a wish in its mailbox. */

@@ -97,7 +97,7 @@ record LocalOrders(NodeContext node, NodeTables tables) implements OrderPort {
 
     @Override
     public List<String> standbyNodes(ChannelId channel) {
-        return tally(channel).map(SessionTally::standbyNodes).orElse(List.of());
+        return tables.standbyNodes(channel);
     }
 
     @Override

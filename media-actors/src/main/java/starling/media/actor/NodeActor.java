@@ -104,7 +104,7 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
         this.table = tables.connections;
         Turnstile turnstile = new Turnstile(node.limit().joins(), node.media()::handshakeDelayNanos,
                 context.getExecutionContext(), node.clocks());
-        this.host = new ConnectionHost(node, turnstile, context.getSelf(), this::resume, NodeActor::parts);
+        this.host = new ConnectionHost(node, turnstile, tables.standbys.queue(), context.getSelf(), this::resume, this::parts);
         this.parent = new BranchActor.Parent(node, context.getSelf(), Features.ALL, tables.channels, tables.standbys,
                 tables.lost);
         tables.nodeActor.complete(context.getSelf());
@@ -166,13 +166,13 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
 
     private Behavior<NodeCommand> onReceive(NodeCommand.Receive message) {
         MoveRequest request = message.step().request();
-        table.prepare(message.step(), () -> startConnection(request.connection(), ArrivalActor.create(host, request)));
+        table.prepare(message.step(), () -> tables.standbys.promote(request).orElseGet(() -> startConnection(request.connection(), ArrivalActor.create(host, request))));
         return this;
     }
 
-    private static List<ConnectionPart> parts(Connection connection) {
+    private List<ConnectionPart> parts(Connection connection) {
         Optional<StandbyKeeper> standby = connection.node().settings().signaling().standby()
-                ? Optional.of(new StandbyKeeper(connection))
+                ? Optional.of(new StandbyKeeper(connection, tables.standbys.queue(), tables::standbyNodes))
                 : Optional.empty();
         Migration migration = new Migration(connection, standby);
         return standby.isPresent() ? List.of(migration, standby.get()) : List.of(migration);

@@ -45,7 +45,7 @@ public final class NodeTables implements BranchPort {
         connections = new ConnectionTable(clocks, channels);
         ends = new EndLog(clocks);
         standbys = new Standbys(clocks, limit, this::tellNode, ends);
-        moves = new LocalMoves(connections, this::tellNode, clocks.timers());
+        moves = new LocalMoves(connections, this::standbyNodes, this::tellNode, clocks.timers());
     }
 
     void tellNode(NodeCommand message) {
@@ -73,6 +73,11 @@ public final class NodeTables implements BranchPort {
             tellNode(new NodeCommand.EndSession(channel, session));
         }
         return here;
+    }
+
+    /** The nodes that hold standbys of the channel's connections here. */
+    List<String> standbyNodes(ChannelId channel) {
+        return channels.row(channel).map(row -> row.tally().standbyNodes()).orElse(List.of());
     }
 
     /** Empty unless its media is connected, and its channel still has a session here. */
@@ -116,7 +121,7 @@ public final class NodeTables implements BranchPort {
     @Override
     public void nodeGone(NodeLife gone) {
         // In this order, a local channel knows its pending takeovers when it sees the removal, and sees that before they arrive.
-        Runnable takeOver = standbys.orphan(gone);
+        Runnable takeOver = standbys.orphan(gone, channel -> channels.row(channel).isPresent());
         channels.rows().forEach(row -> row.actor().tell(new BranchCommand.NodeGone(gone)));
         takeOver.run();
         recheckStandbys();
@@ -137,6 +142,6 @@ public final class NodeTables implements BranchPort {
     @Override
     public boolean awaitsRestore(ChannelId channel, Set<Long> memberships) {
         return standbys.awaitsRemoval(channel, memberships)
-                || (channels.row(channel).isEmpty() && !standbys.pending(channel).isEmpty());
+                || (channels.row(channel).isEmpty() && standbys.expedite(channel));
     }
 }

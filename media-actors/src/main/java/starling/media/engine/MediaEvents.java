@@ -88,6 +88,12 @@ public interface MediaEvents {
     /** The standby needs a new {@linkplain MediaMoves#checkpoint checkpoint}. */
     default void checkpointDue() {}
 
+    /** No checkpoint was confirmed for so long that the outgoing tracks need new SSRCs. */
+    default void indicesRunOut() {}
+
+    /** On a standby: media flows again, see {@link MediaMoves#resumeEarly}. */
+    default void resumedEarly() {}
+
     /** On a standby, at most once a second: the client sends here, so it has lost its path to the owner. */
     default void clientTurned() {}
 

@@ -44,8 +44,17 @@ public interface MediaMoves {
     /** On the node that it has left: ends the frozen session without a word to the client; its tracks come from the node with this key. */
     void leave(ConnectionId connection, int nodeKey);
 
-    /** On its node: copies the session for its standby. {@link MediaEvents#checkpointDue} follows when the copy is getting too old. */
+    /**
+     * On its node: copies the session for its standby, and leaves SRTP indices to that, unless the generation is 0. {@link MediaEvents#checkpointDue}
+     * follows when the copy is getting too old.
+     */
     CompletionStage<MediaCheckpoint> checkpoint(ConnectionId connection, int generation);
+
+    /** There: the standby holds the latest checkpoint, so the indices that earlier ones left to it are free. Without effect if the loop's queue is full. */
+    void confirmCheckpoint(ConnectionId connection);
+
+    /** There, likewise: no standby has used or will use any index. */
+    void releaseIndices(ConnectionId connection);
 
     /**
      * On the standby: opens a session that only answers the client's ICE checks.
@@ -55,8 +64,17 @@ public interface MediaMoves {
     LocalTransport standBy(ConnectionId connection, ChannelId channel, int turnPort, int network, IceCredentials server,
             IceCredentials client, MediaEvents events);
 
+    /** There: turns the session into one that {@linkplain #expect expects} the client, on the path that it has. */
+    void promote(ConnectionId connection, ExpectedMedia expected);
+
     /** There: nominates the path and continues the data channels. Media continues with the next {@link MediaNode#negotiate}; without one the session ends. */
-    void takeOver(ConnectionId connection, MediaCheckpoint checkpoint, IceCredentials client);
+    void takeOver(ConnectionId connection, MediaCheckpoint checkpoint, IceCredentials client, long ageNanos);
+
+    /** After {@link #takeOver}: the checkpoint's tracks continue as soon as the client has left its former owner. */
+    void resumeEarly(ConnectionId connection);
+
+    /** Undoes {@link #resumeEarly}: nothing is forwarded from or to the client until the next {@link MediaNode#negotiate}. */
+    void suspend(ConnectionId connection);
 
     /** There: ends the session, also if the loop's queue is full. It has no timeout of its own. */
     void dismiss(ConnectionId connection);

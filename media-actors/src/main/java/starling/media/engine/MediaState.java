@@ -30,6 +30,11 @@ public record MediaState(DtlsState dtls, SrtpState srtp, DataChannelsState dataC
         return dtls.generation();
     }
 
+    /** The exact state for the standby of this generation, whose DTLS records and nominations outrank the owner's. */
+    public MediaState promoted(int generation) {
+        return new MediaState(dtls.forStandby(generation), srtp, dataChannels, orders, tracks, counted);
+    }
+
     /** What {@link MediaNode} was told last. */
     public record Orders(NegotiatedMedia tracks, Set<TrackKey> blocked, WantedEncodings wanted, int videoKbps,
             Sending sending) {
@@ -42,6 +47,13 @@ public record MediaState(DtlsState dtls, SrtpState srtp, DataChannelsState dataC
     public record Tracks(List<Incoming> incoming, List<Outgoing> outgoing, Optional<Line> line) {
         /** Of a session that begins. */
         public static final Tracks NONE = new Tracks(List.of(), List.of(), Optional.empty());
+
+        /** Those of a checkpoint of this age. */
+        public Tracks after(long nanos) {
+            return new Tracks(incoming, outgoing.stream()
+                    .map(track -> new Outgoing(track.ssrc(), track.encoding(), track.stream().after(nanos))).toList(),
+                    line);
+        }
     }
 
     /**

@@ -18,6 +18,7 @@ import starling.media.streaming.AudioStreamingPort;
 public interface MemberPort {
 
     /** Whether the channel has a branch here, with members or without. */
+    /** Whether the channel is on this node, or about to be restored here. */
     boolean hasBranch(ChannelId channel);
 
     /** The channel of a connection here; empty if it is not here, or in no channel yet. */

@@ -1,7 +1,9 @@
 package starling.media.move;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 
 /** Hands connections of this node to others while their clients talk, and takes theirs. Any thread; never blocks. */
@@ -11,6 +13,11 @@ public interface MovePort {
 
     /** How often a connection of this node has migrated; empty if it is in no channel here. */
     Optional<Integer> epoch(ConnectionId connection);
+
+    /** The nodes that are standbys for a channel's connections here. A migration to such a node is the cheapest. */
+    default List<String> standbyNodes(ChannelId channel) {
+        return List.of();
+    }
 
     /** Takes a step of a connection that comes here. */
     CompletionStage<MoveAnswer> answer(MoveRequest request);

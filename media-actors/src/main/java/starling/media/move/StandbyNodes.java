@@ -32,6 +32,9 @@ public interface StandbyNodes {
     /** Whether the node takes no new connections, so that it should not remain a standby. */
     boolean isDraining(NodeLife node);
 
+    /** Whether that node's standbys can be promoted, and take a channel's participants from any one of its checkpoints. */
+    boolean knowsPromotion(NodeLife node);
+
     /** Fails if the node does not answer within a few seconds. */
     CompletionStage<MoveAnswer> ask(NodeLife node, StandbyRequest request);
 

@@ -33,6 +33,8 @@ final class ClientModel {
     final SignalingModel signaling;
     /** Its open sessions on all nodes. */
     final List<SessionModel> sessions = new ArrayList<>();
+    /** The SRTP indices that they have used under its one key, and those before them. */
+    final List<IndexModel> indices = new ArrayList<>();
     final long delayNanos;
     private final SimulatedCluster cluster;
     private final EventQueue queue;
@@ -85,7 +87,7 @@ final class ClientModel {
         if (followed.contains(session) || (current != null && session.generation() < current.generation())) {
             return;
         }
-        boolean takeover = current != null && session.generation() > current.generation();
+        boolean takeover = current != null && session.generation() > current.generation() && !session.promoted;
         if (takeover) {
             incoming.clear();
             outgoing.clear();
@@ -100,10 +102,11 @@ final class ClientModel {
         signaling.onMedia();
     }
 
-    void enqueue(int generation, byte[] message) {
+    void enqueue(SessionModel from, byte[] message) {
+        int generation = from.generation();
         int own = current == null ? 0 : current.generation();
         if (generation >= own) {
-            (generation > own ? afterTakeover : incoming).add(message);
+            (generation > own && !from.promoted ? afterTakeover : incoming).add(message);
             wake();
         }
     }

@@ -2,6 +2,7 @@ package starling.partition.simulation;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -16,7 +17,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
-import java.time.Duration;
 import starling.core.agent.AgentLink;
 import starling.core.datachannel.ChannelOffer;
 import starling.core.ice.IceCredentials;
@@ -158,7 +158,7 @@ final class MediaModel implements MediaNode, MediaMoves {
 
     @Override
     public boolean negotiate(ConnectionId id, NegotiatedMedia media) {
-        return command(id, session -> session.tracks = media);
+        return command(id, session -> session.negotiate(media));
     }
 
     @Override
@@ -276,7 +276,39 @@ final class MediaModel implements MediaNode, MediaMoves {
     @Override
     public CompletionStage<MediaCheckpoint> checkpoint(ConnectionId id, int generation) {
         return ask(id, (session, reply) -> session.ifLive(reply,
-                () -> MediaCheckpoint.of(session.expected, session.state(), generation)));
+                () -> MediaCheckpoint.of(session.expected, session.state(), generation,
+                        generation == 0 ? Optional.empty() : session.indices.reserve(session.tracks))));
+    }
+
+    @Override
+    public void confirmCheckpoint(ConnectionId id) {
+        command(id, session -> session.indices.srtp.confirmReservations());
+    }
+
+    @Override
+    public void releaseIndices(ConnectionId id) {
+        command(id, session -> {
+            session.indices.srtp.beginReservations();
+            session.indices.srtp.confirmReservations();
+        });
+    }
+
+    @Override
+    public void promote(ConnectionId id, ExpectedMedia expected) {
+        command(id, session -> session.promote(expected));
+    }
+
+    @Override
+    public void resumeEarly(ConnectionId id) {
+        command(id, session -> session.early = true);
+    }
+
+    @Override
+    public void suspend(ConnectionId id) {
+        command(id, session -> {
+            session.early = false;
+            session.forwards = false;
+        });
     }
 
     @Override
@@ -286,9 +318,10 @@ final class MediaModel implements MediaNode, MediaMoves {
     }
 
     @Override
-    public void takeOver(ConnectionId id, MediaCheckpoint checkpoint, IceCredentials client) {
+    public void takeOver(ConnectionId id, MediaCheckpoint checkpoint, IceCredentials client, long ageNanos) {
         command(id, session -> {
             session.resume(checkpoint.expected(), checkpoint.state());
+            session.forwards = false;
             whereabouts.hold(id);
         });
     }

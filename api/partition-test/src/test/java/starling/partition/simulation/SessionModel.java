@@ -28,7 +28,6 @@ import starling.core.sctp.SctpState;
 import starling.core.sctp.SendingState;
 import starling.core.srtp.SrtpMasterKeys;
 import starling.core.srtp.SrtpProfile;
-import starling.core.srtp.SrtpState;
 import starling.media.engine.ExpectedMedia;
 import starling.media.engine.MediaCloseReason;
 import starling.media.engine.MediaEvents;
@@ -67,6 +66,11 @@ final class SessionModel {
     NegotiatedMedia tracks = new NegotiatedMedia(List.of(), List.of());
     Set<TrackKey> blocked = Set.of();
     Sending sending = Sending.ALL;
+    final IndexModel indices;
+    /** False from a takeover until its tracks are negotiated or resume early. */
+    boolean forwards = true;
+    boolean early;
+    boolean promoted;
     private final EventQueue queue;
     private final Host host;
     private final ClientModel client;
@@ -90,6 +94,7 @@ final class SessionModel {
         this.queue = host.queue;
         this.sinceNanos = queue.now;
         this.client = node.process.cluster.client(id);
+        this.indices = new IndexModel(this, client);
         client.sessions.add(this);
     }
 
@@ -111,6 +116,18 @@ final class SessionModel {
             phase = Phase.ANSWERED;
             client.wake();
         }
+    }
+
+    void negotiate(NegotiatedMedia media) {
+        tracks = media;
+        forwards = true;
+    }
+
+    void promote(ExpectedMedia transport) {
+        expected = transport;
+        promoted = true;
+        phase = Phase.EXPECTED;
+        sinceNanos = queue.now;
     }
 
     void reach(CompletableFuture<TransportKind> reply) {
@@ -139,10 +156,18 @@ final class SessionModel {
         }
         if (phase == Phase.LIVE && path) {
             client.follow(this);
+            if (early && client.hears(this)) {
+                early = false;
+                forwards = true;
+                events.resumedEarly();
+            }
         }
     }
 
     void tick(long elapsedNanos) {
+        if (phase == Phase.LIVE && forwards) {
+            indices.send(tracks, elapsedNanos);
+        }
         if (phase == Phase.LIVE || phase == Phase.FROZEN) {
             silentNanos = client.answers(this) ? 0 : silentNanos + elapsedNanos;
             String now = silentNanos >= DISCONNECTED
@@ -167,7 +192,7 @@ final class SessionModel {
 
     void send(byte[] message) {
         if (phase == Phase.LIVE) {
-            client.enqueue(generation(), message);
+            client.enqueue(this, message);
         }
     }
 
@@ -175,14 +200,14 @@ final class SessionModel {
     boolean subscribes(ConnectionId sender) {
         for (SendTrack track : tracks.sends()) {
             if (track.source().connection().equals(sender) && !blocked.contains(track.source())) {
-                return phase == Phase.LIVE || phase == Phase.FROZEN;
+                return forwards && (phase == Phase.LIVE || phase == Phase.FROZEN);
             }
         }
         return false;
     }
 
     boolean takesAudio() {
-        return host.isRunning() && (phase == Phase.LIVE || phase == Phase.FROZEN) && !tracks.receives().isEmpty();
+        return host.isRunning() && forwards && (phase == Phase.LIVE || phase == Phase.FROZEN) && !tracks.receives().isEmpty();
     }
 
     Tapping tap(MediaTap tap) {
@@ -226,7 +251,7 @@ final class SessionModel {
     }
 
     MediaState state() {
-        return new MediaState(dtls, new SrtpState(Map.of(), 0, Map.of(), Map.of()), CHANNELS,
+        return new MediaState(dtls, indices.state(), CHANNELS,
                 new MediaState.Orders(tracks, blocked, WantedEncodings.BEST, 0, sending), MediaState.Tracks.NONE,
                 Map.of());
     }
@@ -241,6 +266,7 @@ final class SessionModel {
     void resume(ExpectedMedia transport, MediaState state) {
         expected = transport;
         dtls = state.dtls();
+        indices.resume(state.srtp());
         tracks = state.orders().tracks();
         blocked = state.orders().blocked();
         sending = state.orders().sending();

@@ -115,7 +115,7 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
         branch.takeovers().takeover(branch.channel()).ifPresent(takeover -> copies.restore(takeover, updates));
         presence.afterMessage();
         link.scheduleCheck(true);
-        if (session.isProvisional() && branch.takeovers().hasBacklog()) {
+        if (session.isProvisional() && branch.takeovers().queue().hasTakeoverBacklog()) {
             link.defer();
         } else {
             link.sendSummary();
@@ -139,7 +139,7 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
                 .onMessage(BranchCommand.Ask.class, run(this::onAsk))
                 .onMessage(BranchCommand.Stop.class, this::onStop)
                 .onMessage(MemberMove.class, run(this::onMove))
-                .onMessage(BranchCommand.Checkpoint.class, run(message -> copies.checkpoint(message, migrations)))
+                .onMessage(BranchCommand.Checkpoint.class, run(this::onCheckpoint))
                 .onMessage(BranchCommand.StandbyReleased.class, run(copies::released))
                 .onMessage(BranchCommand.Ordered.class, run(message -> updates.onOrder(message.order())))
                 .onMessage(Flush.class, run(message -> flush()))
@@ -149,6 +149,7 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
                 .onMessage(BranchSession.IdleElapsed.class, run(message -> link.askToEnd()))
                 .onMessage(CoordinatorLink.Unanswered.class, run(message -> onUnanswered()))
                 .onMessage(CoordinatorLink.PollDue.class, run(message -> poll()))
+                .onMessage(CoordinatorLink.Turn.class, run(message -> link.onTurn()))
                 .onMessage(CoordinatorLink.CheckDue.class, run(message -> check()))
                 .onMessage(CoordinatorLink.AudienceDue.class, run(message -> link.sendChanges()))
                 .onMessage(BranchContext.AttachDue.class, run(message -> link.sendSummary()))
@@ -231,6 +232,13 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
             link.sendSummary();
         }
         flushLater();
+    }
+
+    private void onCheckpoint(BranchCommand.Checkpoint message) {
+        if (flushing) {
+            flush(); // the connection's media must obey the rules that its checkpoint names
+        }
+        copies.checkpoint(message, migrations);
     }
 
     private void onUnanswered() {
@@ -321,6 +329,7 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
         SessionEnd end = stopped ? SessionEnd.TERMINATED_API : SessionEnd.SERVER_SHUTDOWN;
         boolean alone = link.isAlone() && !roster.has(Roster.State.LEAVING);
         features.each(part -> part.closed(session.endsWith(end, alone)));
+        link.endJob();
         presence.close();
         migrations.close();
         session.gate().stop(() -> reports.beganTooLate(end));

@@ -1,6 +1,8 @@
 package starling.media.actor.branch;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -14,14 +16,19 @@ import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.ConnectionCommand;
 import starling.media.actor.command.MemberMove;
 import starling.media.channel.NodeLife;
+import starling.media.channel.StateMessages;
 import starling.media.move.ChannelCopy;
+import starling.media.move.Rules;
 
 /** Copies the local channel for the standbys of its connections, and restores it from such a copy. Part of {@link BranchActor}. */
 @NullMarked
 final class ChannelCopies {
-    /** Further participants are announced again after a takeover, if the standby had no part of the channel. */
-    static final int MAX_PARTICIPANTS = 100;
-    /** A standby restores the channel from its newest checkpoint, so a change needs new ones from only a few connections. */
+    /** A copy lists so many participants in any case. Those that it leaves out are announced again after a takeover. */
+    static final int MIN_PARTICIPANTS = 100;
+    /** It lists more as long as their ids and metadata leave room in a checkpoint. */
+    private static final int MAX_PARTICIPANTS = 1000;
+    private static final int MAX_PARTICIPANT_CHARS = 100_000;
+    /** A standby restores the channel from the checkpoints of its first connections, so a change needs new ones only from those. */
     private static final int CARRIERS = 2;
 
     private final BranchContext branch;
@@ -48,23 +55,37 @@ final class ChannelCopies {
             asked.reply().completeExceptionally(new IllegalStateException("it is not announced in its channel"));
             return;
         }
-        byStandby.computeIfAbsent(asked.standby(), any -> new LinkedHashSet<>()).add(entry.id());
+        Set<ConnectionId> there = byStandby.computeIfAbsent(asked.standby(), any -> new LinkedHashSet<>());
+        there.add(entry.id());
         branch.tally().standbyNodes(byStandby.keySet());
-        long now = branch.now();
-        List<MemberFacts> participants = Stream.concat(
-                members.senders().stream().filter(sender -> sender.node() == null),
-                members.announcedHere().stream().limit(MAX_PARTICIPANTS)
-                        .filter(each -> !each.counted && !each.member.role().sends()))
-                .limit(MAX_PARTICIPANTS)
-                .map(each -> MemberFacts.of(each.member, each.transport(), each.ageNanos(now)).moved(each.moves())
-                        .brief())
-                .toList();
+        List<MemberFacts> participants = !asked.shared()
+                ? participants(MIN_PARTICIPANTS)
+                : there.stream().limit(CARRIERS).anyMatch(entry.id()::equals) ? participants(MAX_PARTICIPANTS) : List.of();
         MemberMove.Described described = migrations.copy(entry);
         asked.reply()
                 .complete(new BranchCommand.Copied(described.member(), described.belonging(),
                         new ChannelCopy(session.session(),
                                 session.gate().terms(), features.states(), participants,
                                 session.reports().shortPast(), isAlone())));
+    }
+
+    private List<MemberFacts> participants(int max) {
+        Iterator<ChannelMembers.Known> listed = Stream.<ChannelMembers.Known>concat(
+                members.senders().stream().filter(sender -> sender.node() == null),
+                members.announcedHere().stream().limit(max).filter(each -> !each.counted && !each.member.role().sends()))
+                .limit(max).iterator();
+        List<MemberFacts> participants = new ArrayList<>();
+        int chars = 0;
+        while (listed.hasNext() && (participants.size() < MIN_PARTICIPANTS || chars < MAX_PARTICIPANT_CHARS)) {
+            ChannelMembers.Known each = listed.next();
+            MemberFacts facts = MemberFacts.of(each.member, each.transport(), each.ageNanos(branch.now()))
+                    .moved(each.moves()).brief();
+            participants.add(facts);
+            chars += facts.connectionId().value().length() + facts.clientId().value().length()
+                    + facts.bundleId().value().length() + facts.metadata().length() + facts.authzMetadata().length()
+                    + facts.metadataExt().length();
+        }
+        return participants;
     }
 
     /** A node without participants may still be the one that reports the session. */
@@ -81,6 +102,11 @@ final class ChannelCopies {
     }
 
     void afterFlush() {
+        if (restoredFrom != null) {
+            Map<String, Long> revisions = features.revisions();
+            branch.takeovers().enforce(branch.channel(), new Rules(revisions.getOrDefault(StateMessages.FILTERS, 0L),
+                    revisions.getOrDefault(StateMessages.MODERATION, 0L)));
+        }
         if (byStandby.isEmpty()) {
             return;
         }

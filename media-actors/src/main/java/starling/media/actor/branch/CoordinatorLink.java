@@ -7,9 +7,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import starling.core.id.ConnectionId;
 import starling.core.member.MemberFacts;
 import starling.media.actor.command.BranchCommand;
+import starling.media.actor.command.ControlQueue;
 import starling.media.actor.roster.CoordinatorStream;
 import starling.media.actor.roster.Deadline;
 import starling.media.actor.roster.Roster;
@@ -28,7 +30,6 @@ final class CoordinatorLink {
     private static final Duration AUDIENCE_INTERVAL = Duration.ofMillis(500);
     /** Before the first check after an attachment that the coordinator has not answered. Doubles with each. */
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
-    private static final Duration DEFERRAL = Duration.ofSeconds(15);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     /** After an arrival, checks make sure for this long that the coordinator has heard of it. */
     private static final Duration ARRIVAL_CHECKS = Duration.ofSeconds(3);
@@ -40,6 +41,8 @@ final class CoordinatorLink {
     record AudienceDue() implements BranchCommand {}
 
     record PollDue() implements BranchCommand {}
+
+    record Turn() implements BranchCommand {}
 
     record Unanswered() implements BranchCommand {}
 
@@ -53,6 +56,8 @@ final class CoordinatorLink {
     /** The pending takeovers that the coordinator knows of. */
     private final Set<ConnectionId> reported = new HashSet<>(0);
     private boolean deferred;
+    /** From a deferral until the coordinator has answered. */
+    private ControlQueue.@Nullable Job job;
     private boolean checksAlone = true;
     /** Zero unless an attachment is unanswered. */
     private Duration answerTimeout = Duration.ZERO;
@@ -101,15 +106,24 @@ final class CoordinatorLink {
     void defer() {
         deferred = true;
         reported.addAll(pendingHere());
-        branch.later(new BranchContext.AttachDue(),
-                DEFERRAL.plusNanos(branch.node().random().nextLong(2 * DEFERRAL.toNanos())));
+        job = branch.takeovers().queue().add(ControlQueue.Kind.COORDINATOR, () -> branch.self().tell(new Turn()));
+    }
+
+    void onTurn() {
+        if (deferred) {
+            sendSummary();
+        }
+    }
+
+    void endJob() {
+        if (job != null) {
+            job.end();
+            job = null;
+        }
     }
 
     void sendSummary() {
-        if (deferred) {
-            deferred = false;
-            branch.timers().cancel(BranchContext.AttachDue.class);
-        }
+        deferred = false;
         nextAttachNanos = branch.now() + BranchContext.ATTACH_DISTANCE.toNanos();
         features.publish();
         reported.clear();
@@ -138,7 +152,7 @@ final class CoordinatorLink {
                 reported.stream().flatMap(id -> Stream.ofNullable(members.announced(id)))
                         .map(known -> MemberFacts.of(known.member, known.transport(), 0))
                         .filter(MemberFacts::rememberedByLock).map(MemberFacts::clientId)
-                        .limit(ChannelCopies.MAX_PARTICIPANTS).toList());
+                        .limit(ChannelCopies.MIN_PARTICIPANTS).toList());
     }
 
     void sendChanges() {
@@ -163,6 +177,7 @@ final class CoordinatorLink {
 
     /** The coordinator has answered a summary. It drops its answers to a rejoined node until it has seen that node's new membership. */
     void onAttached(boolean countsAudience) {
+        endJob();
         book.counted(countsAudience);
         if (!answerTimeout.isZero()) {
             answerTimeout = Duration.ZERO;

@@ -68,8 +68,12 @@ public interface BranchCommand {
     /** The session is over. */
     record Stop() implements BranchCommand {}
 
-    /** Asks for the channel's part of a connection's checkpoint; fails if the connection is not announced. */
-    record Checkpoint(ConnectionId connection, String standby,
+    /**
+     * Asks for the channel's part of a connection's checkpoint; fails if the connection is not announced.
+     *
+     * @param shared whether the standby takes the participants from another connection's checkpoint
+     */
+    record Checkpoint(ConnectionId connection, String standby, boolean shared,
             CompletableFuture<Copied> reply) implements BranchCommand {}
 
     /** The answer to {@link Checkpoint}. */

@@ -5,6 +5,7 @@ import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
+import starling.media.move.Rules;
 
 /** The takeovers that are pending on this node: connections whose node was removed, and whose standby is here. Thread safe. */
 @NullMarked
@@ -15,6 +16,9 @@ public interface Takeovers {
     /** The channel as their node had it; empty if there are none. */
     Optional<MemberMove.Takeover> takeover(ChannelId channel);
 
-    /** Whether a large failover is under way. */
-    boolean hasBacklog();
+    /** The local channel has these rules now. Media that has resumed early under older ones stops. */
+    void enforce(ChannelId channel, Rules rules);
+
+    /** Where the takeovers wait, and the work that has to yield to them. */
+    ControlQueue queue();
 }

@@ -2,6 +2,7 @@ package starling.media.actor.connection;
 
 import java.net.InetAddress;
 import starling.core.media.TransportKind;
+import starling.media.actor.command.ControlQueue;
 import starling.media.port.FairPlaces;
 
 /**
@@ -9,6 +10,7 @@ import starling.media.port.FairPlaces;
  *
  * @param move by which it comes
  * @param path by which its client has got through
+ * @param job that has brought it
  */
 public record ArrivalPlace(long move, InetAddress client, FairPlaces.Place inLimit, ConnectionInput input,
-        ConnectionMedia media, TransportKind path) {}
+        ConnectionMedia media, TransportKind path, ControlQueue.Job job) {}

@@ -7,6 +7,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import starling.core.media.LocalTransport;
 import starling.core.signaling.ClientProtocol;
+import starling.media.actor.command.ControlQueue;
 import starling.media.actor.command.NodeCommand;
 import starling.media.move.Handover;
 import starling.media.port.NodeContext;
@@ -18,6 +19,6 @@ import starling.media.port.NodeContext;
  * @param parts creates a connection's parts, in the order in which they filter effects
  */
 @NullMarked
-public record ConnectionHost(NodeContext node, Turnstile turnstile, ActorRef<NodeCommand> nodeActor,
+public record ConnectionHost(NodeContext node, Turnstile turnstile, ControlQueue queue, ActorRef<NodeCommand> nodeActor,
         BiFunction<Handover, LocalTransport, ClientProtocol> protocols,
         Function<Connection, List<ConnectionPart>> parts) {}

@@ -79,6 +79,11 @@ public final class ConnectionInput implements SignalingInput {
         pass((ConnectionEvent) ClientProtocol::onSignalingClosed);
     }
 
+    /** Keeps an event for the actor, in order with the client's messages. The caller sets a limit. */
+    public synchronized void defer(ConnectionCommand event) {
+        pass(event);
+    }
+
     /** The actor exists: from now on everything goes straight to it. */
     synchronized void bind(ActorRef<ConnectionCommand> started) {
         actor = started;

@@ -48,6 +48,7 @@ import starling.media.engine.MediaCloseReason;
 import starling.media.engine.MediaEvents;
 import starling.media.engine.MediaMoves;
 import starling.media.engine.MediaNode;
+import starling.media.engine.MediaState;
 import starling.media.engine.MediaStats;
 import starling.media.move.Handover;
 import starling.media.move.StandbyRequest;
@@ -73,6 +74,9 @@ public final class ConnectionMedia implements MediaEvents, MediaMeter, AudioRepa
     /** See {@link MediaEvents#clientTurned}. */
     public record ClientTurned() implements ConnectionCommand.BeforeArrival {}
 
+    /** See {@link MediaEvents#resumedEarly}. */
+    public record ResumedEarly() implements ConnectionCommand.BeforeArrival {}
+
     record Connected(TransportKind transport) implements ConnectionCommand.UntilClosing {}
 
     record IceStateChanged(String previous, String current) implements ConnectionCommand.UntilClosing {}
@@ -92,8 +96,8 @@ public final class ConnectionMedia implements MediaEvents, MediaMeter, AudioRepa
     private volatile Optional<CompletionStage<Optional<FlowHistory<TrackKey>>>> lastFlows = Optional.empty();
 
     private boolean open;
-    /** Null unless the session was opened by a standby. */
-    private StandbyRequest.@Nullable Opening standby;
+    /** Whether a standby has continued the session from a checkpoint. */
+    private boolean takenOver;
     /** The command that begins media; false if the loop did not take it. */
     private @Nullable BooleanSupplier connect;
     private int maxMessageBytes;
@@ -149,16 +153,24 @@ public final class ConnectionMedia implements MediaEvents, MediaMeter, AudioRepa
         return transport;
     }
 
-    /** The same for a standby; {@link #resume} then takes the connection over. */
+    /** The same for a standby. */
     public LocalTransport standBy(StandbyRequest.Opening opening) {
         ExpectedMedia expected = opening.connection().media();
         LocalTransport transport = moves().standBy(id, opening.connection().channel(), expected.turnPort(),
                 expected.network(),
                 opening.server(), opening.client(), this);
         open = true;
-        standby = opening;
         takes(expected.remote());
         return transport;
+    }
+
+    /** The standby continues the session from a checkpoint of this age; only the first call counts. */
+    public void takeOver(StandbyRequest.Opening opening, MediaState checkpoint, long ageNanos) {
+        if (!takenOver) {
+            takenOver = true;
+            moves().takeOver(id, new MediaCheckpoint(opening.connection().media(), checkpoint), opening.client(),
+                    ageNanos);
+        }
     }
 
     /** The standby is not needed. */
@@ -179,10 +191,8 @@ public final class ConnectionMedia implements MediaEvents, MediaMeter, AudioRepa
 
     /** The client that was expected has come. */
     void resume(Handover handover) {
-        if (standby == null) {
+        if (!takenOver) {
             moves().resume(id, handover.media());
-        } else {
-            moves().takeOver(id, new MediaCheckpoint(standby.connection().media(), handover.media()), standby.client());
         }
         ice.resume(handover.ice(), clocks.nanos());
         RtpLoss loss = handover.signaling().service().loss();
@@ -374,6 +384,16 @@ public final class ConnectionMedia implements MediaEvents, MediaMeter, AudioRepa
     @Override
     public void checkpointDue() {
         owner.tell(new ConnectionCommand.CheckpointDue());
+    }
+
+    @Override
+    public void indicesRunOut() {
+        editPlan(OfferPlan::withNewSsrcs);
+    }
+
+    @Override
+    public void resumedEarly() {
+        owner.tell(new ResumedEarly());
     }
 
     @Override

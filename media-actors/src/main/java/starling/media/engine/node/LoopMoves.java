@@ -95,6 +95,21 @@ final class LoopMoves implements MediaMoves {
     }
 
     @Override
+    public void confirmCheckpoint(ConnectionId connection) {
+        homes.command(connection, (loop, session) -> session.move().confirmCheckpoint());
+    }
+
+    @Override
+    public void releaseIndices(ConnectionId connection) {
+        homes.command(connection, (loop, session) -> session.move().releaseIndices());
+    }
+
+    @Override
+    public void promote(ConnectionId connection, ExpectedMedia expected) {
+        insist(connection, (loop, session) -> session.move().promote(expected, loop.tools().nowNanos()));
+    }
+
+    @Override
     public CompletionStage<TransportKind> reach(ConnectionId connection, IceCredentials client) {
         return ask(connection, (session, reply, nowNanos) -> session.move().reach(client, reply, nowNanos));
     }
@@ -119,9 +134,19 @@ final class LoopMoves implements MediaMoves {
     }
 
     @Override
-    public void takeOver(ConnectionId connection, MediaCheckpoint checkpoint, IceCredentials client) {
+    public void takeOver(ConnectionId connection, MediaCheckpoint checkpoint, IceCredentials client, long ageNanos) {
         continueHere(connection,
-                (loop, session) -> session.move().takeOver(checkpoint, client, loop.tools().nowNanos()));
+                (loop, session) -> session.move().takeOver(checkpoint, client, ageNanos, loop.tools().nowNanos()));
+    }
+
+    @Override
+    public void resumeEarly(ConnectionId connection) {
+        homes.command(connection, (loop, session) -> session.move().resumeEarly(loop.tools().nowNanos()));
+    }
+
+    @Override
+    public void suspend(ConnectionId connection) {
+        insist(connection, (loop, session) -> session.orders().suspend(loop.tools().nowNanos()));
     }
 
     @Override

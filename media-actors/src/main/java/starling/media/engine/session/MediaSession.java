@@ -321,6 +321,9 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
             if (!isFrozen()) {
                 dtls.onDatagram(packet.bytes, packet.offset, packet.length);
             }
+            if (move != null) {
+                move.afterDtls(nowNanos);
+            }
             reschedule();
             return false;
         }
@@ -379,7 +382,8 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
             dtls.onPath(selected);
         }
         IceState state = ice.state();
-        if (state != reportedState) {
+        if (state != reportedState && !closed) {
+            table.onIceStateChanged(reportedState, state);
             events.iceStateChanged(reportedState.text(), state.text());
             reportedState = state;
             if (state == IceState.CHECKING) {
@@ -411,8 +415,12 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
             if (media != null && hasOffered()) {
                 ice.onMedia(media.latestNanos());
             }
+            ice.checkSlowly(table.silent().areMany(nowNanos));
             ice.onDeadline(nowNanos);
             afterIce(nowNanos);
+        }
+        if (nowNanos >= watch.dueNanos() && table.silent().postpones(ice.state(), watch.dueNanos(), nowNanos)) {
+            watch.postpone(nowNanos);
         }
         boolean lost = nowNanos >= watch.dueNanos() && watch.isLost(ice.state(), isQuietFirefox(), nowNanos);
         if (consent != null) {
@@ -543,6 +551,7 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
         MediaStats last = stats();
         Supplier<FlowHistory<TrackKey>> flowed = history();
         closed = true;
+        table.onIceStateChanged(reportedState, IceState.FAILED);
         tools.timers().end(timer);
         if (move != null) {
             move.close();

@@ -24,6 +24,8 @@ final class PathWatch {
     private long dueNanos = Long.MAX_VALUE;
     /** Whether the client may still be sending on the former path. */
     private boolean changed;
+    /** Whether the next path is the first one after a takeover, and so no change. */
+    private boolean arriving;
     private int quietRounds;
     private long heardBefore;
     private long heardUntilRestart = -1;
@@ -36,6 +38,10 @@ final class PathWatch {
 
     /** Media takes another path from now on. */
     void onPathChanged(boolean firefox, long nowNanos) {
+        if (arriving) {
+            arriving = false;
+            return;
+        }
         changed = !firefox || nowNanos >= restartedNanos + RESTART_NANOS;
         begin(nowNanos);
     }
@@ -54,8 +60,9 @@ final class PathWatch {
         heardUntilRestart = counters.heard();
     }
 
-    /** The client has come from another node, by a path that is known to work. */
-    void arrive(long nowNanos) {
+    /** The client has come from another node, by a path that is known to work. A standby has still to select it. */
+    void arrive(boolean hasPath, long nowNanos) {
+        arriving = !hasPath;
         changed = false;
         dueNanos = Long.MAX_VALUE;
         settledNanos = nowNanos + SETTLE_NANOS;
@@ -68,6 +75,11 @@ final class PathWatch {
      */
     boolean isSettled(boolean awaited, long nowNanos) {
         return nowNanos >= settledNanos + (awaited ? AWAITED_NANOS : 0);
+    }
+
+    /** The silence may not be the client's fault. */
+    void postpone(long nowNanos) {
+        dueNanos = nowNanos + NANOS;
     }
 
     /** When {@link #isLost} wants to be asked; {@link Long#MAX_VALUE}: not at all. */

@@ -142,6 +142,11 @@ final class SessionDataChannels implements DataChannels.Output {
         dataChannels.onNewWay(nowNanos);
     }
 
+    /** After {@link #takeOver}: whether the client no longer accepts DTLS records of the former owner. */
+    boolean isOwnerFenced() {
+        return !ended && dataChannels.isSynchronized();
+    }
+
     /** A move begins: before the other node expects the client. */
     void prepareToLeave(long nowNanos) {
         if (messages != null) {

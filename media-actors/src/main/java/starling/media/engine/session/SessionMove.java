@@ -69,6 +69,8 @@ public final class SessionMove {
     /** As in {@link ExpectedMedia}; null: it has begun here. */
     private @Nullable Integer turnPort;
     private boolean frozen;
+    /** Whether media begins as soon as the former owner is fenced. */
+    private boolean early;
     /** The path that the session had when it froze. */
     private @Nullable MediaPath former;
 
@@ -115,24 +117,54 @@ public final class SessionMove {
         }
         standby.onCheckpoint(media, channels);
         return MediaCheckpoint.of(expected(channels, List.of()), state(media, channels.state(nowNanos), nowNanos),
-                generation);
+                generation, generation == 0 ? Optional.empty() : media.reserve(standby, nowNanos));
+    }
+
+    /** See {@link MediaMoves#confirmCheckpoint}. */
+    public void confirmCheckpoint() {
+        if (session.media() != null) {
+            out.srtp().confirmReservations();
+        }
+    }
+
+    /** See {@link MediaMoves#releaseIndices}. */
+    public void releaseIndices() {
+        if (session.media() != null) {
+            out.srtp().beginReservations();
+            out.srtp().confirmReservations();
+        }
     }
 
     /** See {@link MediaMoves#takeOver}. */
-    public void takeOver(MediaCheckpoint checkpoint, IceCredentials client, long nowNanos) {
+    public void takeOver(MediaCheckpoint checkpoint, IceCredentials client, long ageNanos, long nowNanos) {
         MediaState state = checkpoint.state();
         turnPort = checkpoint.expected().turnPort();
-        standby.onTakeOver(nowNanos);
         resumeTransport(state, nowNanos);
         ice.setRemote(client, nowNanos);
-        orders.resumeWithNextTracks(() -> resumeSrtp(state), state);
+        orders.resumeWithNextTracks(() -> resumeSrtp(state), state, now -> state.tracks().after(ageNanos + now - nowNanos));
         session.open(checkpoint.expected()).takeOver(state.dataChannels(), nowNanos);
         session.afterIce(nowNanos);
     }
 
+    /** See {@link MediaMoves#resumeEarly}. */
+    public void resumeEarly(long nowNanos) {
+        early = true;
+        afterDtls(nowNanos);
+    }
+
+    void afterDtls(long nowNanos) {
+        SessionDataChannels channels = session.dataChannels();
+        if (early && channels != null && channels.isOwnerFenced()) {
+            early = false;
+            orders.resumeEarly(nowNanos);
+            standby.onResumedEarly();
+        }
+    }
+
     private void resumeTransport(MediaState state, long nowNanos) {
+        standby.onTakeOver(nowNanos);
         ice.outrank(state.dtls().generation(), nowNanos);
-        watch.arrive(nowNanos);
+        watch.arrive(out.path() != null, nowNanos);
         before = MediaStats.of(state.counted());
         dtls.resume(state.dtls());
     }
@@ -146,6 +178,16 @@ public final class SessionMove {
     /** For a session that has just been opened: see {@link MediaMoves#expect}. */
     public void expect(ExpectedMedia expected, long nowNanos) {
         ice.withholdAnswers();
+        await(expected, nowNanos);
+    }
+
+    /** See {@link MediaMoves#promote}. */
+    public void promote(ExpectedMedia expected, long nowNanos) {
+        ice.withholdNomination();
+        await(expected, nowNanos);
+    }
+
+    private void await(ExpectedMedia expected, long nowNanos) {
         turnPort = expected.turnPort();
         SessionDataChannels channels = session.open(expected);
         channels.expect(nowNanos);

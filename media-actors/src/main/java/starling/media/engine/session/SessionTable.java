@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import starling.core.ice.IceState;
 import starling.core.id.ConnectionId;
 import starling.core.load.VideoShedding;
 import starling.media.engine.MediaCloseReason;
@@ -27,6 +28,7 @@ public final class SessionTable {
     private final SpeechTable speech;
     private final LoopMessages messages;
     private final Map<ConnectionId, MediaSession> sessions = new LinkedHashMap<>();
+    private final SilentClients silent = new SilentClients();
     private final Set<MediaSession> leaving = new HashSet<>();
 
     /**
@@ -54,6 +56,14 @@ public final class SessionTable {
 
     SourceTable sources() {
         return sources;
+    }
+
+    SilentClients silent() {
+        return silent;
+    }
+
+    void onIceStateChanged(IceState before, IceState now) {
+        silent.onStateChanged(before, now, sessions.size(), tools.nowNanos());
     }
 
     /** Who is heard. */

@@ -3,6 +3,7 @@ package starling.media.engine.track;
 import java.util.List;
 import java.util.Set;
 import java.util.function.LongConsumer;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import starling.core.media.MediaKind;
@@ -29,8 +30,10 @@ public final class MediaOrders {
     private Sending sending = Sending.ALL;
     /** No part of the state: the branch of the next node says it again. */
     private Sparing sparing = Sparing.NONE;
-    /** Null unless a standby waits for the tracks with its own SSRCs. Takes the time. */
+    /** Null unless a standby waits to begin its media. Takes the time. */
     private @Nullable LongConsumer resumption;
+    /** Nothing is forwarded until the next negotiation. */
+    private boolean suspended;
 
     public MediaOrders(SessionTools session) {
         this.session = session;
@@ -43,12 +46,13 @@ public final class MediaOrders {
 
     /** In place of {@link #begin} and all orders before. */
     public void resume(SessionMedia begun, MediaState state, long nowNanos) {
-        resumeWithNextTracks(() -> begun, state);
+        resumeWithNextTracks(() -> begun, state, now -> state.tracks());
         negotiate(tracks, nowNanos);
     }
 
-    /** The same, but media begins only with the next {@link #negotiate}. */
-    public void resumeWithNextTracks(Supplier<SessionMedia> begin, MediaState state) {
+    /** The same, but media begins only with the next {@link #negotiate}. {@code progress} gives the state of the tracks at that time. */
+    public void resumeWithNextTracks(Supplier<SessionMedia> begin, MediaState state,
+            LongFunction<MediaState.Tracks> progress) {
         tracks = state.orders().tracks();
         blocked = state.orders().blocked();
         wanted = state.orders().wanted();
@@ -57,9 +61,29 @@ public final class MediaOrders {
         resumption = nowNanos -> {
             resumption = null;
             media = begin.get();
-            media.resume(tracks, state.tracks(), nowNanos);
+            media.resume(tracks, progress.apply(nowNanos), nowNanos);
             session.reschedule();
         };
+    }
+
+    /** Begins the waiting media with the tracks that it had. */
+    public void resumeEarly(long nowNanos) {
+        if (resumption != null) {
+            resumption.accept(nowNanos);
+        }
+    }
+
+    /** Forwards nothing from or to the client until the next {@link #negotiate}. */
+    public void suspend(long nowNanos) {
+        setSuspended(true, nowNanos);
+    }
+
+    private void setSuspended(boolean next, long nowNanos) {
+        if (suspended != next) {
+            suspended = next;
+            restrict(sending);
+            change(nowNanos);
+        }
     }
 
     public MediaState.Orders state() {
@@ -79,6 +103,7 @@ public final class MediaOrders {
             media.negotiate(tracks, nowNanos);
             session.reschedule();
         }
+        setSuspended(false, nowNanos);
     }
 
     /** The client gets nothing of these sources, and of all others what they send. */
@@ -116,7 +141,7 @@ public final class MediaOrders {
     }
 
     public Sending sending() {
-        return sending;
+        return suspended ? Sending.NONE : sending;
     }
 
     /** Somebody will want this encoding of the client's video soon. */
@@ -163,7 +188,7 @@ public final class MediaOrders {
      */
     int wanted(TrackKey source) {
         boolean nobody = source.connection().equals(session.id());
-        if (nobody || blocked.contains(source)) {
+        if (nobody || suspended || blocked.contains(source)) {
             return WantedEncodings.NONE;
         }
         return source.kind() == MediaKind.AUDIO ? 0 : wanted.of(source.connection());

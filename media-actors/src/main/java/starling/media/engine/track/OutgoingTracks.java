@@ -1,7 +1,9 @@
 package starling.media.engine.track;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToIntFunction;
@@ -11,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 import starling.core.media.MediaKind;
 import starling.core.media.SendTrack;
 import starling.core.media.TrackKey;
+import starling.core.srtp.SrtpSendContext.Start;
+import starling.core.srtp.SrtpSender;
 import starling.core.stream.SendState;
 import starling.media.engine.MediaState;
 import starling.media.engine.route.SourceTable;
@@ -22,6 +26,8 @@ import starling.media.engine.way.SessionTools;
  */
 final class OutgoingTracks {
     private static final OutgoingTrack[] NONE = {};
+    /** A faster video would use up its SRTP indices while a slow standby confirms a checkpoint. */
+    private static final int MAX_RESERVED_KBPS = 10_000;
 
     private final SessionTools session;
     private final SourceTable sources;
@@ -150,6 +156,32 @@ final class OutgoingTracks {
         if (!gone.isEmpty()) {
             session.out().forget(gone);
         }
+    }
+
+    /** Leaves SRTP indices of every SSRC to a standby; empty if it has to use new SSRCs. */
+    Optional<Map<Integer, Start>> reserve(SrtpSender.IndexWatcher watcher, long nowNanos) {
+        SrtpSender srtp = session.out().srtp();
+        srtp.beginReservations();
+        // A later answer could accept RTX, whose SSRC would have no limit then.
+        if (Stream.of(all).anyMatch(
+                out -> out.isVideo() && (!out.track().rtx().exists() || out.video().kbps() > MAX_RESERVED_KBPS))) {
+            return Optional.empty();
+        }
+        Map<Integer, Start> starts = new HashMap<>();
+        int ssrcs = 0;
+        for (OutgoingTrack out : all) {
+            SendState state = out.stream().state(nowNanos);
+            // Timestamps and picture ids of a video can be continued only once it has begun.
+            srtp.reserve((int) out.ssrc(), (int) state.nextSequence(), out.isVideo() && state.timestamp() < 0, watcher)
+                    .ifPresent(start -> starts.put((int) out.ssrc(), start));
+            ssrcs++;
+            if (out.track().rtx().exists()) {
+                int rtx = (int) out.track().rtx().ssrc();
+                srtp.reserve(rtx, state.rtxSequence() + 1, false, watcher).ifPresent(start -> starts.put(rtx, start));
+                ssrcs++;
+            }
+        }
+        return starts.size() == ssrcs ? Optional.of(starts) : Optional.empty();
     }
 
     /** What the client is to get has changed. */

@@ -23,6 +23,8 @@ import starling.core.rtp.RtpExtensions;
 import starling.core.rtp.RtpHeader;
 import starling.core.settings.SenderLimits;
 import starling.core.srtp.SrtpReceiver;
+import starling.core.srtp.SrtpSendContext.Start;
+import starling.core.srtp.SrtpSender;
 import starling.core.srtp.SrtpState;
 import starling.core.stream.ReceiveLimit;
 import starling.media.engine.ConnectionCounter;
@@ -107,6 +109,11 @@ public final class SessionMedia implements IncomingTrack.Feedback {
         return new MediaState.Tracks(Arrays.stream(incoming.all()).map(IncomingTrack::state).toList(),
                 Arrays.stream(outgoing.all()).map(out -> out.state(nowNanos)).toList(),
                 Optional.ofNullable(outgoing.line()).map(Downlink::state));
+    }
+
+    /** See {@link OutgoingTracks#reserve}. */
+    public Optional<Map<Integer, Start>> reserve(SrtpSender.IndexWatcher watcher, long nowNanos) {
+        return outgoing.reserve(watcher, nowNanos);
     }
 
     public int clientSsrcs() {

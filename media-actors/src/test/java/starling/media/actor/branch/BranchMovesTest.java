@@ -341,12 +341,12 @@ class BranchMovesTest {
         assertEquals(Instant.ofEpochMilli(20), fixture.recorder.handover);
 
         CompletableFuture<BranchCommand.Copied> copy = new CompletableFuture<>();
-        branch.tell(new BranchCommand.Checkpoint(alice.connectionId(), B.node(), copy));
+        branch.tell(new BranchCommand.Checkpoint(alice.connectionId(), B.node(), true, copy));
         assertEquals(List.of(), copy.join().belonging().ties().states(), "a standby takes over at another time");
 
         fixture.setClock(Duration.ofSeconds(7));
         MovedConnection moved = describe();
-        branch.tell(new BranchCommand.Checkpoint(alice.connectionId(), B.node(), new CompletableFuture<>()));
+        branch.tell(new BranchCommand.Checkpoint(alice.connectionId(), B.node(), true, new CompletableFuture<>()));
         branch.tell(new MemberMove.Depart(moved));
         assertEquals(fixture.node(1).clocks().instant().plusMillis(40), fixture.recorder.handover);
         assertEquals(String.valueOf(fixture.recorder.handover),

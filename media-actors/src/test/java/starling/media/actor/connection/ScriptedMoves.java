@@ -37,6 +37,9 @@ final class ScriptedMoves implements MediaMoves {
     boolean silent;
     /** The client's network in use; on a standby, the one on which it answers. */
     int network = 1;
+    MediaState checkpointed = STATE;
+    /** Whether SRTP indices were left to a standby, and not released since. */
+    boolean indicesLimited;
     private final ScriptedMediaNode node;
     private final String name;
 
@@ -102,8 +105,9 @@ final class ScriptedMoves implements MediaMoves {
 
     @Override
     public CompletionStage<MediaCheckpoint> checkpoint(ConnectionId connection, int generation) {
+        indicesLimited |= generation > 0;
         return CompletableFuture.completedStage(new MediaCheckpoint(
-                new ExpectedMedia(EXPECTED.remote(), List.of(), Optional.empty(), List.of(), 0, network), STATE));
+                new ExpectedMedia(EXPECTED.remote(), List.of(), Optional.empty(), List.of(), 0, network), checkpointed));
     }
 
     @Override
@@ -115,8 +119,31 @@ final class ScriptedMoves implements MediaMoves {
     }
 
     @Override
-    public void takeOver(ConnectionId connection, MediaCheckpoint checkpoint, IceCredentials client) {
+    public void takeOver(ConnectionId connection, MediaCheckpoint checkpoint, IceCredentials client, long ageNanos) {
         node.accept("take over");
+    }
+
+    @Override
+    public void confirmCheckpoint(ConnectionId connection) {}
+
+    @Override
+    public void releaseIndices(ConnectionId connection) {
+        indicesLimited = false;
+    }
+
+    @Override
+    public void promote(ConnectionId connection, ExpectedMedia expected) {
+        node.accept("promote");
+    }
+
+    @Override
+    public void resumeEarly(ConnectionId connection) {
+        node.accept("resume early");
+    }
+
+    @Override
+    public void suspend(ConnectionId connection) {
+        node.accept("suspend");
     }
 
     @Override

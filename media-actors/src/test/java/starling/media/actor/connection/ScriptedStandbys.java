@@ -29,6 +29,8 @@ final class ScriptedStandbys {
     private final Map<NodeLife, MovingNode> members = new LinkedHashMap<>();
     private final List<Runnable> delayed = new ArrayList<>();
     private final Set<NodeLife> draining = new HashSet<>();
+    /** False for nodes of b07657a0. */
+    boolean promotes = true;
     private long lives;
 
     ScriptedStandbys(List<MovingNode> nodes) {
@@ -112,6 +114,11 @@ final class ScriptedStandbys {
         @Override
         public List<NodeLife> candidates(ChannelId channel, List<String> allowedRegions) {
             return members.keySet().stream().filter(node -> !node.equals(self) && !isDraining(node)).toList();
+        }
+
+        @Override
+        public boolean knowsPromotion(NodeLife node) {
+            return promotes;
         }
 
         @Override

@@ -39,7 +39,7 @@ import starling.core.rights.Moderation;
 import starling.core.signaling.Label;
 import starling.core.terms.AuthVerdict;
 import starling.core.terms.Overrides;
-import starling.media.actor.connection.standby.TakeoverQueue;
+import starling.media.actor.command.ControlQueue;
 import starling.media.channel.Audience;
 import starling.media.channel.BranchNews;
 import starling.media.channel.FeatureState;
@@ -758,7 +758,7 @@ class StandbyConnectionTest extends TwoNodesAndACall {
 
     /** Returns the standby node, which had no room for {@code others} further participants. */
     private MovingNode largeFailover(int others) throws InterruptedException {
-        int count = TakeoverQueue.MAX_RUNNING + 1;
+        int count = ControlQueue.WINDOW + 1;
         MovingNode owner = node("nodeD", new ConnectionLimit(count + others), true, MemberNames.USUAL);
         MovingNode standby = node("nodeE", new ConnectionLimit(count), true, MemberNames.USUAL);
         ScriptedStandbys pair = new ScriptedStandbys(List.of(owner, standby));

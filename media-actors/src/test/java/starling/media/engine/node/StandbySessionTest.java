@@ -126,10 +126,10 @@ class StandbySessionTest extends MovingRoom {
         run(random.nextInt(500));
         assertSame(owner.node, client.node(), "the path before the takeover");
 
-        standby.moves.takeOver(client.id, checkpoint, credentials);
+        standby.moves.takeOver(client.id, checkpoint, credentials, 0);
         network.settle();
         negotiation = new Negotiation(transport, copied, ClientQuirks.UNKNOWN);
-        negotiation.takeOver();
+        negotiation.takeOver(Set.of());
         traveller.at = standby;
         c.locate(client, standby);
     }

@@ -18,6 +18,7 @@ import starling.core.media.TransportKind;
 import starling.core.signaling.ClientProtocol;
 import starling.core.signaling.Mobility;
 import starling.media.actor.command.ConnectionCommand;
+import starling.media.actor.command.ControlQueue;
 import starling.media.actor.command.MemberMove;
 import starling.media.actor.connection.ArrivalPlace;
 import starling.media.actor.connection.ConnectionActor;
@@ -55,10 +56,13 @@ public final class ArrivalActor extends AbstractBehavior<ConnectionCommand> {
     private final ConnectionHost host;
     private final ConnectionId id;
     private final long move;
-    private final ConnectionInput input = new ConnectionInput();
+    private final ConnectionInput input;
     private final ConnectionMedia media;
     private final MoveBodies bodies = new MoveBodies();
     private final Cancellable overdue;
+    private final ControlQueue.Job job;
+    /** Whether it was the connection's standby, and has a media session on a path that the client knows. */
+    private boolean promoted;
     /** Of the step that is being taken. */
     private CompletableFuture<MoveAnswer> reply = new CompletableFuture<>();
     private Optional<Preparation> preparation = Optional.empty();
@@ -68,19 +72,36 @@ public final class ArrivalActor extends AbstractBehavior<ConnectionCommand> {
     private Optional<Handover> handover = Optional.empty();
     private Optional<ClientProtocol> protocol = Optional.empty();
 
-    private ArrivalActor(ActorContext<ConnectionCommand> context, ConnectionHost host, MoveRequest first) {
+    private ArrivalActor(ActorContext<ConnectionCommand> context, ConnectionHost host, MoveRequest first, ConnectionInput input, ConnectionMedia media) {
         super(context);
         this.node = host.node();
         this.host = host;
         this.id = first.connection();
         this.move = first.move();
-        this.media = new ConnectionMedia(node.media(), id, context.getSelf(), input, node.clocks());
+        this.input = input;
+        this.media = media;
+        this.job = host.queue().add(ControlQueue.Kind.MIGRATION, () -> {});
         this.overdue = context.scheduleOnce(PATIENCE, context.getSelf(), new Overdue());
     }
 
     /** @param first the step {@link MoveRequest.Step#PREPARE}, which has to be its first message, too */
     public static Behavior<ConnectionCommand> create(ConnectionHost host, MoveRequest first) {
-        return Behaviors.setup(context -> new ArrivalActor(context, host, first));
+        return Behaviors.setup(context -> {
+            ConnectionInput input = new ConnectionInput();
+            return new ArrivalActor(context, host, first, input, new ConnectionMedia(host.node().media(),
+                    first.connection(), context.getSelf(), input, host.node().clocks()));
+        });
+    }
+
+    /** For the connection's standby, which has got the step {@link MoveRequest.Step#PREPARE}. */
+    public static Behavior<ConnectionCommand> promote(ConnectionHost host, ConnectionCommand.MoveStep first,
+            ConnectionInput input, ConnectionMedia media, LocalTransport transport) {
+        return Behaviors.setup(context -> {
+            ArrivalActor actor = new ArrivalActor(context, host, first.request(), input, media);
+            actor.promoted = true;
+            actor.transport = Optional.of(transport);
+            return actor.onStep(first);
+        });
     }
 
     @Override
@@ -155,9 +176,13 @@ public final class ArrivalActor extends AbstractBehavior<ConnectionCommand> {
     /** Not before the channel knows where its senders are. */
     private Behavior<ConnectionCommand> onExpected(MemberMove.Expected expected) {
         try {
-            transport = Optional
-                    .of(media.expect(preparation.orElseThrow().channel(), preparation.orElseThrow().media()));
-            return answer(MoveForm.TRANSPORT.write(transport.get()));
+            Preparation wanted = preparation.orElseThrow();
+            if (promoted) {
+                media.moves().promote(id, wanted.media());
+            } else {
+                transport = Optional.of(media.expect(wanted.channel(), wanted.media()));
+            }
+            return answer(MoveForm.TRANSPORT.write(transport.orElseThrow()));
         } catch (IllegalStateException e) {
             return refuse(String.valueOf(e.getMessage()));
         }
@@ -190,10 +215,11 @@ public final class ArrivalActor extends AbstractBehavior<ConnectionCommand> {
 
     private Behavior<ConnectionCommand> go(Late late) {
         ArrivalPlace here = new ArrivalPlace(move, preparation.orElseThrow().client(), place.orElseThrow(), input,
-                media, path.orElseThrow());
+                media, path.orElseThrow(), job);
         Behavior<ConnectionCommand> connection = ConnectionActor.resume(host,
                 protocol.orElseThrow(), here, handover.orElseThrow(), late);
         overdue.cancel();
+        job.end();
         reply.complete(MoveAnswer.DONE);
         return connection;
     }
@@ -226,6 +252,11 @@ public final class ArrivalActor extends AbstractBehavior<ConnectionCommand> {
 
     private void giveBack() {
         overdue.cancel();
+        job.end();
+        if (promoted) {
+            media.dismiss(); // it has no timeout of its own
+            promoted = false;
+        }
         media.close();
         media.flush(node.clocks().nanos());
         place.ifPresent(FairPlaces.Place::release);

@@ -1,5 +1,7 @@
 package starling.media.actor.connection.migration;
 
+import static java.util.Objects.requireNonNull;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import starling.core.ice.IceCredentials;
@@ -22,6 +25,7 @@ import starling.media.actor.command.MemberMove;
 import starling.media.actor.connection.Connection;
 import starling.media.actor.connection.ConnectionEffects;
 import starling.media.actor.connection.Continuations;
+import starling.media.actor.connection.standby.StandbyKeeper;
 import starling.media.engine.ExpectedMedia;
 import starling.media.engine.MediaState;
 import starling.media.move.Handover;
@@ -58,6 +62,9 @@ public final class Departure {
     private final Continuations pending;
     private final MoveSteps steps;
     private final CompletableFuture<MoveOutcome> outcome;
+    /** Both are null unless the next node is the standby, whose path needs no ICE restart (ADR 77). */
+    private final @Nullable StandbyKeeper keeper;
+    private final StandbyKeeper.@Nullable Promotion promotion;
     private final LateMessages late = new LateMessages();
     private Step step = Step.ANNOUNCING;
     private TransportKind path = TransportKind.DIRECT_UDP;
@@ -66,10 +73,17 @@ public final class Departure {
     private boolean released;
 
     Departure(Connection connection, ConnectionCommand.Move wish) {
+        this(connection, wish, null, null);
+    }
+
+    Departure(Connection connection, ConnectionCommand.Move wish, @Nullable StandbyKeeper keeper,
+            StandbyKeeper.@Nullable Promotion promotion) {
+        this.keeper = keeper;
+        this.promotion = promotion;
         this.connection = connection;
         this.effects = connection.effects();
         this.pending = new Continuations(connection.context());
-        this.steps = new MoveSteps(wish.to(), effects.id(), connection.node().random().nextLong());
+        this.steps = new MoveSteps(wish.to(), effects.id(), promotion == null ? connection.node().random().nextLong() : promotion.appointment());
         this.outcome = wish.reply();
     }
 
@@ -102,6 +116,14 @@ public final class Departure {
     }
 
     private List<Effect> offer(LocalTransport there) {
+        if (promotion != null) {
+            if (!there.ice().equals(promotion.server())) {
+                return stay(MoveOutcome.Kind.BUSY, steps.node() + " is no longer its standby");
+            }
+            requireNonNull(keeper).onPromoted();
+            reach(promotion.client());
+            return List.of();
+        }
         if (!connection.movable().leadTo(there, connection.now())) {
             return stay(MoveOutcome.Kind.BUSY, Mobility.NOT_YET.why());
         }
@@ -113,7 +135,7 @@ public final class Departure {
     private void reach(IceCredentials client) {
         enter(Step.REACHING);
         await(steps.take(MoveRequest.Step.REACH, MoveForm.CLIENT.write(client), REACHED).thenApply(MoveForm.PATH::read),
-                MoveOutcome.Kind.NOT_FOLLOWED, this::describe);
+                promotion == null ? MoveOutcome.Kind.NOT_FOLLOWED : MoveOutcome.Kind.BUSY, this::describe);
     }
 
     private List<Effect> describe(TransportKind found) {
@@ -134,7 +156,7 @@ public final class Departure {
         effects.enter(ConnectionState.HANDING_OVER);
         MovedConnection moved = new MovedConnection(described.member(), described.belonging(), steps.node(), path);
         return await(connection.media().moves().freeze(effects.id()), MoveOutcome.Kind.BUSY,
-                frozen -> hold(moved, frozen));
+                frozen -> hold(moved, promotion == null ? frozen : frozen.promoted(promotion.generation())));
     }
 
     private List<Effect> hold(MovedConnection moved, MediaState frozen) {
@@ -183,6 +205,9 @@ public final class Departure {
     private List<Effect> stay(MoveOutcome.Kind kind, String why) {
         if (hasReached(Step.PREPARING)) {
             cancel();
+        }
+        if (keeper != null && step == Step.PREPARING) {
+            keeper.release(() -> {}); // the step may have ended it
         }
         connection.media().moves().thaw(effects.id());
         if (hasReached(Step.DESCRIBING)) {

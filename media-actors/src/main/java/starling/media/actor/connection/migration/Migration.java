@@ -30,8 +30,9 @@ public final class Migration implements ConnectionPart {
     private @Nullable Departure departure;
     /** Null unless it has just come from one. */
     private @Nullable Arrived arrived;
+    private boolean promotionFailed;
 
-    /** @param standby has to be released before the connection migrates */
+    /** @param standby has to be released or promoted before the connection migrates */
     public Migration(Connection connection, Optional<StandbyKeeper> standby) {
         this.connection = connection;
         this.standby = standby;
@@ -61,8 +62,17 @@ public final class Migration implements ConnectionPart {
                     "it may use only the regions " + connection.effects().regions()));
             return;
         }
-        standby.filter(any -> connection.protocol().mobility() == Mobility.READY)
-                .ifPresentOrElse(keeper -> keeper.release(() -> depart(wish)), () -> depart(wish));
+        Optional<StandbyKeeper> keeper = standby.filter(any -> connection.protocol().mobility() == Mobility.READY);
+        Optional<StandbyKeeper.Promotion> promotion = keeper.flatMap(kept -> kept.promotionOn(wish.to().node()));
+        if (promotion.isPresent() && !promotionFailed && connection.effects().state() == ConnectionState.LIVE
+                && connection.movable().offers().holdForPromotion()) {
+            promotionFailed = true; // if it is still here for the next attempt
+            departure = new Departure(connection, wish, keeper.get(), promotion.get());
+            departure.begin();
+        } else {
+            promotionFailed = false;
+            keeper.ifPresentOrElse(kept -> kept.release(() -> depart(wish)), () -> depart(wish));
+        }
     }
 
     private void depart(ConnectionCommand.Move wish) {

@@ -76,7 +76,8 @@ final class Checkpoints {
         steps.after(INTERVAL, () -> failed.accept("its channel or media loop does not answer"));
         CompletableFuture<BranchCommand.Copied> reply = new CompletableFuture<>();
         connection.effects().tellChannel(
-                new BranchCommand.Checkpoint(appointment.connection(), appointment.standby().node(), reply));
+                new BranchCommand.Checkpoint(appointment.connection(), appointment.standby().node(),
+ appointment.nodes().knowsPromotion(appointment.standby()), reply));
         steps.await(reply, channel -> steps.await(
                 connection.media().moves().checkpoint(appointment.connection(), generation),
                 media -> send(channel, media),
@@ -99,6 +100,7 @@ final class Checkpoints {
     }
 
     private void onConfirmed(long covered) {
+        connection.media().moves().confirmCheckpoint(appointment.connection());
         if (covered < offers) {
             copy();
             return;

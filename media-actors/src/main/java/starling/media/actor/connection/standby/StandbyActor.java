@@ -1,5 +1,7 @@
 package starling.media.actor.connection.standby;
 
+import static java.util.Objects.requireNonNull;
+
 import akka.actor.Cancellable;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
@@ -11,9 +13,11 @@ import akka.actor.typed.javadsl.Receive;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import starling.core.id.ConnectionId;
@@ -22,6 +26,8 @@ import starling.core.media.TransportKind;
 import starling.core.member.CloseReason;
 import starling.core.signaling.ClientProtocol;
 import starling.media.actor.command.ConnectionCommand;
+import starling.media.actor.command.ControlQueue;
+import starling.media.actor.command.ControlQueue.Kind;
 import starling.media.actor.command.MemberMove;
 import starling.media.actor.command.NodeCommand;
 import starling.media.actor.connection.ArrivalPlace;
@@ -30,11 +36,13 @@ import starling.media.actor.connection.ConnectionHost;
 import starling.media.actor.connection.ConnectionInput;
 import starling.media.actor.connection.ConnectionMedia;
 import starling.media.actor.connection.Handlers;
+import starling.media.actor.connection.migration.ArrivalActor;
 import starling.media.members.EndOrder;
 import starling.media.move.Handover;
 import starling.media.move.Late;
 import starling.media.move.MoveAnswer;
 import starling.media.move.MoveForm;
+import starling.media.move.MoveRequest;
 import starling.media.move.StandbyRequest;
 import starling.media.port.FairPlaces;
 import starling.media.port.NodeContext;
@@ -51,36 +59,57 @@ public final class StandbyActor extends Receive<ConnectionCommand> {
     private static final Duration WINDOW = Duration.ofSeconds(20);
     /** A client that only listens sends RTCP at least this often. */
     private static final Duration TURNED = Duration.ofMillis(7500);
+    private static final int MAX_DEFERRED = 128;
     private static final Handlers<StandbyActor, Behavior<ConnectionCommand>> HANDLERS = new Handlers<StandbyActor, Behavior<ConnectionCommand>>()
             .on(NodeCommand.StandBy.class, StandbyActor::onRequest)
             .on(ConnectionMedia.Reached.class, StandbyActor::onReached)
             .on(Orphaned.class, StandbyActor::onOrphaned)
             .on(ConnectionMedia.ClientTurned.class, StandbyActor::onClientTurned)
-            .on(OwnerExited.class, (actor, exited) -> actor.onBroken())
+            .on(OwnerProbed.class, (actor, probed) -> probed.exited() ? actor.onBroken() : actor.broken ? actor : actor.endEarlyJob())
             .on(MemberMove.Expected.class, StandbyActor::onExpected)
-            .on(Begin.class, (actor, begin) -> actor.takeOver())
+            .on(Turn.class, StandbyActor::onTurn)
             .on(ConnectionCommand.Disconnect.class, StandbyActor::onOrdered)
             .on(ConnectionCommand.Removed.class, StandbyActor::onOrdered)
             .on(ConnectionCommand.Ended.class, (actor, ended) -> actor.giveUp(ended.reason().text()))
-            .on(ConnectionMedia.Ended.class, (actor, ended) -> Behaviors.stopped())
+            .on(ConnectionMedia.Ended.class, StandbyActor::onMediaEnded)
             .on(ConnectionCommand.ShutDown.class, (actor, stop) -> Behaviors.stopped())
-            .on(Dismissed.class, StandbyActor::onDismissed);
+            .on(ConnectionCommand.MoveStep.class, StandbyActor::onPromoted)
+            .on(ConnectionMedia.ResumedEarly.class, (actor, resumed) -> actor.endEarlyJob())
+            .on(RulesChanged.class, StandbyActor::onRulesChanged)
+            .on(Needed.class, (actor, needed) -> actor.expedite())
+            .on(Dismissed.class, (actor, dismissed) -> actor.early == Early.BEGUN ? actor : actor.onExpired())
+            .on(Expired.class, (actor, expired) -> actor.onExpired())
+            .on(ConnectionCommand.UntilClosing.class, StandbyActor::defer);
 
     /**
      * The cluster has removed the owner.
      *
      * @param missed the channel's orders since the appointment, which the owner may not have carried out
-     * @param enqueue asks for {@link Begin}
+     * @param early whether the checkpoint suffices for media, so that this need not wait for the local channel and an offer
      */
     record Orphaned(StoredCheckpoint checkpoint, Supplier<MemberMove.Takeover> channel, List<EndOrder> missed,
-            Runnable enqueue) implements ConnectionCommand.BeforeArrival {}
+            boolean early) implements ConnectionCommand.BeforeArrival {}
 
-    record OwnerExited() implements ConnectionCommand.BeforeArrival {}
+    record OwnerProbed(boolean exited) implements ConnectionCommand.BeforeArrival {}
 
+    /** The channel has newer filters or moderation than the checkpoint. */
+    record RulesChanged() implements ConnectionCommand.BeforeArrival {}
+
+    /** Somebody waits for the channel. */
+    record Needed() implements ConnectionCommand.BeforeArrival {}
+
+    /** The owner has given this standby up. */
     record Dismissed() implements ConnectionCommand.BeforeArrival {}
 
-    /** The call is broken, and it is its turn. */
-    record Begin() implements ConnectionCommand.BeforeArrival {}
+    private record Expired() implements ConnectionCommand.BeforeArrival {}
+
+    /** It is its turn in the {@link ControlQueue}. */
+    private record Turn() implements ConnectionCommand.BeforeArrival {}
+
+    /** Media ahead of the takeover (ADR 77). Once it has begun, the client has left the owner for good. */
+    private enum Early {
+        NO, ALLOWED, BEGUN
+    }
 
     private final ActorContext<ConnectionCommand> context;
     private final NodeContext node;
@@ -96,7 +125,14 @@ public final class StandbyActor extends Receive<ConnectionCommand> {
     private Optional<LocalTransport> transport = Optional.empty();
     private Optional<Orphaned> orphaned = Optional.empty();
     private Optional<FairPlaces.Place> place = Optional.empty();
+    private ControlQueue.@Nullable Job job;
+    private ControlQueue.@Nullable Job earlyJob;
+    private Early early = Early.NO;
+    private int deferred;
+    private boolean keepsSsrcs;
     private boolean broken;
+    private boolean hasTurn;
+    private boolean channelAsked;
     private boolean channelReady;
 
     private StandbyActor(ActorContext<ConnectionCommand> context, ConnectionHost host, ConnectionId id,
@@ -107,7 +143,7 @@ public final class StandbyActor extends Receive<ConnectionCommand> {
         this.id = id;
         this.opening = opening;
         this.media = new ConnectionMedia(node.media(), id, context.getSelf(), input, node.clocks());
-        this.expiry = context.scheduleOnce(WINDOW, context.getSelf(), new Dismissed());
+        this.expiry = context.scheduleOnce(WINDOW, context.getSelf(), new Expired());
     }
 
     public static Behavior<ConnectionCommand> create(ConnectionHost host, ConnectionId id,
@@ -133,7 +169,7 @@ public final class StandbyActor extends Receive<ConnectionCommand> {
                 asked.reply().complete(MoveAnswer.DONE);
                 yield this;
             }
-            case RELEASE -> Behaviors.stopped();
+            case RELEASE -> early == Early.BEGUN ? expedite() : Behaviors.stopped();
         };
     }
 
@@ -150,7 +186,7 @@ public final class StandbyActor extends Receive<ConnectionCommand> {
 
     private void expireIn(Duration delay) {
         expiry.cancel();
-        expiry = context.scheduleOnce(delay, context.getSelf(), new Dismissed());
+        expiry = context.scheduleOnce(delay, context.getSelf(), new Expired());
     }
 
     private Behavior<ConnectionCommand> onReached(ConnectionMedia.Reached message) {
@@ -164,17 +200,17 @@ public final class StandbyActor extends Receive<ConnectionCommand> {
         if (order.isPresent()) {
             return onOrdered(ConnectionCommand.of(order.get()));
         }
-        MemberMove.Takeover takeover = message.channel().get();
-        host.nodeActor().tell(new MemberMove.Expect(opening.connection().channel(), id, takeover.channel().session(),
-                context.getSelf(), Optional.of(takeover)));
         expireIn(WINDOW);
-        ActorRef<ConnectionCommand> self = context.getSelf();
-        node.cluster().hasExited(opening.owner()).thenAccept(exited -> {
-            if (exited) {
-                self.tell(new OwnerExited());
-            }
-        });
-        return node.clocks().nanos() < turnedUntilNanos ? onBroken() : this;
+        // A node without its lease may have been replaced as the standby, and then its SRTP indices are the owner's again.
+        keepsSsrcs = node.cluster().serves();
+        if (message.early() && keepsSsrcs) {
+            early = Early.ALLOWED;
+            earlyJob = host.queue().add(Kind.EARLY_MEDIA, () -> {});
+            enqueue();
+        }
+        context.pipeToSelf(node.cluster().hasExited(opening.owner()),
+                (exited, failure) -> new OwnerProbed(failure == null && exited));
+        return node.clocks().nanos() < turnedUntilNanos ? onBroken() : advance();
     }
 
     /** The former owner reports the end. This only keeps the client from reconnecting by itself. */
@@ -191,19 +227,105 @@ public final class StandbyActor extends Receive<ConnectionCommand> {
             broken = true;
             expireIn(Appointment.EXPIRY);
         }
-        return enqueueIfReady();
+        return advance();
     }
 
     private Behavior<ConnectionCommand> onExpected(MemberMove.Expected message) {
         channelReady = true;
-        return enqueueIfReady();
+        if (!broken && job != null) { // the owner may keep its call
+            job.end();
+            job = null;
+            hasTurn = false;
+        }
+        return advance();
     }
 
-    private Behavior<ConnectionCommand> enqueueIfReady() {
+    private Behavior<ConnectionCommand> onTurn(Turn message) {
+        hasTurn = job != null;
+        return advance();
+    }
+
+    /** Takes the steps that are possible now. A channel whose media can resume early is restored only in its turn. */
+    private Behavior<ConnectionCommand> advance() {
+        if (broken && early == Early.ALLOWED) {
+            if (!takeOverMedia()) {
+                return Behaviors.stopped();
+            }
+            early = Early.BEGUN;
+            media.moves().resumeEarly(id);
+        }
+        if (!channelAsked && (hasTurn || early == Early.NO)) {
+            channelAsked = true;
+            MemberMove.Takeover takeover = orphaned.orElseThrow().channel().get();
+            host.nodeActor().tell(new MemberMove.Expect(opening.connection().channel(), id,
+                    takeover.channel().session(), context.getSelf(), Optional.of(takeover)));
+        }
         if (broken && channelReady) {
-            orphaned.orElseThrow().enqueue().run();
+            if (hasTurn) {
+                return takeOver();
+            }
+            enqueue();
         }
         return this;
+    }
+
+    private void enqueue() {
+        ActorRef<ConnectionCommand> self = context.getSelf();
+        if (job == null) {
+            job = host.queue().add(early == Early.NO ? Kind.TAKEOVER : Kind.BOOKKEEPING, () -> self.tell(new Turn()));
+        }
+    }
+
+    private Behavior<ConnectionCommand> expedite() {
+        if (job != null) {
+            job.expedite();
+        }
+        return this;
+    }
+
+    private Behavior<ConnectionCommand> endEarlyJob() {
+        if (earlyJob != null) {
+            earlyJob.end();
+        }
+        return this;
+    }
+
+    private Behavior<ConnectionCommand> onRulesChanged(RulesChanged message) {
+        if (early == Early.BEGUN) {
+            media.moves().suspend(id);
+        } else {
+            early = Early.NO;
+        }
+        endEarlyJob();
+        return expedite();
+    }
+
+    /** The client of early media has left. Only a takeover can report that. */
+    private Behavior<ConnectionCommand> onMediaEnded(ConnectionMedia.Ended message) {
+        if (early != Early.BEGUN) {
+            return Behaviors.stopped();
+        }
+        input.defer(message);
+        endEarlyJob();
+        return expedite();
+    }
+
+    /** Keeps an event of early media for the connection. Beyond the limit only changes of its network's quality are likely, and they are dropped. */
+    private Behavior<ConnectionCommand> defer(ConnectionCommand event) {
+        if (early == Early.BEGUN && deferred++ < MAX_DEFERRED) {
+            input.defer(event);
+        }
+        return deferred == MAX_DEFERRED / 2 ? expedite() : this;
+    }
+
+    /** The owner migrates the connection here. {@link Standbys} has given this standby up. */
+    private Behavior<ConnectionCommand> onPromoted(ConnectionCommand.MoveStep prepare) {
+        if (prepare.request().step() != MoveRequest.Step.PREPARE || orphaned.isPresent()) {
+            prepare.reply().complete(MoveAnswer.refused("it does not expect the connection"));
+            return this;
+        }
+        expiry.cancel();
+        return ArrivalActor.promote(host, prepare, input, media, transport.orElseThrow());
     }
 
     private Behavior<ConnectionCommand> onClientTurned(ConnectionMedia.ClientTurned message) {
@@ -217,28 +339,45 @@ public final class StandbyActor extends Receive<ConnectionCommand> {
         return orphaned.isPresent() ? onBroken() : this;
     }
 
-    private Behavior<ConnectionCommand> onDismissed(Dismissed message) {
+    private Behavior<ConnectionCommand> onExpired() {
         return broken ? giveUp("this node could not take over in time") : Behaviors.stopped();
     }
 
-    private Behavior<ConnectionCommand> takeOver() {
+    /** Returns false if it has given up. */
+    private boolean takeOverMedia() {
+        if (place.isPresent()) {
+            return true;
+        }
+        StoredCheckpoint checkpoint = orphaned.orElseThrow().checkpoint();
+        long ageNanos = node.clocks().nanos() - checkpoint.receivedNanos;
+        if (ageNanos > Appointment.EXPIRY.toNanos()) { // timers are late in a process that was frozen
+            giveUp("its checkpoint is too old");
+            return false;
+        }
         place = node.limit().take(opening.connection().client(), () -> {}).filter(FairPlaces.Place::keep);
         if (place.isEmpty()) {
-            return giveUp("this node has reached its max_connections of " + node.limit().max());
+            giveUp("this node has reached its max_connections of " + node.limit().max());
+            return false;
         }
+        media.takeOver(opening, checkpoint.media, ageNanos);
+        return true;
+    }
+
+    private Behavior<ConnectionCommand> takeOver() {
+        if (!takeOverMedia()) {
+            return Behaviors.stopped();
+        }
+        endEarlyJob();
         long now = node.clocks().nanos();
         StoredCheckpoint checkpoint = orphaned.orElseThrow().checkpoint();
-        long ageNanos = now - checkpoint.receivedNanos;
-        if (ageNanos > Appointment.EXPIRY.toNanos()) { // timers are late in a process that was frozen
-            return giveUp("its checkpoint is too old");
-        }
-        Handover handover = checkpoint.read().connection().after(ageNanos);
+        Handover handover = checkpoint.read().connection().after(now - checkpoint.receivedNanos);
         ClientProtocol protocol = host.protocols().apply(handover, transport.orElseThrow());
-        protocol.movable().orElseThrow().offers().takeOver(now);
+        protocol.movable().orElseThrow().offers()
+.takeOver(keepsSsrcs ? checkpoint.media.srtp().sentRtp().keySet() : Set.of(), now);
         expiry.cancel();
         return ConnectionActor.resume(host, protocol,
                 new ArrivalPlace(0, opening.connection().client(), place.orElseThrow(), input, media,
-                        TransportKind.DIRECT_UDP),
+                        TransportKind.DIRECT_UDP, requireNonNull(job)),
                 handover, new Late(List.of(), Optional.empty()));
     }
 
@@ -253,7 +392,13 @@ public final class StandbyActor extends Receive<ConnectionCommand> {
             expiry.cancel();
             media.dismiss();
             place.ifPresent(FairPlaces.Place::release);
-            orphaned.ifPresent(any -> host.nodeActor().tell(new MemberMove.Forget(opening.connection().channel(), id)));
+            endEarlyJob();
+            if (job != null) {
+                job.end();
+            }
+            if (orphaned.isPresent()) {
+                host.nodeActor().tell(new MemberMove.Forget(opening.connection().channel(), id));
+            }
         }
         return this;
     }

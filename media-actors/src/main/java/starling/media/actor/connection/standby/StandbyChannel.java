@@ -20,6 +20,7 @@ import starling.media.members.EndLog;
 import starling.media.members.ModerationOrder;
 import starling.media.move.ChannelCopy;
 import starling.media.move.MoveAnswer;
+import starling.media.move.Rules;
 import starling.media.move.StandbyRequest;
 
 /** The standbys that this node holds in one channel. Guarded by {@link Standbys}. */
@@ -55,6 +56,32 @@ final class StandbyChannel {
     final Set<Entry> entries = new LinkedHashSet<>(2);
     /** Confirmed to the caller, so it must hold even if the owner dies before its next checkpoint. */
     private Optional<ModerationOrder> moderation = Optional.empty();
+    /** The newest that any checkpoint, order or local channel has shown. */
+    private Rules rules = Rules.NONE;
+
+    /** Returns whether they are news. */
+    boolean learn(Rules seen) {
+        Rules before = rules;
+        rules = rules.max(seen);
+        return !rules.equals(before);
+    }
+
+    boolean isCurrent(Entry entry) {
+        return entry.checkpoint != null && entry.checkpoint.rules.equals(rules);
+    }
+
+    /** Whether that owner had all of the channel, so that no other node can have changed its rules. */
+    boolean wasAlone(NodeLife owner) {
+        return copy(owner).filter(checkpoint -> checkpoint.alone).isPresent();
+    }
+
+    /** The owner refreshes those with participants at every change of the channel. */
+    private Optional<StoredCheckpoint> copy(NodeLife owner) {
+        return entries.stream().filter(entry -> entry.opening.owner().equals(owner))
+                .flatMap(entry -> Stream.ofNullable(entry.checkpoint))
+                .max(Comparator.comparing((StoredCheckpoint checkpoint) -> checkpoint.hasParticipants)
+                        .thenComparingLong(checkpoint -> checkpoint.receivedNanos));
+    }
 
     void moderate(ModerationOrder order) {
         if (moderation.filter(known -> known.session().equals(order.session())
@@ -67,12 +94,10 @@ final class StandbyChannel {
         return entries.stream().filter(entry -> entry.pending);
     }
 
-    /** The channel by the newest checkpoint from that owner. The supplier parses it, so call that outside the lock. */
+    /** The channel as that owner had it. The supplier parses it, so call that outside the lock. */
     Supplier<MemberMove.Takeover> takeover(NodeLife owner, EndLog orders) {
         Optional<ModerationOrder> confirmed = moderation;
-        Optional<StoredCheckpoint> newest = entries.stream().filter(entry -> entry.opening.owner().equals(owner))
-                .flatMap(entry -> Stream.ofNullable(entry.checkpoint))
-                .max(Comparator.comparingLong(checkpoint -> checkpoint.receivedNanos));
+        Optional<StoredCheckpoint> newest = copy(owner);
         return () -> {
             ChannelCopy copy = newest.orElseThrow().read().channel();
             return new MemberMove.Takeover(owner, confirmed.filter(order -> order.session().equals(copy.session()))

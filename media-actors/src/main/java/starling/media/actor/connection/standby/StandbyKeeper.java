@@ -1,17 +1,20 @@
 package starling.media.actor.connection.standby;
 
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import starling.core.ice.IceCredentials;
+import starling.core.id.ChannelId;
 import starling.core.media.LocalTransport;
 import starling.core.media.RemoteTransport;
 import starling.core.member.CloseReason;
@@ -21,14 +24,18 @@ import starling.core.signaling.Renegotiation;
 import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.ConnectionCommand;
 import starling.media.actor.command.ConnectionState;
+import starling.media.actor.command.ControlQueue;
 import starling.media.actor.command.NodeCommand;
 import starling.media.actor.command.StreamChange;
+import starling.media.actor.connection.ArrivalPlace;
 import starling.media.actor.connection.Connection;
 import starling.media.actor.connection.ConnectionEffects;
 import starling.media.actor.connection.ConnectionPart;
 import starling.media.actor.connection.Continuations;
 import starling.media.channel.NodeLife;
 import starling.media.engine.MediaCheckpoint;
+import starling.media.move.Handover;
+import starling.media.move.Late;
 import starling.media.move.MoveForm;
 import starling.media.move.StandbyNodes;
 import starling.media.move.StandbyRequest;
@@ -45,7 +52,7 @@ public final class StandbyKeeper implements ConnectionPart {
     /** Before an appointment, so that the joins and moves of a burst go first. Doubles with each failure, up to 17 minutes. */
     private static final Duration DELAY = Duration.ofSeconds(1);
     private static final int MAX_DOUBLINGS = 10;
-    /** For each connection of the node, up to {@link #MAX_SPREAD} of them. */
+    /** Between two looks for a candidate, for each connection of the node, up to {@link #MAX_SPREAD} of them. */
     private static final Duration SPREAD = Duration.ofMillis(20);
     private static final int MAX_SPREAD = 1000;
     /** An unreachable standby has expired by then, and a takeover has succeeded or failed. */
@@ -63,12 +70,24 @@ public final class StandbyKeeper implements ConnectionPart {
     /** Once this node is back in the cluster, the others have so long to name a successor. */
     private static final Duration REJOINED = Duration.ofSeconds(30);
 
+    /**
+     * What a migration to the standby needs.
+     *
+     * @param appointment its number, which the migration takes
+     */
+    public record Promotion(long appointment, int generation, IceCredentials server, IceCredentials client) {}
+
     private enum Phase {
         IDLE, WAITING, OPENING, OFFERED, RELEASING
     }
 
     private final Connection connection;
     private final Continuations steps;
+    private final ControlQueue queue;
+    private final Function<ChannelId, List<String>> channelStandbys;
+    /** Of the takeover until the client's answer, or of an appointment until the client has reached the standby. */
+    private ControlQueue.@Nullable Job job;
+    private @Nullable Promotion promotion;
     private Phase phase = Phase.IDLE;
     private @Nullable Appointment appointment;
     private @Nullable Checkpoints checkpoints;
@@ -79,7 +98,10 @@ public final class StandbyKeeper implements ConnectionPart {
     private int failures;
     private long doubtUntilNanos = Long.MIN_VALUE;
 
-    public StandbyKeeper(Connection connection) {
+    /** @param channelStandbys the nodes that are standbys for a channel's other connections */
+    public StandbyKeeper(Connection connection, ControlQueue queue, Function<ChannelId, List<String>> channelStandbys) {
+        this.queue = queue;
+        this.channelStandbys = channelStandbys;
         this.connection = connection;
         this.steps = new Continuations(connection.context());
     }
@@ -99,14 +121,30 @@ public final class StandbyKeeper implements ConnectionPart {
     }
 
     @Override
+    public List<Effect> onArrived(ArrivalPlace here, Handover handover, Late late) {
+        job = here.job();
+        return List.of();
+    }
+
+    private void endJob() {
+        if (job != null) {
+            job.end();
+            job = null;
+        }
+    }
+
+    @Override
     public List<Effect> filter(List<Effect> wanted) {
+        if (wanted.stream().anyMatch(Effect.Negotiate.class::isInstance)) {
+            onAnswered();
+        }
         Optional<Effect.Close> close = wanted.stream().filter(Effect.Close.class::isInstance)
                 .map(Effect.Close.class::cast).findAny();
         if (close.isPresent() || (phase == Phase.OFFERED && !offers().offersStandby())) {
             release();
         } else if (phase == Phase.IDLE && isReady()) {
             phase = Phase.WAITING;
-            steps.after(DELAY.multipliedBy(1L << Math.min(failures, MAX_DOUBLINGS)), this::appoint);
+            steps.after(DELAY.multipliedBy(1L << Math.min(failures, MAX_DOUBLINGS)), this::enqueue);
         }
         List<Effect> now = checkpoints == null ? wanted : checkpoints.filter(wanted);
         if (phase == Phase.RELEASING && close.filter(this::isDoubtful).isPresent()) {
@@ -119,6 +157,14 @@ public final class StandbyKeeper implements ConnectionPart {
             return List.of();
         }
         return now;
+    }
+
+    private void onAnswered() {
+        if (phase == Phase.IDLE) {
+            endJob();
+        } else if (checkpoints != null) {
+            checkpoints.changed(); // new tracks need SRTP indices on the standby
+        }
     }
 
     /** Whether the cluster may have removed this node since the appointment. */
@@ -145,20 +191,36 @@ public final class StandbyKeeper implements ConnectionPart {
                 && offers().standbyCredentials().isPresent();
     }
 
-    private void appoint() {
-        Optional<StandbyNodes> nodes = connection.node().cluster().standbys();
-        List<NodeLife> candidates = nodes
-                .map(all -> all.candidates(connection.effects().channel(), connection.effects().regions()))
-                .orElse(List.of());
-        if (candidates.isEmpty()) {
-            // Spread out, because all connections of the node may be waiting for the same candidate.
+    /** A channel whose connections share their standby fails over without a relay, so that one comes first. */
+    private List<NodeLife> candidates() {
+        ChannelId channel = connection.effects().channel();
+        List<String> used = channelStandbys.apply(channel);
+        return connection.node().cluster().standbys().stream()
+                .flatMap(all -> all.candidates(channel, connection.effects().regions()).stream())
+                .sorted(Comparator.comparing(node -> !used.contains(node.node()))).toList();
+    }
+
+    private void enqueue() {
+        endJob();
+        if (candidates().isEmpty()) {
             int turn = connection.node().random().nextInt(1 + Math.min(connection.node().limit().count(), MAX_SPREAD));
             steps.after(DELAY.plus(SPREAD.multipliedBy(turn)), () -> phase = Phase.IDLE);
             return;
         }
-        Appointment next = new Appointment(nodes.orElseThrow(), candidates.get(failures % candidates.size()),
-                connection.effects().id(),
-                connection.node().random().nextLong());
+        CompletableFuture<Boolean> turn = new CompletableFuture<>();
+        job = queue.add(ControlQueue.Kind.APPOINTMENT, () -> turn.complete(true));
+        steps.await(turn, any -> appoint(), this::fail);
+    }
+
+    private void appoint() {
+        Optional<StandbyNodes> nodes = connection.node().cluster().standbys();
+        List<NodeLife> candidates = candidates();
+        if (nodes.isEmpty() || candidates.isEmpty()) {
+            release();
+            return;
+        }
+        Appointment next = new Appointment(nodes.get(), candidates.get(failures % candidates.size()),
+                connection.effects().id(), connection.node().random().nextLong());
         steps.await(connection.media().moves().checkpoint(next.connection(), 0), media -> open(next, media),
                 this::fail);
     }
@@ -177,10 +239,20 @@ public final class StandbyKeeper implements ConnectionPart {
         phase = Phase.OPENING;
         steps.await(
                 next.ask(StandbyRequest.Step.OPEN, MoveForm.OPENING.write(opening)).thenApply(MoveForm.TRANSPORT::read),
-                there -> offer(next, there, media.expected().network()), this::fail);
+                there -> offer(next, opening, there), this::onRefused);
     }
 
-    private void offer(Appointment next, LocalTransport there, int network) {
+    /** A busy node has not failed. The job goes on for a moment, so that the others in the queue do not ask at once. */
+    private void onRefused(String why) {
+        if (why.equals(Standbys.BUSY)) {
+            appointment = null;
+            steps.after(DELAY, this::release);
+        } else {
+            fail(why);
+        }
+    }
+
+    private void offer(Appointment next, StandbyRequest.Opening opening, LocalTransport there) {
         if (!isReady() || !offers().standbyCredentials().equals(Optional.of(there.ice()))) {
             release();
             return;
@@ -188,7 +260,10 @@ public final class StandbyKeeper implements ConnectionPart {
         int generation = offers().offerStandby(there, connection.now());
         phase = Phase.OFFERED;
         steps.await(next.ask(StandbyRequest.Step.REACH, new byte[0]), reached -> {
-            checkpoints = new Checkpoints(connection, next, generation, network, this::fail);
+            endJob();
+            promotion = new Promotion(next.number(), generation, opening.server(), opening.client());
+            checkpoints = new Checkpoints(connection, next, generation, opening.connection().media().network(),
+                    this::fail);
             checkpoints.changed();
             steps.after(Appointment.EXPIRY, () -> failures = 0);
         }, why -> fail("the client has not reached it over UDP"));
@@ -223,6 +298,21 @@ public final class StandbyKeeper implements ConnectionPart {
         return appointment != null;
     }
 
+    /** Empty unless that node is the standby, and can be promoted. */
+    public Optional<Promotion> promotionOn(String node) {
+        return Optional.ofNullable(appointment)
+                .filter(held -> held.standby().node().equals(node) && held.nodes().knowsPromotion(held.standby()))
+                .map(held -> promotion);
+    }
+
+    /** The standby has become the target of a migration, and so will not take over. */
+    public void onPromoted() {
+        if (appointment != null) {
+            withdraw();
+            onReleased(true);
+        }
+    }
+
     /** Gives the standby up, and then runs {@code next}; also if it did not answer, which {@link #hasStandby} shows. */
     public void release(Runnable next) {
         boolean stuck = phase == Phase.RELEASING;
@@ -239,24 +329,35 @@ public final class StandbyKeeper implements ConnectionPart {
             return;
         }
         steps.cancel();
+        if (phase != Phase.IDLE) {
+            endJob();
+        }
         Appointment over = appointment;
         if (over == null) {
             phase = Phase.IDLE;
             return;
         }
         phase = Phase.RELEASING;
-        offers().withdrawStandby();
-        Optional<MovedConnection> copied = Optional.empty();
-        if (checkpoints != null) {
-            copied = checkpoints.copied();
-            connection.effects().execute(checkpoints.stop());
-            checkpoints = null;
-        }
+        Optional<MovedConnection> copied = withdraw();
         if (copied.isPresent()) {
             askForRelease(over, copied.get(), connection.now() + HARMLESS.toNanos());
         } else { // it has no keys
-            steps.await(over.ask(StandbyRequest.Step.RELEASE, new byte[0]), done -> onReleased(), why -> onReleased());
+            steps.await(over.ask(StandbyRequest.Step.RELEASE, new byte[0]), done -> onReleased(true), why -> onReleased(true));
         }
+    }
+
+    /** Returns what the standby may hold. */
+    private Optional<MovedConnection> withdraw() {
+        steps.cancel();
+        offers().withdrawStandby();
+        promotion = null;
+        Checkpoints last = checkpoints;
+        checkpoints = null;
+        if (last == null) {
+            return Optional.empty();
+        }
+        connection.effects().execute(last.stop());
+        return last.copied();
     }
 
     private void askForRelease(Appointment over, MovedConnection copied, long harmlessNanos) {
@@ -268,8 +369,7 @@ public final class StandbyKeeper implements ConnectionPart {
                         harmlessNanos + DOUBT_LIMIT.toNanos());
             }
             if (connection.now() >= Math.max(harmlessNanos, doubtUntilNanos)) {
-                connection.protocol().editPlan(OfferPlan::withProbe, connection.now());
-                onReleased();
+                onReleased(false);
             } else {
                 steps.after(DELAY, () -> askForRelease(over, copied, harmlessNanos));
                 runAfterRelease();
@@ -282,12 +382,9 @@ public final class StandbyKeeper implements ConnectionPart {
                         .failedStage(new IllegalStateException("this node is no member")));
         releasing = released;
         steps.await(released, successor -> {
-            if (successor.isPresent()) {
-                leaveTo(successor.get().node(), copied);
-            } else if (mayBeReplaced()) { // a standby that has restarted may have forgotten its takeover
-                connection.protocol().editPlan(OfferPlan::withProbe, connection.now());
-            }
-            onReleased();
+            successor.ifPresent(found -> leaveTo(found.node(), copied));
+            // A standby that has restarted may have forgotten its takeover.
+            onReleased(successor.isEmpty() && !mayBeReplaced());
         }, unknown);
     }
 
@@ -301,7 +398,13 @@ public final class StandbyKeeper implements ConnectionPart {
         effects.enter(ConnectionState.CLOSING); // there is nothing to forward
     }
 
-    private void onReleased() {
+    /** @param unused whether it is certain that the standby has not taken over */
+    private void onReleased(boolean unused) {
+        if (unused) {
+            connection.media().moves().releaseIndices(connection.effects().id());
+        } else {
+            connection.protocol().editPlan(OfferPlan::withProbe, connection.now());
+        }
         // Not earlier: until now, the standby had to confirm disconnects.
         connection.effects().tellChannel(new BranchCommand.StandbyReleased(connection.effects().id()));
         appointment = null;
@@ -330,6 +433,7 @@ public final class StandbyKeeper implements ConnectionPart {
         endIfDoubted();
         release();
         steps.cancel();
+        endJob();
         if (appointment != null) {
             appointment.repeatRelease(releasing, connection.node().clocks().timers(), LAST_RELEASES);
             connection.effects().tellChannel(new BranchCommand.StandbyReleased(connection.effects().id()));

@@ -1,7 +1,7 @@
 package starling.media.actor.connection.standby;
 
 import akka.actor.typed.ActorRef;
-import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,13 +12,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.media.actor.command.ConnectionCommand;
+import starling.media.actor.command.ControlQueue;
 import starling.media.actor.command.MemberMove;
 import starling.media.actor.command.NodeCommand;
 import starling.media.actor.command.Takeovers;
@@ -29,6 +32,8 @@ import starling.media.members.EndOrder;
 import starling.media.members.ModerationOrder;
 import starling.media.move.MoveAnswer;
 import starling.media.move.MoveForm;
+import starling.media.move.MoveRequest;
+import starling.media.move.Rules;
 import starling.media.move.StandbyPort;
 import starling.media.move.StandbyRequest;
 import starling.media.port.Clocks;
@@ -42,10 +47,8 @@ import starling.media.port.ConnectionLimit;
 public final class Standbys implements StandbyPort, Takeovers {
     /** Beyond this the oldest arrivals are forgotten, and a former owner that returns reports their end a second time. */
     private static final int MAX_ARRIVALS = 100_000;
-    private static final int WARM_UPS = 300;
-
-    /** After the last takeover of a large failover, its clients need this long to answer. */
-    private static final Duration SETTLING = Duration.ofSeconds(5);
+    /** Of an appointment, and no failure of the standby. Nodes of b07657a0 use the same words. */
+    static final String BUSY = "it is taking over the calls of a dead node";
 
     private final Clocks clocks;
     private final ConnectionLimit limit;
@@ -54,44 +57,48 @@ public final class Standbys implements StandbyPort, Takeovers {
     private final Map<ConnectionId, Entry> entries = new HashMap<>();
     private final Map<ChannelId, StandbyChannel> channels = new HashMap<>();
     private final Map<ConnectionId, Integer> arrivals = new LinkedHashMap<>();
-    private final TakeoverQueue takeovers = new TakeoverQueue();
+    private final ControlQueue queue;
     private long takenOver;
-    private long backlogUntilNanos = Long.MIN_VALUE;
-    private int warmUps;
 
     public Standbys(Clocks clocks, ConnectionLimit limit, Consumer<NodeCommand> nodeActor, EndLog orders) {
         this.orders = orders;
+        this.queue = new ControlQueue(clocks.timers());
         this.clocks = clocks;
         this.limit = limit;
         this.nodeActor = nodeActor;
     }
 
     @Override
-    public synchronized CompletionStage<MoveAnswer> answer(StandbyRequest request) {
+    public CompletionStage<MoveAnswer> answer(StandbyRequest request) {
+        try {
+            return answer(request, request.step() == StandbyRequest.Step.COPY
+                    ? new StoredCheckpoint(request.body(), clocks.nanos())
+                    : null);
+        } catch (IllegalArgumentException e) {
+            return CompletableFuture.completedStage(MoveAnswer.refused(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private synchronized CompletionStage<MoveAnswer> answer(StandbyRequest request,
+            @Nullable StoredCheckpoint checkpoint) {
         NodeCommand.StandBy asked = new NodeCommand.StandBy(request, new CompletableFuture<>());
         Entry entry = entries.get(request.connection());
         if (request.step() == StandbyRequest.Step.OPEN) {
             nodeActor.accept(asked);
         } else if (entry == null || entry.appointment != request.appointment()) {
             asked.reply().complete(MoveAnswer.refused("it is not the standby of this connection"));
+        } else if (checkpoint != null && entry.orphaned) {
+            // A confirmation would let the owner use the SRTP indices of the checkpoint that is being taken over.
+            asked.reply().complete(MoveAnswer.refused("the cluster has removed the owner"));
         } else {
-            if (request.step() == StandbyRequest.Step.COPY) {
-                warmUp(request.body());
-                entry.checkpoint = new StoredCheckpoint(request.body(), clocks.nanos());
+            if (checkpoint != null) {
+                entry.checkpoint = checkpoint;
+                learn(entry.channel(), checkpoint.rules);
             }
             entry.actor.tell(asked);
             return request.step() == StandbyRequest.Step.RELEASE ? entry.released : asked.reply();
         }
         return asked.reply();
-    }
-
-    /** Loading and compiling the parser should not lengthen the pause of a call. */
-    private void warmUp(byte[] checkpoint) {
-        if (warmUps < WARM_UPS) {
-            warmUps++;
-            var unused = CompletableFuture.runAsync(() -> MoveForm.CHECKPOINT.decompress(checkpoint),
-                    clocks.timers().background());
-        }
     }
 
     /** Called by the node's actor, which {@code start} needs. */
@@ -117,24 +124,29 @@ public final class Standbys implements StandbyPort, Takeovers {
         if (limit.expired() || limit.count() + entries.size() >= limit.max()) {
             return Optional.of("it has no room within its max_connections of " + limit.max());
         }
-        return hasBacklog() ? Optional.of("it is taking over the calls of a dead node") : Optional.empty();
+        return hasBacklog() ? Optional.of(BUSY) : Optional.empty();
     }
 
-    /** The cluster has removed a node: its connections are pending from now on. Returns the task that starts their takeovers, channel by channel. */
-    public synchronized Runnable orphan(NodeLife gone) {
+    /**
+     * The cluster has removed a node: its connections are pending from now on. Returns the task that starts their takeovers, channel by channel and
+     * senders first.
+     *
+     * @param isOpen whether this node has a local channel of that id
+     */
+    public synchronized Runnable orphan(NodeLife gone, Predicate<ChannelId> isOpen) {
         Map<ActorRef<ConnectionCommand>, ConnectionCommand> messages = new LinkedHashMap<>();
-        for (StandbyChannel channel : channels.values()) {
+        channels.forEach((id, channel) -> {
             Supplier<MemberMove.Takeover> takeover = channel.takeover(gone, orders);
+            boolean alone = channel.wasAlone(gone) && !isOpen.test(id);
             channel.entries.stream().filter(entry -> !entry.orphaned && entry.opening.owner().equals(gone))
-                    .forEach(entry -> messages.put(entry.actor, orphan(entry, takeover)));
-        }
-        if (messages.size() > TakeoverQueue.MAX_RUNNING) {
-            backlogUntilNanos = clocks.nanos() + SETTLING.toNanos();
-        }
+                    .sorted(Comparator.comparing(entry -> entry.checkpoint == null || !entry.checkpoint.isSender()))
+                    .forEach(entry -> messages.put(entry.actor,
+                            orphan(entry, takeover, alone && channel.isCurrent(entry))));
+        });
         return () -> messages.forEach(ActorRef::tell);
     }
 
-    private ConnectionCommand orphan(Entry entry, Supplier<MemberMove.Takeover> takeover) {
+    private ConnectionCommand orphan(Entry entry, Supplier<MemberMove.Takeover> takeover, boolean rulesKnown) {
         entry.orphaned = true;
         StoredCheckpoint own = entry.checkpoint;
         if (own == null) {
@@ -144,7 +156,7 @@ public final class Standbys implements StandbyPort, Takeovers {
         // A terminated session must not be restored. The actor checks the other orders, because that needs its checkpoint.
         entry.pending = missed.stream()
                 .noneMatch(order -> order.session().equals(Optional.of(entry.opening.connection().session())));
-        return new StandbyActor.Orphaned(own, takeover, missed, () -> enqueue(entry));
+        return new StandbyActor.Orphaned(own, takeover, missed, rulesKnown && own.hasTracks);
     }
 
     private synchronized List<Entry> pendingEntries(ChannelId id) {
@@ -185,12 +197,35 @@ public final class Standbys implements StandbyPort, Takeovers {
 
     public synchronized void moderate(ModerationOrder order) {
         Optional.ofNullable(channels.get(order.channel())).ifPresent(channel -> channel.moderate(order));
+        learn(order.channel(), new Rules(0, order.moderated().revision()));
     }
 
-    private synchronized void enqueue(Entry entry) {
-        if (!entry.released.isDone()) {
-            takeovers.add(entry.actor);
+    @Override
+    public synchronized void enforce(ChannelId channel, Rules rules) {
+        learn(channel, rules);
+    }
+
+    private void learn(ChannelId id, Rules rules) {
+        StandbyChannel channel = channels.get(id);
+        if (channel != null && channel.learn(rules)) {
+            channel.pending().filter(entry -> !channel.isCurrent(entry))
+                    .forEach(entry -> entry.actor.tell(new StandbyActor.RulesChanged()));
         }
+    }
+
+    /** Somebody needs the channel, so its takeovers leave the queue. Returns whether any is pending. */
+    public boolean expedite(ChannelId channel) {
+        List<Entry> pending = pendingEntries(channel);
+        pending.stream().limit(ControlQueue.WINDOW).forEach(entry -> entry.actor.tell(new StandbyActor.Needed()));
+        return !pending.isEmpty();
+    }
+
+    /** Gives up the standby whose appointment has the number of this migration, and returns its actor, which is to receive the connection. */
+    public synchronized Optional<ActorRef<ConnectionCommand>> promote(MoveRequest prepare) {
+        Optional<Entry> promoted = Optional.ofNullable(entries.get(prepare.connection()))
+                .filter(entry -> entry.appointment == prepare.move() && !entry.orphaned);
+        promoted.ifPresent(entry -> remove(entry.id, entry.actor));
+        return promoted.map(entry -> entry.actor);
     }
 
     /** This node was out of the cluster, so the owners have given it up. */
@@ -210,7 +245,6 @@ public final class Standbys implements StandbyPort, Takeovers {
             }
             if (remove(id, arrive.connection())) {
                 takenOver++;
-                backlogUntilNanos = hasBacklog() ? clocks.nanos() + SETTLING.toNanos() : backlogUntilNanos;
             }
         }
     }
@@ -224,7 +258,6 @@ public final class Standbys implements StandbyPort, Takeovers {
         entries.remove(id);
         channels.computeIfPresent(entry.channel(),
                 (any, channel) -> channel.entries.remove(entry) && channel.entries.isEmpty() ? null : channel);
-        takeovers.remove(entry.actor);
         entry.released.complete(arrivals.containsKey(id) ? MoveAnswer.refused("it has taken over") : MoveAnswer.DONE);
         return true;
     }
@@ -247,7 +280,12 @@ public final class Standbys implements StandbyPort, Takeovers {
     }
 
     @Override
-    public synchronized boolean hasBacklog() {
-        return takeovers.hasBacklog() || clocks.nanos() < backlogUntilNanos;
+    public boolean hasBacklog() {
+        return queue.hasTakeoverBacklog();
+    }
+
+    @Override
+    public ControlQueue queue() {
+        return queue;
     }
 }

@@ -1,0 +1,116 @@
+package starling.media.actor.command;
+
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import starling.media.port.Timers;
+
+/**
+ * Orders a node's bursts of control work (ADR 77). If a thousand jobs began together, all would miss their timeouts and begin again. A connection or
+ * a local channel has at most two jobs here. Thread safe.
+ */
+@NullMarked
+public final class ControlQueue {
+    /** A job starts while fewer are running of its own kind and of more urgent ones. */
+    public static final int WINDOW = 32;
+    /** A job that takes longer waits for a client or another node, which costs nothing. It stops counting. */
+    public static final Duration OVERDUE = Duration.ofSeconds(3);
+
+    /** The most urgent first. */
+    public enum Kind {
+        /** A takeover whose media waits for it, until the client's answer. */
+        TAKEOVER,
+        /** A loop resumes media ahead of the takeover. It never waits, because it takes round trips and little CPU. */
+        EARLY_MEDIA,
+        /** The rest of that takeover, until the client's answer. */
+        BOOKKEEPING,
+        /** A connection is about to migrate here. It never waits, because its node sets the pace. */
+        MIGRATION,
+        /** A restored channel gets its coordinator. */
+        COORDINATOR,
+        /** A connection gets a standby. */
+        APPOINTMENT;
+
+        private boolean waits() {
+            return this != EARLY_MEDIA && this != MIGRATION;
+        }
+    }
+
+    /** One piece of work, waiting or running. */
+    public final class Job {
+        private final int kind;
+        private final Runnable start;
+        private boolean counted;
+
+        private Job(Kind kind, Runnable start) {
+            this.kind = kind.ordinal();
+            this.start = start;
+        }
+
+        /** Starts it now if it still waits. */
+        public void expedite() {
+            synchronized (ControlQueue.this) {
+                if (waiting.get(kind).remove(this)) {
+                    run();
+                }
+            }
+        }
+
+        private void run() {
+            counted = true;
+            running[kind]++;
+            timers.after(OVERDUE, this::end);
+            start.run();
+        }
+
+        /** It is done, or no longer needed. May be called again. */
+        public void end() {
+            synchronized (ControlQueue.this) {
+                waiting.get(kind).remove(this);
+                running[kind] -= counted ? 1 : 0;
+                counted = false;
+                startWaiting();
+            }
+        }
+    }
+
+    private final Timers timers;
+    private final List<Set<Job>> waiting = Stream.of(Kind.values()).<Set<Job>>map(kind -> new LinkedHashSet<>())
+            .toList();
+    private final int[] running = new int[Kind.values().length];
+
+    public ControlQueue(Timers timers) {
+        this.timers = timers;
+    }
+
+    /** {@code start} runs on any thread, perhaps at once, and must only send a message. */
+    public synchronized Job add(Kind kind, Runnable start) {
+        Job job = new Job(kind, start);
+        if (kind.waits()) {
+            waiting.get(job.kind).add(job);
+            startWaiting();
+        } else {
+            job.run();
+        }
+        return job;
+    }
+
+    private void startWaiting() {
+        int ahead = 0;
+        for (int kind = 0; kind < running.length; kind++) {
+            Set<Job> jobs = waiting.get(kind);
+            while (ahead + running[kind] < WINDOW && !jobs.isEmpty()) {
+                jobs.iterator().next().expedite();
+            }
+            ahead += running[kind];
+        }
+    }
+
+    /** Whether takeovers wait for their turn. */
+    public synchronized boolean hasTakeoverBacklog() {
+        return !waiting.get(Kind.TAKEOVER.ordinal()).isEmpty() || !waiting.get(Kind.BOOKKEEPING.ordinal()).isEmpty();
+    }
+}
