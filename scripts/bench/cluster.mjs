@@ -14,8 +14,9 @@ const COMPACT = '-XX:MarkSweepDeadRatio=0 -XX:HeapMaximumCompactionInterval=0';
 export const TIMEOUT_MS = 180_000; // for a start, a round, a histogram
 
 export class Cluster {
-  constructor(out, network = 77) {
-    this.out = out; this.processes = new Processes(out, false); this.begun = Date.now();
+  /** root: the built checkout whose nodes run. */
+  constructor(out, network = 77, root = ROOT) {
+    this.out = out; this.root = root; this.processes = new Processes(out, false); this.begun = Date.now();
     // Addresses of its own, so that the usual ports are free also beside a demo or another run.
     this.nodes = [1, 2, 3].map((n) => {
       const address = `127.${network}.${process.pid % 256}.${n}`, id = `node-${n}`;
@@ -28,10 +29,10 @@ export class Cluster {
     await Promise.all([...this.processes.running].map((p) => this.processes.stop(p)));
   }
 
-  launch(cmd, env, log, stdout) {
+  launch(cmd, env, log, stdout, stdin = 'ignore') {
     if (this.stopping) throw new Error('interrupted');
     const fd = openSync(log, 'a');
-    return this.processes.spawn(cmd, ['ignore', stdout ?? fd, fd], { env: { ...process.env, ...env } });
+    return this.processes.spawn(cmd, [stdin, stdout ?? fd, fd], { env: { ...process.env, ...env } });
   }
 
   async start(settings) {
@@ -41,8 +42,7 @@ export class Cluster {
       writeFileSync(conf, [`node_name = ${node.name}`, `listen_address = ${node.address}`, `log_dir = ${dir}/log`, `data_dir = ${dir}/data`,
         `archive_dir = ${dir}/archive`, 'cluster = true', `cluster_signaling_url = ${node.url}`, `cluster_api_url = ${node.api}`,
         `cluster_secret = bench-${this.begun}`, 'cluster_affinity = false', ...settings, ''].join('\n'));
-      node.p = this.launch([join(ROOT, 'scripts/starling'), 'foreground', '--config', conf],
-        { STARLING_JAVA_OPTS: `${COMPACT} ${process.env.STARLING_JAVA_OPTS ?? ''} -Xlog:gc,gc+phases:file=${dir}/gc.log:timemillis:filecount=0` }, join(dir, 'console.log'));
+      this.launchNode(node);
     }
     await this.untilAll('started', (node) => /^started: /m.test(readFileSync(join(node.dir, 'console.log'), 'utf8')));
     await http('POST', this.nodes[0].api, { node_name_list: this.nodes.map((node) => node.name) }, { 'x-sora-target': 'Sora_20221221.InitCluster' })
@@ -50,8 +50,16 @@ export class Cluster {
         // On a busy machine the cluster can form after the call has ended.
         if (!/Cluster(OutcomeUnknown|JoinTimeout)/.test(error.message)) throw error;
       });
-    await this.untilAll('ready', (node) => http('GET', `${node.api}ready`).then(() => true, () => false));
+    await this.untilReady();
   }
+
+  launchNode(node) {
+    const { dir } = node;
+    node.p = this.launch([join(this.root, 'scripts/starling'), 'foreground', '--config', join(dir, 'sora.conf')],
+      { STARLING_JAVA_OPTS: `${COMPACT} ${process.env.STARLING_JAVA_OPTS ?? ''} -Xlog:gc,gc+phases:file=${dir}/gc.log:timemillis:filecount=0` }, join(dir, 'console.log'));
+  }
+
+  untilReady() { return this.untilAll('ready', (node) => http('GET', `${node.api}ready`).then(() => true, () => false)); }
 
   async untilAll(state, test) {
     const deadline = Date.now() + TIMEOUT_MS;

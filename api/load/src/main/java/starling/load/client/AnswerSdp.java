@@ -10,6 +10,7 @@ import starling.core.datachannel.DataChannels;
 import starling.core.ice.IceCredentials;
 import starling.core.media.HeaderExtension;
 import starling.core.media.MediaKind;
+import starling.core.media.SourceKey;
 import starling.load.media.TrackPlan;
 
 /**
@@ -30,6 +31,7 @@ final class AnswerSdp {
     private final boolean repeats;
     private final Map<MediaKind, TrackPlan.Section> own = new EnumMap<>(MediaKind.class);
     private IceCredentials ice;
+    private boolean acceptsAll;
 
     /**
      * @param ssrcs of the tracks this client sends
@@ -50,6 +52,11 @@ final class AnswerSdp {
     /** The answers from now on have these: ICE begins anew. */
     synchronized void rename(IceCredentials next) {
         ice = next;
+    }
+
+    /** Accepts every offered format and known header extension, as Chromium does: RED, and RTX in both directions. */
+    synchronized void acceptAll() {
+        acceptsAll = true;
     }
 
     synchronized String answer(OfferSdp offer) {
@@ -87,22 +94,25 @@ final class AnswerSdp {
         long ssrc = ssrcs.getOrDefault(kind, NONE);
         boolean sends = section.direction().equals("recvonly") && ssrc != NONE && !own.containsKey(kind);
         boolean simulcast = sends && !section.rids().isEmpty();
-        OfferSdp.Format repair = simulcast || repeats && !sends ? section.repair() : OfferSdp.Format.NONE;
-        line(sdp, "m=" + section.kind() + " 9 " + section.protocol() + " " + section.codec().payloadType()
-                + (repair.attributes().isEmpty() ? "" : " " + repair.payloadType()));
+        OfferSdp.Format repair = acceptsAll || simulcast || repeats && !sends ? section.repair() : OfferSdp.Format.NONE;
+        List<OfferSdp.Format> formats = acceptsAll
+                ? section.formats()
+                : repair.attributes().isEmpty() ? List.of(section.codec()) : List.of(section.codec(), repair);
+        sdp.append("m=").append(section.kind()).append(" 9 ").append(section.protocol());
+        formats.forEach(format -> sdp.append(' ').append(format.payloadType()));
+        line(sdp, "");
         transport(sdp, section);
         line(sdp, "a=rtcp:9 IN IP4 0.0.0.0");
         Map<HeaderExtension, Integer> accepted = new EnumMap<>(HeaderExtension.class);
         section.extensions().forEach((extension, id) -> {
-            if (WRITTEN.contains(extension)) {
+            if (acceptsAll || WRITTEN.contains(extension)) {
                 accepted.put(extension, id);
                 line(sdp, "a=extmap:" + id + " " + extension.uri());
             }
         });
         line(sdp, "a=" + direction(section, sends));
         line(sdp, "a=rtcp-mux");
-        section.codec().attributes().forEach(attribute -> line(sdp, "a=" + attribute));
-        repair.attributes().forEach(attribute -> line(sdp, "a=" + attribute));
+        formats.forEach(format -> format.attributes().forEach(attribute -> line(sdp.append("a="), attribute)));
         if (!sends) {
             return;
         }
@@ -111,8 +121,13 @@ final class AnswerSdp {
         line(sdp, "a=msid:load " + kind.text());
         if (simulcast) {
             encodings(sdp, section.rids());
-        } else {
-            line(sdp, "a=ssrc:" + ssrc + " cname:load");
+            return;
+        }
+        line(sdp, "a=ssrc:" + ssrc + " cname:load");
+        if (!repair.attributes().isEmpty()) {
+            long repairSsrc = ssrc + SourceKey.ENCODINGS;
+            line(sdp, "a=ssrc:" + repairSsrc + " cname:load");
+            line(sdp, "a=ssrc-group:FID " + ssrc + " " + repairSsrc);
         }
     }
 

@@ -19,7 +19,7 @@ public interface ClientListener {
     /** @param elsewhere whether it has got to another node by that, or is where it was */
     default void followed(boolean elsewhere, long nowNanos) {}
 
-    /** A standby node has taken the connection over. */
+    /** A standby node has nominated its path: it has taken the connection over, or a drain has promoted it. */
     default void takenOver() {}
 
     /** @param event the {@code event_type} of a {@code notify} */

@@ -78,7 +78,8 @@ final class ClientTransport implements ClientLoop.ClientSocket {
         ClientPath.Means means = new ClientPath.Means((to, receiver) -> new LoopSocket(loop, to, receiver), random,
                 loop.frame());
         try {
-            paths = new ClientPaths(plan.path(), means, downlink, new PathEvents(), System.nanoTime());
+            paths = new ClientPaths(plan.path(), means, downlink != null && downlink.isLimited() ? downlink : null,
+                    new PathEvents(), System.nanoTime());
         } catch (IOException e) {
             fail("socket: " + e.getMessage());
             return;
@@ -106,6 +107,12 @@ final class ClientTransport implements ClientLoop.ClientSocket {
             paths.standBy(standby, System.nanoTime());
         } catch (IOException e) {
             fail("socket: " + e.getMessage());
+        }
+    }
+
+    void renegotiate(Downlink.Line line) {
+        if (downlink != null) {
+            downlink.renegotiate(line);
         }
     }
 
@@ -234,6 +241,9 @@ final class ClientTransport implements ClientLoop.ClientSocket {
 
         @Override
         public void takenOver() {
+            if (media != null) {
+                media.onNominated();
+            }
             events.takenOver();
         }
 

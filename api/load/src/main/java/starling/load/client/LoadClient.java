@@ -20,6 +20,7 @@ import starling.core.cert.DtlsCertificate;
 import starling.core.ice.IceCredentials;
 import starling.core.media.MediaKind;
 import starling.load.media.ClientMedia;
+import starling.load.media.Downlink;
 import starling.load.media.RelayedTrack;
 import starling.load.media.TrackPlan;
 
@@ -59,6 +60,7 @@ public final class LoadClient {
     /** Whether any media packet has come. */
     private boolean hearing;
     private volatile boolean relaying;
+    private volatile boolean likeBrowser;
 
     @SuppressWarnings("NullAway.Init") // the first offer sets the transport, and only a failed client has a failure
     LoadClient(Surroundings around, ClientLoop loop, ClientPlan plan) {
@@ -145,9 +147,9 @@ public final class LoadClient {
      */
     public CompletableFuture<LoadClient> joinByWhip(Function<String, CompletableFuture<String>> exchange) {
         // The answer to a server that receives Opus is also an offer to send it.
-        OfferSdp.Section opus = new OfferSdp.Section("audio", 9, "UDP/TLS/RTP/SAVPF", "0", "recvonly",
-                new OfferSdp.Format(111, List.of("rtpmap:111 opus/48000/2")), OfferSdp.Format.NONE, Map.of(),
-                List.of());
+        OfferSdp.Format format = new OfferSdp.Format(111, List.of("rtpmap:111 opus/48000/2"));
+        OfferSdp.Section opus = new OfferSdp.Section("audio", 9, "UDP/TLS/RTP/SAVPF", "0", "recvonly", format,
+                OfferSdp.Format.NONE, List.of(format), Map.of(), List.of());
         String offer = answers.answer(
                 new OfferSdp(ice, around.certificate().fingerprint(), List.of(), Optional.empty(), 0, List.of(opus)));
         return exchange.apply(offer).thenCompose(answer -> {
@@ -179,6 +181,12 @@ public final class LoadClient {
     public void relay(ObjectNode fields) {
         relaying = true;
         connect.setAll(fields);
+    }
+
+    /** Makes it negotiate RED, RTX and all header extensions, and send TWCC feedback. Call it before joining. */
+    public void negotiateLikeBrowser() {
+        likeBrowser = true;
+        answers.acceptAll();
     }
 
     /** Takes those packets once it has joined; belongs to the loop. */
@@ -243,7 +251,7 @@ public final class LoadClient {
                 new TransportPlan.Dtls(around.certificate(), offer.fingerprint(), transportOptions.srtp(),
                         offer.sctpPort()),
                 relaying ? List.of() : TransportPlan.tracks(sent, answers.own()),
-                downKbps() > 0 ? TransportPlan.line(downKbps(), offer) : null);
+                downKbps() > 0 || likeBrowser ? TransportPlan.line(downKbps(), offer) : null);
         transport = new ClientTransport(transportPlan, loop, around.handshakes(), around.random(),
                 new TransportEvents());
         signaling.sendSdp("answer", answer);
@@ -260,6 +268,10 @@ public final class LoadClient {
                 standby = offer.standby();
                 standby.map(next -> new ClientPath.Plan(next.candidate(), Optional.empty(), ice, offer.ice()))
                         .ifPresent(path -> loop.post(() -> transport.standBy(path)));
+            }
+            if (transport != null && likeBrowser) {
+                Downlink.Line line = TransportPlan.line(downKbps(), offer);
+                loop.post(() -> transport.renegotiate(line));
             }
             way.accept(answers.answer(offer));
         } catch (IllegalArgumentException e) {

@@ -2,12 +2,14 @@ package starling.load.client;
 
 import java.net.Inet6Address;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import starling.core.cert.Fingerprint;
 import starling.core.ice.IceCredentials;
@@ -28,7 +30,8 @@ record OfferSdp(IceCredentials ice, Fingerprint fingerprint, List<InetSocketAddr
         Optional<Standby> standby, int sctpPort, List<Section> sections) {
     private static final int MAX_CHECKED = 4;
     private static final Pattern CANDIDATE = Pattern.compile("(\\S+) 1 (?i:udp) \\d+ (\\S+) (\\d+) typ host.*");
-    private static final Pattern EXTENSION = Pattern.compile("(\\d+)(?:/\\S+)? (\\S+).*");
+    private static final Map<String, HeaderExtension> EXTENSIONS = Stream.of(HeaderExtension.values())
+            .collect(Collectors.toUnmodifiableMap(HeaderExtension::uri, extension -> extension));
 
     /** The first candidate of a standby node. Each appointment has a new foundation, also on the same node. */
     record Standby(String foundation, InetSocketAddress candidate) {}
@@ -42,8 +45,15 @@ record OfferSdp(IceCredentials ice, Fingerprint fingerprint, List<InetSocketAddr
         static final Format NONE = new Format(-1, List.of());
 
         private static Format of(int payloadType, SdpAttributes section) {
-            return new Format(payloadType, section.lines().stream()
-                    .filter(line -> line.matches("(rtpmap|fmtp|rtcp-fb):" + payloadType + " .*")).toList());
+            String value = ":" + payloadType + " ";
+            List<String> attributes = new ArrayList<>();
+            for (String line : section.lines()) {
+                if ((line.startsWith("rtpmap:") || line.startsWith("fmtp:") || line.startsWith("rtcp-fb:"))
+                        && line.startsWith(value, line.indexOf(':'))) {
+                    attributes.add(line);
+                }
+            }
+            return new Format(payloadType, List.copyOf(attributes));
         }
     }
 
@@ -54,35 +64,40 @@ record OfferSdp(IceCredentials ice, Fingerprint fingerprint, List<InetSocketAddr
      * @param direction as offered: {@code recvonly} is ours to send on
      * @param codec its first one
      * @param repair what repeats that codec's packets (RFC 4588); may be {@link Format#NONE}
+     * @param formats all that are offered, in their order
      * @param extensions offered ids
      * @param rids of the simulcast encodings that the server takes, in its order, with a tilde before those that are to pause (RFC 8853)
      */
     record Section(String kind, int port, String protocol, String mid, String direction, Format codec, Format repair,
-            Map<HeaderExtension, Integer> extensions, List<String> rids) {
+            List<Format> formats, Map<HeaderExtension, Integer> extensions, List<String> rids) {
 
         private static Section of(SdpSection section) {
             SdpAttributes attributes = section.attributes();
             boolean isRtp = section.protocol().endsWith("SAVPF");
-            Format codec = isRtp
-                    ? Format.of(Integer.parseInt(section.formats().get(0)), attributes)
-                    : new Format(0, List.of());
+            List<Format> formats = isRtp
+                    ? section.formats().stream().map(type -> Format.of(Integer.parseInt(type), attributes)).toList()
+                    : List.of(new Format(0, List.of()));
+            Format codec = formats.get(0);
             Format repair = attributes.all("fmtp").stream().map(line -> line.split(" "))
                     .filter(words -> words.length == 2 && words[1].equals("apt=" + codec.payloadType())).findFirst()
                     .map(words -> Format.of(Integer.parseInt(words[0]), attributes)).orElse(Format.NONE);
             String direction = Stream.of("sendonly", "recvonly", "inactive").filter(attributes::has).findFirst()
                     .orElse("sendrecv");
             return new Section(section.media(), section.port(), section.protocol(), attributes.first("mid").orElse(""),
-                    direction, codec, repair, extensions(attributes),
+                    direction, codec, repair, formats, extensions(attributes),
                     attributes.first("simulcast").filter(text -> text.startsWith("recv "))
                             .map(text -> List.of(text.substring(5).split(";"))).orElse(List.of()));
         }
 
         private static Map<HeaderExtension, Integer> extensions(SdpAttributes section) {
             Map<HeaderExtension, Integer> extensions = new EnumMap<>(HeaderExtension.class);
-            section.all("extmap").stream().map(EXTENSION::matcher).filter(Matcher::matches)
-                    .forEach(m -> Stream.of(HeaderExtension.values())
-                            .filter(extension -> extension.uri().equals(m.group(2)))
-                            .forEach(extension -> extensions.putIfAbsent(extension, Integer.parseInt(m.group(1)))));
+            for (String line : section.all("extmap")) {
+                String[] words = line.split(" ");
+                HeaderExtension extension = words.length < 2 ? null : EXTENSIONS.get(words[1]);
+                if (extension != null) {
+                    extensions.putIfAbsent(extension, Integer.parseInt(words[0].split("/")[0]));
+                }
+            }
             return extensions;
         }
 

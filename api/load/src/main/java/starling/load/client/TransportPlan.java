@@ -1,6 +1,7 @@
 package starling.load.client;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -30,10 +31,11 @@ record TransportPlan(ClientPlan client, ClientPath.Plan path, Dtls dtls, List<Tr
      */
     record Dtls(DtlsCertificate certificate, Fingerprint peer, List<SrtpProfile> srtp, int sctpPort) {}
 
-    /** All sections that share a transport use the same numbers for the same things (RFC 8843), so any will do. */
+    /** Only video has RTX, and the server sends with other payload types than it receives. Extensions have the same ids everywhere (RFC 8843). */
     static Downlink.Line line(int kbps, OfferSdp offer) {
-        return offer.sections().stream().filter(section -> section.kind().equals("video") && !section.unused())
-                .findFirst()
+        return offer.sections().stream().filter(section -> !section.isSctp() && !section.unused())
+                .max(Comparator.comparing((OfferSdp.Section section) -> section.kind().equals("video"))
+                        .thenComparing(section -> section.direction().equals("sendonly")))
                 .map(section -> new Downlink.Line(kbps,
                         section.extensions().getOrDefault(HeaderExtension.TRANSPORT_CC, -1),
                         section.repair().payloadType()))

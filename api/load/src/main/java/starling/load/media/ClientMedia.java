@@ -34,6 +34,8 @@ public final class ClientMedia {
     /** A sender that is never late has no longer time between two packets. */
     private static final long SEND_GAP_NANOS = 40_000_000L;
     private static final long KEY_FRAME_REQUEST_NANOS = SECOND / 2;
+    /** A standby that takes over skips more sequence numbers than this, and a short pause loses fewer. */
+    private static final int JUMP = 4_096;
 
     /** Where datagrams go. */
     public interface Output {
@@ -56,6 +58,7 @@ public final class ClientMedia {
     private int transportSequence;
     private int wanted;
     private boolean mendsPictures;
+    private boolean continuous;
     private long nextReportNanos;
 
     /**
@@ -118,6 +121,23 @@ public final class ClientMedia {
     /** From now on it asks for a key frame, too, when a picture stands because a packet is missing. */
     public void mendPictures() {
         mendsPictures = true;
+    }
+
+    /** A standby has nominated its path. Each track may now continue, jump ahead once, or be replaced. */
+    public void onNominated() {
+        for (ReceivedTrack track : received) {
+            track.mayJump = true;
+        }
+    }
+
+    /** Whether the latest media packet continued a known SSRC without a jump. After a nomination, that tells a move from a takeover. */
+    public boolean isContinuous() {
+        return continuous;
+    }
+
+    /** Tracks that never play again from now on have been replaced, and have no pause. */
+    public void expectNewSsrcs() {
+        received.forEach(track -> track.playback.mayEnd());
     }
 
     /** How many tracks of this kind it can play at present. */
@@ -213,8 +233,14 @@ public final class ClientMedia {
     private void onStamped(ReceivedTrack track, byte[] b, int off, int stamp, boolean counting, int window,
             long nowNanos) {
         stamps.accept(b, stamp);
-        track.sequence.unwrap(RtpHeader.sequenceNumber(b, off));
         boolean video = PayloadStamp.isVideo(b, stamp);
+        int sequence = RtpHeader.sequenceNumber(b, off);
+        continuous = track.sequence.started() && track.sequence.peek(sequence) - track.sequence.highest() < JUMP;
+        track.sequence.unwrap(sequence);
+        if (!continuous && track.mayJump && video) {
+            track.mayJump = false;
+            track.picture.onJump(b, stamp);
+        }
         int speech = RtpHeader.payloadOffset(b, off) + 1;
         // Of somebody who does not speak nothing need come.
         boolean steady = video || SpeechStamp.isSteady(b, speech);

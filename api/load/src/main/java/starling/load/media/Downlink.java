@@ -15,21 +15,32 @@ public final class Downlink {
     /**
      * How thin it is, and what was negotiated for it.
      *
+     * @param kbps 0 = unlimited
      * @param transportCcId of the header extension with the numbers that are reported; -1 = there are none
      * @param repairPayloadType of RTX; -1 = there is none
      */
     public record Line(int kbps, int transportCcId, int repairPayloadType) {}
 
-    private final Line plan;
     private final ThinLine line;
     private final DownlinkStats stats = new DownlinkStats();
     private final TransportCcRecorder arrivals = new TransportCcRecorder();
+    private Line plan;
     private long mediaSsrc;
     private long nextReportNanos;
 
     public Downlink(Line plan) {
         this.plan = plan;
         this.line = new ThinLine(plan.kbps());
+    }
+
+    /** After a re-offer; the rate stays. */
+    public void renegotiate(Line next) {
+        plan = next;
+    }
+
+    /** Whether datagrams have to pass {@link #enter} and {@link #leave}. */
+    public boolean isLimited() {
+        return plan.kbps() > 0;
     }
 
     /** A datagram from the server. */

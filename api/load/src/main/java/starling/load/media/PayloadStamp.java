@@ -66,7 +66,7 @@ public final class PayloadStamp {
         return CODECS[b[off + 5] & CODEC];
     }
 
-    static boolean isVideo(byte[] b, int off) {
+    public static boolean isVideo(byte[] b, int off) {
         return codec(b, off).kind() == MediaKind.VIDEO;
     }
 

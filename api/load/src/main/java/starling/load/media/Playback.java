@@ -66,6 +66,11 @@ final class Playback {
         wasSilent = !isPlaying(nowNanos);
     }
 
+    /** The track may be replaced by one with another SSRC, so its pause counts only if it plays again. */
+    void mayEnd() {
+        wasSilent = true;
+    }
+
     /** The longest pause since {@link #watch}, one that still lasts included; -1 if it has not played since before that. */
     long longestPauseNanos(long nowNanos) {
         return !begun || wasSilent ? -1 : Math.max(longestNanos, nowNanos - playedNanos);

@@ -26,6 +26,7 @@ final class ReceivedPicture {
     private int wanted;
     private long wantedNanos;
     private boolean granted;
+    private boolean jumped;
 
     /** @param wanted the encoding that the client has asked for */
     ReceivedPicture(EncodingStats stats, int wanted, long nowNanos) {
@@ -69,19 +70,26 @@ final class ReceivedPicture {
             stats.missing -= counts ? 1 : 0;
             return;
         }
-        if (encoding != NOTHING) {
+        if (encoding != NOTHING && !jumped) {
             boolean complete = sent == encoding ? goesOn(b, stamp, steps, counts) : begins(b, stamp, steps);
             checkFrame(b, off, stamp, complete, sent != encoding);
         }
         if (sent != encoding) {
             onEncoding(sent, counts, nowNanos);
         }
+        jumped = false;
         sequence = RtpHeader.sequenceNumber(b, off);
         number = PayloadStamp.number(b, stamp);
         marker = RtpHeader.marker(b, off);
         timestamp = RtpHeader.timestamp(b, off);
         captureMicros = PayloadStamp.captureMicros(b, stamp);
         picture = VideoPayload.picture(PayloadStamp.codec(b, stamp), b, RtpHeader.payloadOffset(b, off));
+    }
+
+    /** A standby continues the stream with this packet. Numbers and picture ids may jump, so it must begin a key frame. */
+    void onJump(byte[] b, int stamp) {
+        jumped = true;
+        stats.keyFrameBreaks += PayloadStamp.isKeyFrame(b, stamp) ? 0 : 1;
     }
 
     /** Whether no packet is missing before the next one of the same encoding. */

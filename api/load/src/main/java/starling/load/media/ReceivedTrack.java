@@ -22,6 +22,8 @@ final class ReceivedTrack {
     int lastNumber;
     long lastSendNanos;
     boolean keyFrameSeen;
+    /** A standby has nominated its path, and the track has not jumped since. */
+    boolean mayJump;
     long lastKeyFrameRequestNanos = Long.MIN_VALUE / 2;
     /** Middle 32 bits of the last sender report's NTP time, and when it came. */
     long lastSenderReport;

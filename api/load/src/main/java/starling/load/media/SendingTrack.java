@@ -21,6 +21,10 @@ public final class SendingTrack {
     private static final int AUDIO_BYTES = 120;
     /** Of somebody who does not speak: encoders need less for that. */
     private static final int SILENCE_BYTES = 40;
+    /** In silence, Opus with DTX sends one packet in 400 ms. */
+    private static final int DTX_FRAMES = 20;
+    /** -127 dBov, no voice (RFC 6464). */
+    private static final int SILENT_LEVEL = 127;
     /** CELT full band, 20 ms, one frame (RFC 6716 3.1). */
     private static final byte OPUS_TOC = 0x78;
     private static final double SPREAD = 0.4;
@@ -41,6 +45,7 @@ public final class SendingTrack {
     private final long gapNanos;
     /** Null: always the same sound. */
     private @Nullable Voice voice;
+    private boolean dtx;
     private int sequenceNumber;
     private long timestamp;
     private int picture;
@@ -92,6 +97,19 @@ public final class SendingTrack {
     /** If this is sound, it is that of somebody who speaks now and then. */
     public void speak(@Nullable Voice with) {
         voice = video ? null : with;
+    }
+
+    /** If this is audio, it is silence with DTX from now on. */
+    public void silence() {
+        if (!video) {
+            dtx = true;
+            extensions.setAudioLevel(SILENT_LEVEL);
+        }
+    }
+
+    /** The time between two audio packets. */
+    public static long audioIntervalNanos(boolean dtx) {
+        return SECOND / AUDIO_FRAMES_PER_SECOND * (dtx ? DTX_FRAMES : 1);
     }
 
     /** Null: always the same sound, or a picture. */
@@ -182,7 +200,7 @@ public final class SendingTrack {
         }
         boolean last = index == packetsPerFrame - 1;
         long sendNanos = System.nanoTime();
-        int size = payloadSize;
+        int size = dtx ? SILENCE_BYTES : payloadSize;
         if (voice != null) {
             voice.next(window, nowNanos, sendNanos);
             extensions.setAudioLevel(voice.audioLevel());
@@ -245,7 +263,7 @@ public final class SendingTrack {
             return;
         }
         index = 0;
-        frameNanos += intervalNanos;
+        frameNanos += dtx ? DTX_FRAMES * intervalNanos : intervalNanos;
         if (nowNanos - frameNanos > SECOND) {
             frameNanos += (nowNanos - frameNanos) / intervalNanos * intervalNanos;
         }

@@ -13,8 +13,14 @@ final class Call {
     private static final long SETTLE_NANOS = 3_000_000_000L;
 
     private final List<Person> people = new ArrayList<>();
+    private final boolean broadcast;
     private boolean watching;
     private long movedNanos;
+
+    /** @param broadcast whether the first person only sends, and the others only receive */
+    Call(boolean broadcast) {
+        this.broadcast = broadcast;
+    }
 
     void add(Person person) {
         people.add(person);
@@ -46,6 +52,10 @@ final class Call {
 
     /** @param whole whether only those count who see and hear all others */
     int there(boolean whole, long nowNanos) {
+        if (broadcast) {
+            return (int) (people.stream().limit(1).filter(Person::isConnected).count()
+                    + people.stream().filter(person -> person.isThere(nowNanos)).count());
+        }
         return (int) people.stream().filter(
                 person -> whole ? person.seesAndHears(people.size() - 1, nowNanos) : person.isThere(nowNanos))
                 .count();

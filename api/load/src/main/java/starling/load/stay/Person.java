@@ -1,5 +1,6 @@
 package starling.load.stay;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -27,6 +28,11 @@ public final class Person {
 
     /** Hears what happens to somebody, through all his connections; on the loop's thread. */
     public interface Witness {
+        /** @see ClientListener#secured */
+        default void secured(LoadClient connection) {}
+
+        default void reOffered() {}
+
         /** @see ClientListener#restarted */
         default void restarted(long nowNanos) {}
 
@@ -35,6 +41,9 @@ public final class Person {
 
         /** @see ClientListener#takenOver */
         default void takenOver() {}
+
+        /** The standby that has nominated its path continues the media without a jump, so this was a move. */
+        default void promoted(long nowNanos) {}
 
         /** @param nanos from the last media packet before a takeover to the first after it, including this tool's own pauses */
         default void resumedAfter(long nanos) {}
@@ -93,6 +102,10 @@ public final class Person {
 
     synchronized boolean isJoining() {
         return !joining.isDone();
+    }
+
+    synchronized boolean isConnected() {
+        return current != null && joining.isDone() && current.failure() == null;
     }
 
     private void onEnded(LoadClient connection, boolean attempt, String why) {
@@ -160,10 +173,27 @@ public final class Person {
         }
 
         @Override
+        public void secured() {
+            witness.secured(connection);
+        }
+
+        @Override
+        public void received(JsonNode message) {
+            if (message.path("type").asText().equals("re-offer")) {
+                witness.reOffered();
+            }
+        }
+
+        @Override
         public void heard(long nowNanos) {
             if (resuming) {
                 resuming = false;
-                witness.resumedAfter(nowNanos - heardNanos);
+                if (connection.media().isContinuous()) {
+                    witness.promoted(nowNanos);
+                } else {
+                    connection.media().expectNewSsrcs();
+                    witness.resumedAfter(nowNanos - heardNanos);
+                }
             }
             onHeard(connection, nowNanos);
         }

@@ -9,15 +9,18 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import starling.load.client.ClientHost;
 import starling.load.client.ClientLoop;
 import starling.load.client.ClientOptions;
+import starling.load.client.ClientPlan;
+import starling.load.client.ClientRole;
+import starling.load.client.LoadClient;
+import starling.load.media.SendingTrack;
 
 /** Calls that go on while something is done to the nodes. */
 public final class StayRun {
-    /** Between two who come. */
-    private static final Duration PACE = Duration.ofMillis(50);
     /** A slow cluster sets the pace. Otherwise joins would pile up, time out and be repeated. */
     private static final int MAX_JOINING = 10;
     /** Up to this frame rate, video without audio needs no exact timing. */
@@ -26,8 +29,7 @@ public final class StayRun {
 
     private final List<URI> urls;
     private final String channelPrefix;
-    private final int channels;
-    private final int peopleOfEach;
+    private final StayPlan plan;
     private final ClientOptions options;
     private final boolean movable;
     private final PrintStream progress;
@@ -36,12 +38,11 @@ public final class StayRun {
     private final AtomicInteger connections = new AtomicInteger();
     private final CountDownLatch end = new CountDownLatch(1);
 
-    public StayRun(List<URI> urls, String channelPrefix, int channels, int peopleOfEach, ClientOptions options,
+    public StayRun(List<URI> urls, String channelPrefix, StayPlan plan, ClientOptions options,
             PrintStream progress) {
         this.urls = urls;
         this.channelPrefix = channelPrefix;
-        this.channels = channels;
-        this.peopleOfEach = peopleOfEach;
+        this.plan = plan;
         this.options = options;
         this.movable = options.transport().dataChannels();
         this.progress = progress;
@@ -53,28 +54,36 @@ public final class StayRun {
         return true;
     }
 
-    /** @param length from when everybody is there */
-    public StayResult run(Duration length) throws IOException, InterruptedException {
-        StayResult result = new StayResult(channels * peopleOfEach, movable);
-        Stream.generate(Call::new).limit(channels).forEach(calls::add);
+    /**
+     * @param length from when everybody is there
+     * @param control gets the run's {@link Impact} then
+     */
+    public StayResult run(Duration length, Consumer<Impact> control) throws IOException, InterruptedException {
+        int channels = plan.channels();
+        StayResult result = new StayResult(plan.connections(), movable);
+        Stream.generate(() -> new Call(plan.broadcast())).limit(channels).forEach(calls::add);
         try (ClientHost host = new ClientHost(options, 1, 1, Thread.NORM_PRIORITY)) {
             ClientLoop loop = host.loops().get(0);
-            loop.setSendingOnTicks(!options.sent().audio() && options.sent().videoFps() <= LOW_FPS);
-            for (int i = 0; i < channels * peopleOfEach && end.getCount() > 0; i++) {
+            ClientOptions.Sent sent = options.sent();
+            loop.setSendingOnTicks(plan.browser() || !sent.audio() && sent.videoFps() <= LOW_FPS);
+            Impact impact = new Impact(loop, plan, sent.videoFps());
+            for (int i = 0; i < plan.connections() && end.getCount() > 0; i++) {
                 String channel = channelPrefix + "-" + i % channels;
                 Call call = calls.get(i % channels);
-                Person person = new Person(urls,
-                        () -> host.participant(channel, connections.getAndIncrement()), loop, new Notes(call, result));
+                ClientRole role = plan.role(i);
+                Person person = new Person(urls, () -> client(host, channel, role), loop,
+                        new Notes(call, result, plan, impact.add(role.receives())));
                 loop.post(() -> call.add(person));
                 people.add(person);
                 person.connect();
                 do {
-                    end.await(PACE.toMillis(), TimeUnit.MILLISECONDS);
+                    end.await(plan.pace().toMillis(), TimeUnit.MILLISECONDS);
                 } while (end.getCount() > 0 && people.stream().filter(Person::isJoining).count() >= MAX_JOINING);
             }
             progress(loop, result, ARRIVAL, true);
             loop.post(result::begin);
             loop.setCountingGaps(true);
+            control.accept(impact);
             progress.println("measuring");
             progress(loop, result, length, false);
             loop.ask(() -> {
@@ -86,6 +95,15 @@ public final class StayRun {
             Thread.sleep(500);
         }
         return result;
+    }
+
+    private LoadClient client(ClientHost host, String channel, ClientRole role) {
+        LoadClient client = host
+                .client(new ClientPlan(channel, role, connections.getAndIncrement() & 0xFFFF, 0, false, null, null));
+        if (plan.browser()) {
+            client.negotiateLikeBrowser();
+        }
+        return client;
     }
 
     /** Says once a second how many are there. */
@@ -108,9 +126,35 @@ public final class StayRun {
     }
 
     /** Writes down what happens to somebody of this call. */
-    private record Notes(Call call, StayResult result) implements Person.Witness {
+    private record Notes(Call call, StayResult result, StayPlan plan, Impact.Client impact) implements Person.Witness {
+        @Override
+        public void secured(LoadClient connection) {
+            if (plan.isSilent(connection.plan().number())) {
+                connection.media().sending().forEach(SendingTrack::silence);
+            }
+            connection.media().watchStamps(impact::onPacket);
+        }
+
+        @Override
+        public void reOffered() {
+            impact.reOffers++;
+        }
+
+        @Override
+        public void takenOver() {
+            long now = System.nanoTime();
+            call.moving(now);
+            impact.onSwitched(now);
+        }
+
+        @Override
+        public void promoted(long nowNanos) {
+            result.moves().followed(true);
+        }
+
         @Override
         public void restarted(long nowNanos) {
+            impact.iceRestarts++;
             call.moving(nowNanos);
         }
 
@@ -123,11 +167,16 @@ public final class StayRun {
         public void followed(boolean elsewhere, long nowNanos) {
             call.moving(nowNanos);
             result.moves().followed(elsewhere);
+            if (elsewhere) {
+                impact.onSwitched(nowNanos);
+            }
         }
 
         @Override
         public void notified(String event) {
             result.moves().notified(event);
+            impact.joins += event.equals("connection.created") ? 1 : 0;
+            impact.leaves += event.equals("connection.destroyed") ? 1 : 0;
         }
 
         @Override
@@ -138,6 +187,7 @@ public final class StayRun {
         @Override
         public void ended(String connectionId, boolean attempt, String why) {
             result.ended(attempt, why);
+            impact.ended |= !attempt;
         }
     }
 }

@@ -1,0 +1,76 @@
+// Kills or drains the first node of `standby`, and follows the recovery.
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { compilerSeconds, cpuSeconds } from './crowd-node.mjs';
+import { sleep } from './lib.mjs';
+import { sum } from './standby-calls.mjs';
+
+const SAMPLE_MS = 1000;
+
+/** An event's `begin` returns the process whose exit completes it, and `undo` makes the first node take calls again. */
+export const failover = {
+  label: 'kill -9', verb: 'taken over', survivors: (cluster) => cluster.nodes.slice(1),
+  begin({ nodes: [{ p }] }) { p.kill('SIGKILL'); return p; },
+  async undo(cluster) { cluster.launchNode(cluster.nodes[0]); },
+};
+
+export const drain = {
+  label: 'drain --move', verb: 'moved', survivors: (cluster) => cluster.nodes,
+  begin: (cluster) => drainCommand(cluster, '--move', '--calls-only'),
+  async undo(cluster) { await once(drainCommand(cluster, '--cancel'), 'exit'); },
+};
+
+function drainCommand(cluster, ...args) {
+  return cluster.launch([join(cluster.root, 'scripts/starling'), 'drain', ...args, '--config', join(cluster.nodes[0].dir, 'sora.conf')], {}, join(cluster.out, 'drain.log'));
+}
+
+/** Starts the cluster and its calls, and returns the figures of the event. */
+export async function measure(o, cluster) {
+  await cluster.start();
+  if (o.rehearse) {
+    console.log('rehearsal');
+    await cluster.connect(o.rehearse);
+    await follow(o, cluster);
+    await cluster.processes.stop(cluster.load);
+    await o.event.undo(cluster);
+    await cluster.untilReady();
+    await cluster.untilAll('rid of the rehearsal', async () => sum(await cluster.metrics('connections', 'standby_connections')) === 0);
+  }
+  await cluster.connect(o.viewers ?? o.calls);
+  await sleep(o.warm * 1000);
+  for (let i = 0; i < o.busy; i++) cluster.processes.spawn(['sh', '-c', 'while :; do :; done'], 'ignore');
+  const cached = readFileSync(`/proc/${cluster.nodes[1].p.pid}/cmdline`, 'utf8').includes('-XX:AOTCache=');
+  return { ...await follow(o, cluster), root: cluster.root, cached };
+}
+
+/** Until all connections have media and a standby again, or the limit. Times are seconds since the event; one that was not reached is missing. */
+async function follow({ event, limit }, cluster) {
+  const all = cluster.connections, pids = event.survivors(cluster).map((node) => node.p.pid);
+  const used = () => ({ nodes: sum(pids.map((pid) => cpuSeconds(pid))), jit: sum(pids.map((pid) => compilerSeconds(pid))), tool: cpuSeconds(cluster.load.pid) });
+  const before = used(), r = { all, standbys: 0, arrived: 0, fall: 0 };
+  await cluster.ask('mark');
+  const begun = performance.now(), seconds = () => (performance.now() - begun) / 1000;
+  let ended = false, peak = 0, printed = '';
+  event.begin(cluster).on('exit', (code) => { ended = true; if (code === 0) r.drained = seconds(); });
+  while (!(ended && r.covered && r.cpuToMedia) && seconds() < limit) {
+    await sleep(SAMPLE_MS);
+    const [arrived, held] = await cluster.metrics('connections', 'standby_connections');
+    // The gauge also counts the old standbys of connections that have not arrived. It is exact only while none is arriving.
+    if (arrived && arrived <= r.arrived) r.standbys = Math.max(0, held - Math.max(0, all - r.arrived));
+    peak = Math.max(peak, r.standbys);
+    r.fall = Math.max(r.fall, peak - r.standbys);
+    r.arrived = Math.max(r.arrived, arrived);
+    r.clients = await cluster.ask('report');
+    r.seconds = seconds();
+    r.cpu = Object.fromEntries(Object.entries(used()).map(([key, value]) => [key, value - before[key]]));
+    if (arrived >= all) r.allArrived ??= r.seconds;
+    if (r.standbys >= all) r.covered ??= r.seconds;
+    if (r.clients.resumed === r.clients.receivers) r.cpuToMedia ??= r.cpu;
+    const state = `${arrived} of ${all} ${event.verb}, ${r.standbys} standbys, ${r.clients.resumed} with media, ${r.clients.ice_restarts} ICE restarts`;
+    const { nodes, jit, tool } = r.cpu;
+    if (state !== printed) console.log(`${r.seconds.toFixed(1)} s after ${event.label}: ${state}; CPU: nodes ${nodes.toFixed(1)} s (JIT ${jit.toFixed(1)} s), load tool ${tool.toFixed(1)} s`);
+    printed = state;
+  }
+  return r;
+}
