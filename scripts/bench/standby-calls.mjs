@@ -1,12 +1,14 @@
 // The cluster of `standby`, with the load tool's clients on its first node.
-import { readFileSync, rmSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { Cluster, ROOT } from './cluster.mjs';
 import { http, sleep } from './lib.mjs';
 
 // Real clients have CPUs of their own, so the tool's loop and its collector go before the nodes. That takes root.
-const LOAD_JVM = '-XX:TieredStopAtLevel=1 -XX:JavaPriority10_To_OSPriority=-15 -XX:VMThreadPriority=-15';
+const PRIORITIES = '-XX:JavaPriority10_To_OSPriority=-15 -XX:VMThreadPriority=-15';
+// Only the optimizing compiler uses the CPU's instructions for AES, GHASH and SHA. For the rest of the tool it costs more than it saves.
+const DIRECTIVES = '[{match: ["com/sun/crypto/provider/*.*", "sun/security/provider/*.*"], c2: {Exclude: false}}, {match: "*.*", c2: {Exclude: true}}]';
 export const sum = (values) => values.reduce((a, b) => a + b, 0);
 
 export class Calls extends Cluster {
@@ -28,12 +30,14 @@ export class Calls extends Cluster {
 
   /** size: of calls, or of a broadcast's viewers. */
   async connect(size) {
-    const { viewers, people, load } = this.o, log = join(this.out, 'load.log');
+    const { viewers, people, load } = this.o, log = join(this.out, 'load.log'), directives = join(this.out, 'load-compiler.json');
     const shape = viewers ? ['--broadcast', '--channels', 1, '--people', size + 1] : ['--channels', size, '--people', people];
     this.connections = viewers ? size + 1 : size * people;
     rmSync(log, { force: true });
+    writeFileSync(directives, DIRECTIVES);
+    const jvm = `${PRIORITIES} -XX:+UnlockDiagnosticVMOptions -XX:-DisplayVMOutput -XX:CompilerDirectivesFile=${directives}`;
     this.load = this.launch([join(ROOT, 'scripts/load'), 'stay', '--movable', '--control', '--url', this.nodes[0].url, ...shape, ...load].map(String),
-      { LOAD_JAVA_OPTS: `${LOAD_JVM} ${process.env.LOAD_JAVA_OPTS ?? ''}` }, log, 'pipe', 'pipe');
+      { LOAD_JAVA_OPTS: `${jvm} ${process.env.LOAD_JAVA_OPTS ?? ''}` }, log, 'pipe', 'pipe');
     this.load.stdin.on('error', () => {}); // `ask` reports the tool's end
     this.lines = createInterface({ input: this.load.stdout })[Symbol.asyncIterator]();
     while (!readFileSync(log, 'utf8').includes('measuring')) {

@@ -6,7 +6,7 @@ import { compilerSeconds, cpuSeconds } from './crowd-node.mjs';
 import { sleep } from './lib.mjs';
 import { sum } from './standby-calls.mjs';
 
-const SAMPLE_MS = 1000;
+const SAMPLE_MS = 500;
 
 /** An event's `begin` returns the process whose exit completes it, and `undo` makes the first node take calls again. */
 export const failover = {
@@ -51,26 +51,35 @@ async function follow({ event, limit }, cluster) {
   const before = used(), r = { all, standbys: 0, arrived: 0, fall: 0 };
   await cluster.ask('mark');
   const begun = performance.now(), seconds = () => (performance.now() - begun) / 1000;
-  let ended = false, peak = 0, printed = '';
+  let ended = false, printed = '';
   event.begin(cluster).on('exit', (code) => { ended = true; if (code === 0) r.drained = seconds(); });
-  while (!(ended && r.covered && r.cpuToMedia) && seconds() < limit) {
+  const goesOn = () => !(ended && r.covered && r.cpuToMedia) && seconds() < limit;
+  const counted = countOnNodes(cluster, r, seconds, goesOn); // apart, because busy nodes take seconds to answer
+  do {
     await sleep(SAMPLE_MS);
-    const [arrived, held] = await cluster.metrics('connections', 'standby_connections');
-    // The gauge also counts the old standbys of connections that have not arrived. It is exact only while none is arriving.
-    if (arrived && arrived <= r.arrived) r.standbys = Math.max(0, held - Math.max(0, all - r.arrived));
-    peak = Math.max(peak, r.standbys);
-    r.fall = Math.max(r.fall, peak - r.standbys);
-    r.arrived = Math.max(r.arrived, arrived);
     r.clients = await cluster.ask('report');
     r.seconds = seconds();
     r.cpu = Object.fromEntries(Object.entries(used()).map(([key, value]) => [key, value - before[key]]));
-    if (arrived >= all) r.allArrived ??= r.seconds;
-    if (r.standbys >= all) r.covered ??= r.seconds;
     if (r.clients.resumed === r.clients.receivers) r.cpuToMedia ??= r.cpu;
-    const state = `${arrived} of ${all} ${event.verb}, ${r.standbys} standbys, ${r.clients.resumed} with media, ${r.clients.ice_restarts} ICE restarts`;
+    const state = `${r.arrived} of ${all} ${event.verb}, ${r.standbys} standbys, ${r.clients.resumed} with media, ${r.clients.ice_restarts} ICE restarts`;
     const { nodes, jit, tool } = r.cpu;
     if (state !== printed) console.log(`${r.seconds.toFixed(1)} s after ${event.label}: ${state}; CPU: nodes ${nodes.toFixed(1)} s (JIT ${jit.toFixed(1)} s), load tool ${tool.toFixed(1)} s`);
     printed = state;
-  }
+  } while (goesOn());
+  await counted;
   return r;
+}
+
+async function countOnNodes(cluster, r, seconds, goesOn) {
+  for (let peak = 0; await sleep(2 * SAMPLE_MS), goesOn();) {
+    const [arrived, held] = await cluster.metrics('connections', 'standby_connections').catch(() => []);
+    if (!arrived || !goesOn()) continue;
+    // The gauge also counts the old standbys of connections that have not arrived. It is exact only while none is arriving.
+    if (arrived <= r.arrived) r.standbys = Math.max(0, held - Math.max(0, r.all - r.arrived));
+    peak = Math.max(peak, r.standbys);
+    r.fall = Math.max(r.fall, peak - r.standbys);
+    r.arrived = Math.max(r.arrived, arrived);
+    if (arrived >= r.all) r.allArrived ??= seconds();
+    if (r.standbys >= r.all) r.covered ??= seconds();
+  }
 }

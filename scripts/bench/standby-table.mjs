@@ -6,9 +6,9 @@ const pause = (key, name) => [`${name}: p50, p99, max (ms)`, 0, ({ clients: { [k
 const rows = ({ verb }) => [
   ['connections with media again, and that ended', 0, ({ clients: c }) => [c.resumed, c.ended]],
   pause('audio_pause', 'audio pause'), pause('speech_pause', 'the same of those who talk'), pause('video_pause', 'video pause'),
-  ['all clients have switched nodes (s)', 1, ({ all, clients: c }) => [c.switched === all ? c.last_switch_ms / 1000 : undefined]],
+  ['clients switch nodes: first, last (s)', 1, ({ all, clients: c }) => [c.switched ? c.first_switch_ms / 1000 : undefined, c.switched === all ? c.last_switch_ms / 1000 : undefined]],
   ['all have media again (s)', 1, ({ clients: c }) => [c.resumed === c.receivers ? c.last_resume_ms / 1000 : undefined]],
-  [`the nodes count all as ${verb} (s)`, 1, (r) => [r.allArrived]],
+  ['the other nodes list all connections (s)', 1, (r) => [r.allArrived]],
   ['the drain has ended (s)', 1, (r) => verb === 'moved' && [r.drained]],
   ['all have a new standby (s)', 1, (r) => [r.covered]],
   ['new standbys: at the end, largest fall', 0, (r) => [r.standbys, r.fall]],

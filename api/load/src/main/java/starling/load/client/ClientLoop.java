@@ -21,6 +21,8 @@ public final class ClientLoop implements AutoCloseable {
     private static final long TICK_NANOS = 20_000_000L;
     /** A turn that takes longer is a pause of this tool: the machine was busy with something else. */
     private static final long STALL_NANOS = 20_000_000L;
+    /** While it sends only on ticks, each client's timers run on one of this many. */
+    private static final int TIMER_TICKS = 5;
     private static final int BUFFER_SIZE = 2_048;
 
     /** What is attached to a key of the selector. */
@@ -34,7 +36,7 @@ public final class ClientLoop implements AutoCloseable {
         /** Sends what is due; returns when there is more to do. */
         long sendDue(int window, long nowNanos);
 
-        /** Timers; called every 20 ms. */
+        /** Timers; called every 20 ms, or every 100 ms while the loop sends only on ticks. */
         void onTick(long nowNanos);
 
         /** Closes them without a word to the server. */
@@ -50,6 +52,7 @@ public final class ClientLoop implements AutoCloseable {
     private final ByteBuffer incomingBuffer = ByteBuffer.wrap(incoming);
     private final byte[] frame = new byte[BUFFER_SIZE];
     private final ByteBuffer outgoing = ByteBuffer.allocateDirect(BUFFER_SIZE);
+    private int timerTurn;
     private volatile boolean running = true;
     private volatile int sendWindow;
     private volatile int countWindow;
@@ -99,7 +102,7 @@ public final class ClientLoop implements AutoCloseable {
         countingGaps = counting;
     }
 
-    /** Sends only every 20 ms, which saves a visit to all clients after each packet. */
+    /** Sends only every 20 ms, which saves a visit to all clients after each packet, and runs timers only every 100 ms. */
     public void setSendingOnTicks(boolean onTicks) {
         sendingOnTicks = onTicks;
     }
@@ -107,6 +110,10 @@ public final class ClientLoop implements AutoCloseable {
     /** This loop's counters; read them on its thread, or after it has answered. */
     public LoopStats stats() {
         return stats;
+    }
+
+    boolean isSendingOnTicks() {
+        return sendingOnTicks;
     }
 
     Selector selector() {
@@ -194,7 +201,9 @@ public final class ClientLoop implements AutoCloseable {
     }
 
     private void tick(long now) {
-        for (int i = 0; i < sockets.size(); i++) {
+        int step = sendingOnTicks ? TIMER_TICKS : 1;
+        timerTurn = (timerTurn + 1) % step;
+        for (int i = timerTurn; i < sockets.size(); i += step) {
             sockets.get(i).onTick(now);
         }
     }

@@ -19,6 +19,8 @@ final class ClientPaths {
     static final long FORMER_NANOS = 5_000_000_000L;
     /** After this long without a packet from its node, the client also sends to the standby. */
     private static final long SILENT_NANOS = 3_500_000_000L;
+    /** Meanwhile it checks its node only this often. A thousand clients that check every 50 ms would keep their loop busy. */
+    private static final long SILENT_TICK_NANOS = 1_000_000_000L;
     private static final long CHECK_NANOS = IceTimers.DEFAULT.connectedIntervalNanos();
     /** A released standby falls silent, which is no reason for faster checks. */
     private static final IceTimers STANDBY_TIMERS = new IceTimers(CHECK_NANOS, CHECK_NANOS, CHECK_NANOS,
@@ -59,6 +61,7 @@ final class ClientPaths {
     private long formerEndsNanos;
     private @Nullable ClientPath standby;
     private long heardNanos;
+    private long tickedNanos;
     private boolean silent;
     private boolean closed;
 
@@ -102,8 +105,11 @@ final class ClientPaths {
     }
 
     void onTick(long nowNanos) {
-        current.onTick(nowNanos);
         silent = nowNanos - heardNanos >= SILENT_NANOS;
+        if (!silent || standby == null || nowNanos - tickedNanos >= SILENT_TICK_NANOS) {
+            tickedNanos = nowNanos;
+            current.onTick(nowNanos);
+        }
         if (standby != null) {
             standby.onTick(nowNanos);
         }

@@ -46,11 +46,14 @@ final class ClientTransport implements ClientLoop.ClientSocket {
     private final Events events;
     /** Null: the line carries whatever comes. */
     private final @Nullable Downlink downlink;
+    private final boolean limited;
     private final HandshakeLink link = new HandshakeLink(this::sendFromDtls);
     private ClientPaths paths;
     private DtlsAssociation association;
     private ClientMedia media;
     private SignalingChannels channels;
+    /** Before this time, {@link #sendDue} has nothing to do. Asking every part of every client would be most of an idle loop's work. */
+    private long dueNanos = Long.MIN_VALUE;
     private boolean closed;
 
     /** @param handshakes bounded pool; a handshake blocks one of its threads */
@@ -62,6 +65,7 @@ final class ClientTransport implements ClientLoop.ClientSocket {
         this.random = random;
         this.events = events;
         this.downlink = plan.line() == null ? null : new Downlink(plan.line());
+        this.limited = plan.line() != null && plan.line().kbps() > 0;
     }
 
     /** Null until it is secured. */
@@ -78,7 +82,7 @@ final class ClientTransport implements ClientLoop.ClientSocket {
         ClientPath.Means means = new ClientPath.Means((to, receiver) -> new LoopSocket(loop, to, receiver), random,
                 loop.frame());
         try {
-            paths = new ClientPaths(plan.path(), means, downlink != null && downlink.isLimited() ? downlink : null,
+            paths = new ClientPaths(plan.path(), means, limited ? downlink : null,
                     new PathEvents(), System.nanoTime());
         } catch (IOException e) {
             fail("socket: " + e.getMessage());
@@ -119,17 +123,19 @@ final class ClientTransport implements ClientLoop.ClientSocket {
     /** Also takes what is through a thin line. */
     @Override
     public long sendDue(int window, long nowNanos) {
-        long next = closed ? Long.MAX_VALUE : paths.receiveDue(nowNanos);
-        if (channels != null && !closed) {
-            next = Math.min(next, channels.sendDue());
+        long next = closed || !limited ? Long.MAX_VALUE : paths.receiveDue(nowNanos);
+        if (nowNanos >= dueNanos) {
+            dueNanos = channels == null || closed ? Long.MAX_VALUE : channels.sendDue();
+            dueNanos = media == null || closed ? dueNanos : Math.min(dueNanos, media.sendDue(window, nowNanos));
         }
-        return media == null || closed ? next : Math.min(next, media.sendDue(window, nowNanos));
+        return Math.min(next, dueNanos);
     }
 
     /** Answers by data channel. */
     void reAnswer(String sdp) {
         if (!closed) {
             channels.reAnswer(sdp);
+            dueNanos = Long.MIN_VALUE;
         }
     }
 
@@ -176,6 +182,7 @@ final class ClientTransport implements ClientLoop.ClientSocket {
     }
 
     private void onDtls(byte[] b, int off, int len) {
+        dueNanos = Long.MIN_VALUE;
         if (association == null) {
             link.offer(b, off, len);
         } else if (!association.handle(b, off, len)) {
@@ -199,6 +206,7 @@ final class ClientTransport implements ClientLoop.ClientSocket {
     private void onSecured(DtlsAssociation done) {
         long now = System.nanoTime();
         association = done;
+        dueNanos = Long.MIN_VALUE;
         List<SendingTrack> tracks = new ArrayList<>();
         long firstFrame = now + random.nextInt(FRAME_NANOS);
         for (TrackPlan track : plan.tracks()) {

@@ -12,10 +12,14 @@ import java.nio.channels.SelectionKey;
 final class LoopSocket implements ClientSockets.Socket, ClientLoop.Reader {
     private static final int RECEIVE_BUFFER = 1 << 20;
     private static final int READS_AT_ONCE = 64;
+    /** A loop that sends only on ticks leaves a closed port alone for this long: each datagram would cost an ICMP message and an exception. */
+    private static final long REFUSED_NANOS = 1_000_000_000L;
 
     private final ClientLoop loop;
     private final ClientSockets.Receiver receiver;
     private final DatagramChannel channel;
+    private boolean refused;
+    private long refusedNanos;
 
     LoopSocket(ClientLoop loop, InetSocketAddress to, ClientSockets.Receiver receiver) throws IOException {
         this.loop = loop;
@@ -44,14 +48,18 @@ final class LoopSocket implements ClientSockets.Socket, ClientLoop.Reader {
                 receiver.received(b, length, System.nanoTime());
             }
         } catch (IOException e) {
-            // ICMP port unreachable: the server's socket is closed; ICE notices that it is gone
-            loop.stats().unsent++;
+            onRefused();
         }
     }
 
     @Override
     public void send(byte[] b, int off, int len) {
         if (!channel.isOpen() || len <= 0) {
+            return;
+        }
+        refused = refused && System.nanoTime() - refusedNanos < REFUSED_NANOS;
+        if (refused) {
+            loop.stats().unsent++;
             return;
         }
         ByteBuffer buffer = loop.outgoing();
@@ -61,8 +69,15 @@ final class LoopSocket implements ClientSockets.Socket, ClientLoop.Reader {
                 loop.stats().unsent++;
             }
         } catch (IOException e) {
-            loop.stats().unsent++;
+            onRefused();
         }
+    }
+
+    /** ICMP port unreachable: the server's socket is closed. ICE notices that it is gone. */
+    private void onRefused() {
+        loop.stats().unsent++;
+        refused = loop.isSendingOnTicks();
+        refusedNanos = System.nanoTime();
     }
 
     @Override

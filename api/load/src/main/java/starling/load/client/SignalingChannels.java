@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
+import java.util.zip.Inflater;
 import java.util.zip.InflaterInputStream;
 import org.jspecify.annotations.Nullable;
 import starling.core.datachannel.ChannelOffer;
@@ -28,6 +29,7 @@ import starling.core.sctp.SctpEnd;
  */
 final class SignalingChannels implements ClientChannels.Output {
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ThreadLocal<Inflater> INFLATER = ThreadLocal.withInitial(Inflater::new);
     /** For messages that are not complete yet. */
     private static final long MEMORY_BYTES = 4L << 20;
 
@@ -125,7 +127,9 @@ final class SignalingChannels implements ClientChannels.Output {
             return;
         }
         JsonNode received;
-        try (InflaterInputStream inflated = new InflaterInputStream(new ByteArrayInputStream(message))) {
+        Inflater inflater = INFLATER.get();
+        inflater.reset();
+        try (InflaterInputStream inflated = new InflaterInputStream(new ByteArrayInputStream(message), inflater)) {
             received = JSON.readTree(inflated);
         } catch (IOException e) {
             ends.accept("data channel: no JSON in a zlib stream: " + e.getMessage());

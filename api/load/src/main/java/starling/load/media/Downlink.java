@@ -23,7 +23,7 @@ public final class Downlink {
 
     private final ThinLine line;
     private final DownlinkStats stats = new DownlinkStats();
-    private final TransportCcRecorder arrivals = new TransportCcRecorder();
+    private final TransportCcRecorder arrivals;
     private Line plan;
     private long mediaSsrc;
     private long nextReportNanos;
@@ -31,16 +31,13 @@ public final class Downlink {
     public Downlink(Line plan) {
         this.plan = plan;
         this.line = new ThinLine(plan.kbps());
+        // Without a limit, a long gap is a standby's jump and no loss.
+        this.arrivals = new TransportCcRecorder(plan.kbps() == 0);
     }
 
     /** After a re-offer; the rate stays. */
     public void renegotiate(Line next) {
         plan = next;
-    }
-
-    /** Whether datagrams have to pass {@link #enter} and {@link #leave}. */
-    public boolean isLimited() {
-        return plan.kbps() > 0;
     }
 
     /** A datagram from the server. */

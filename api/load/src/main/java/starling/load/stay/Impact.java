@@ -8,6 +8,7 @@ import java.util.function.ToIntFunction;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import java.util.function.ToLongFunction;
+import java.util.stream.DoubleStream;
 import starling.core.json.Json;
 import starling.load.client.ClientLoop;
 import starling.load.media.PayloadStamp;
@@ -59,9 +60,10 @@ public final class Impact {
     private ObjectNode json(long nowNanos) {
         ObjectNode json = Json.object().put("receivers", sum(client -> client.receives ? 1 : 0))
                 .put("switched", sum(client -> client.switchedNanos != 0 ? 1 : 0))
-                .put("last_switch_ms", sinceMark(client -> client.switchedNanos))
+                .put("first_switch_ms", sinceMark(client -> client.switchedNanos).min().orElse(0))
+                .put("last_switch_ms", sinceMark(client -> client.switchedNanos).max().orElse(0))
                 .put("resumed", sum(client -> client.resumedNanos() != 0 ? 1 : 0))
-                .put("last_resume_ms", sinceMark(Client::resumedNanos))
+                .put("last_resume_ms", sinceMark(Client::resumedNanos).max().orElse(0))
                 .put("ended", sum(client -> client.ended ? 1 : 0))
                 .put("ice_restarts", sum(client -> client.iceRestarts))
                 .put("restarted_clients", sum(client -> Math.min(1, client.iceRestarts)))
@@ -84,10 +86,10 @@ public final class Impact {
         return clients.stream().mapToInt(count).sum();
     }
 
-    /** The latest of these times; 0 stands for none. */
-    private double sinceMark(ToLongFunction<Client> time) {
-        return clients.stream().mapToLong(time).filter(nanos -> nanos != 0).map(nanos -> nanos - markNanos).max()
-                .orElse(0) / 1e6;
+    /** In milliseconds, without the times that are 0. */
+    private DoubleStream sinceMark(ToLongFunction<Client> time) {
+        return clients.stream().mapToLong(time).filter(nanos -> nanos != 0)
+                .mapToDouble(nanos -> (nanos - markNanos) / 1e6);
     }
 
     /** One person's share. */

@@ -23,7 +23,7 @@ import starling.load.media.SendingTrack;
 public final class StayRun {
     /** A slow cluster sets the pace. Otherwise joins would pile up, time out and be repeated. */
     private static final int MAX_JOINING = 10;
-    /** Up to this frame rate, video without audio needs no exact timing. */
+    /** Up to this frame rate, video needs no exact timing. */
     private static final int LOW_FPS = 5;
     private static final Duration ARRIVAL = Duration.ofSeconds(60);
 
@@ -65,7 +65,8 @@ public final class StayRun {
         try (ClientHost host = new ClientHost(options, 1, 1, Thread.NORM_PRIORITY)) {
             ClientLoop loop = host.loops().get(0);
             ClientOptions.Sent sent = options.sent();
-            loop.setSendingOnTicks(plan.browser() || !sent.audio() && sent.videoFps() <= LOW_FPS);
+            loop.setSendingOnTicks(
+                    (!sent.audio() || plan.browser()) && (sent.videoKbps() == 0 || sent.videoFps() <= LOW_FPS));
             Impact impact = new Impact(loop, plan, sent.videoFps());
             for (int i = 0; i < plan.connections() && end.getCount() > 0; i++) {
                 String channel = channelPrefix + "-" + i % channels;

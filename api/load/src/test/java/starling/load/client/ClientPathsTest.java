@@ -150,6 +150,36 @@ class ClientPathsTest {
     }
 
     @Test
+    void shouldFollowEachPromotedStandbyWhileItsFormerNodeStillSends() throws IOException {
+        for (Server former = first; told.size() < 6;) {
+            Server standby = standBy();
+            standby.ice.outrank(servers.size(), now);
+            standby.ice.setRemote(standby.plan.local(), now);
+            pass(5 * TICK);
+            former.sendMedia();
+            standby.sendMedia();
+            int before = former.media;
+            paths.send(MEDIA, 0, 1);
+
+            assertEquals(List.of(before, 1), List.of(former.media, standby.media));
+            former = standby;
+        }
+        assertEquals(List.of("taken over", "media", "media", "taken over", "media", "media"), told);
+    }
+
+    @Test
+    void shouldCheckASilentNodeOnlyOnceASecondWhileItHasAStandby() throws IOException {
+        standBy();
+        first.open = false;
+        pass(9 * SECOND);
+        long before = first.ice.counters().receivedRequests;
+
+        pass(3 * SECOND);
+
+        assertEquals(3, first.ice.counters().receivedRequests - before);
+    }
+
+    @Test
     void shouldOutliveAStandbyAndReplaceIt() throws IOException {
         Server lost = standBy();
         lost.answers = false;

@@ -115,6 +115,22 @@ class SdpTest {
     }
 
     @Test
+    void shouldAcceptRedAndRtxLikeABrowser() {
+        AnswerSdp answers = new AnswerSdp(OWN, new Fingerprint("sha-256", "CC"), Map.of(MediaKind.VIDEO, 11L), false);
+        answers.acceptAll();
+        OfferSdp offer = OfferSdp.parse(OFFER.replace("SAVPF 109\na=mid:3",
+                "SAVPF 109 63\na=rtpmap:63 red/48000/2\na=mid:3")
+                + "m=video 9 UDP/TLS/RTP/SAVPF 98 99\na=mid:4\na=sendonly\na=rtpmap:98 VP8/90000\na=fmtp:99 apt=98\n");
+
+        String[] sections = answers.answer(offer).split("(?m)^m=");
+
+        assertTrue(sections[2].contains("a=fmtp:121 apt=120\r\n") && sections[2].contains("a=ssrc-group:FID 11 14\r\n"),
+                sections[2]);
+        assertTrue(sections[4].contains("SAVPF 109 63\r\n") && sections[4].contains("a=rtpmap:63 red/"), sections[4]);
+        assertEquals(99, TransportPlan.line(0, offer).repairPayloadType());
+    }
+
+    @Test
     void shouldSendEachTrackOnce() {
         AnswerSdp answers = new AnswerSdp(OWN, new Fingerprint("sha-256", "CC"), Map.of(MediaKind.AUDIO, 10L),
                 false);

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import starling.core.buffer.BigEndian;
 import starling.core.media.Codec;
 import starling.core.media.HeaderExtension;
+import starling.core.media.MediaKind;
 import starling.core.rtcp.RtcpKind;
 import starling.core.rtcp.RtcpReader;
 import starling.core.rtcp.RtcpWriter;
@@ -27,6 +28,7 @@ import starling.core.srtp.SrtpReceiver;
 import starling.core.srtp.SrtpSender;
 import starling.load.speech.Conversation;
 import starling.load.speech.Voice;
+import starling.load.stats.EncodingStats;
 import starling.load.stats.LoopStats;
 
 class ClientMediaTest {
@@ -219,6 +221,68 @@ class ClientMediaTest {
         assertEquals(3, to.receivedTracks());
         assertTrue(line.stats().repeatedBytes > 0);
         assertEquals(List.of(RtcpKind.RECEIVER_REPORT, RtcpKind.SDES, RtcpKind.TRANSPORT_CC), kinds());
+    }
+
+    /** @param skipped by the standby: none after a promotion, thousands after a takeover */
+    @ParameterizedTest
+    @CsvSource({"0, true", "16384, false", "32000, false"})
+    void shouldFollowAStandbyThatKeepsTheSsrc(int skipped, boolean continuous) {
+        ClientMedia from = media(true);
+        ClientMedia to = media(List.of(), new Downlink(new Downlink.Line(0, HeaderExtension.TRANSPORT_CC.id(), 121)));
+        List<byte[]> before = sendFor(from, SECOND, 1).stream().map(this::plain).toList();
+        sent.clear();
+        from.sending().get(0).requestKeyFrame(now);
+        List<byte[]> after = sendFor(from, SECOND, 1).stream().map(this::plain).toList();
+        int number = 60_000;
+        for (byte[] packet : before) {
+            arrive(to, numbered(packet, number++), now);
+        }
+        to.onTick(now + SECOND / 10);
+        sent.clear();
+
+        to.onNominated();
+        List<Boolean> continued = new ArrayList<>();
+        for (byte[] packet : after) {
+            BigEndian.put16(packet, 2, RtpHeader.sequenceNumber(packet, 0) + skipped);
+            int pictureId = RtpHeader.payloadOffset(packet, 0) + 2;
+            BigEndian.put16(packet, pictureId, 0x8000 | BigEndian.u16(packet, pictureId) + skipped);
+            arrive(to, numbered(packet, number++ + skipped & 0xFFFF), now);
+            continued.add(to.isContinuous());
+        }
+        to.onTick(now + SECOND / 2);
+
+        assertEquals(List.of(continuous, true), continued.subList(0, 2));
+        assertEquals(before.size() + after.size(), stats.windowPackets);
+        assertEquals(1, to.playing(MediaKind.VIDEO, now));
+        EncodingStats video = stats.encodings;
+        assertEquals(List.of(0L, 0L, 0L, 0L),
+                List.of(video.missing, video.numberBreaks, video.pictureBreaks, video.keyFrameBreaks));
+        assertEquals(List.of(RtcpKind.TRANSPORT_CC), kinds(), "no NACK, no PLI, no report of the skipped numbers");
+    }
+
+    @Test
+    void shouldCountAJumpWithoutANominationAsABreak() {
+        ClientMedia to = media(false);
+        List<byte[]> packets = sendFor(media(true), SECOND, 1);
+        forward(to, packets.get(0), now);
+        byte[] next = plain(packets.get(1));
+        BigEndian.put16(next, 2, RtpHeader.sequenceNumber(next, 0) + 16_384);
+
+        arrive(to, next, now);
+
+        assertEquals(1, stats.encodings.numberBreaks);
+    }
+
+    @Test
+    void shouldSendSilenceWithDtxEvery400Milliseconds() {
+        TrackPlan.Section section = new TrackPlan.Section("a", SSRC, 109, -1, Map.of(), List.of());
+        SendingTrack audio = new SendingTrack(new TrackPlan(Codec.OPUS, 0, 0, 0, section), 9, now, new Random(1));
+        audio.silence();
+
+        List<byte[]> packets = sendFor(media(List.of(audio)), 2 * SECOND, 0);
+
+        assertEquals(5, packets.size());
+        assertEquals(19_200, (int) (RtpHeader.timestamp(packets.get(4), 0) - RtpHeader.timestamp(packets.get(3), 0)));
     }
 
     /** As a server numbers its packets. */
