@@ -182,7 +182,8 @@ public final class MoveRound {
                 .filter(node -> !group.forbidden.contains(node.region()))
                 .toList();
         return choice
-                .choose(nodes, destinations.region(), group.preferences(group.company.join(), port.standbyNodes(group.channel)), group.waiting.size(),
+                .choose(nodes, destinations.region(),
+                        group.preferences(group.company.join(), port.standbyNodes(group.channel)), group.waiting.size(),
                         nowNanos)
                 .map(chosen -> send(group, chosen.node(), Math.min(PORTION, chosen.room()), nowNanos))
                 .orElseGet(() -> giveUp(group, group.refusals.isEmpty() ? group.noRoom : refusals(group)));

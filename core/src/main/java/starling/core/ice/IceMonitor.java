@@ -42,7 +42,8 @@ final class IceMonitor {
             }
             case DISCONNECTED -> {
                 counters.disconnectedReq++;
-                nextCheckNanos = nowNanos + (slow ? timers.checkingIntervalNanos() : timers.disconnectedIntervalNanos());
+                nextCheckNanos = nowNanos
+                        + (slow ? timers.checkingIntervalNanos() : timers.disconnectedIntervalNanos());
             }
             case NEW, FAILED -> {
             }

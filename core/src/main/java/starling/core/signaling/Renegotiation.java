@@ -96,7 +96,8 @@ public final class Renegotiation {
         if (resumes) {
             restUntilNanos = Long.MIN_VALUE;
         }
-        boolean urgent = resumes || desired.has(Flag.PROBE) || desired.has(Flag.NEW_SSRCS) || !desired.tracks().equals(before.tracks());
+        boolean urgent = resumes || desired.has(Flag.PROBE) || desired.has(Flag.NEW_SSRCS)
+                || !desired.tracks().equals(before.tracks());
         state = switch (state.name()) {
             case STABLE -> settle(nowNanos);
             case SCHEDULED -> resumes ? settle(nowNanos) : state;
@@ -184,7 +185,9 @@ public final class Renegotiation {
 
     /** Aborts the migration. Returns what lets a client that has answered find this node again. */
     Optional<Effect> stay(long nowNanos) {
-        Optional<Effect> back = state instanceof Relocated left ? left.fallback().map(Effect.class::cast) : Optional.empty();
+        Optional<Effect> back = state instanceof Relocated left
+                ? left.fallback().map(Effect.class::cast)
+                : Optional.empty();
         desired = desired.withTarget(Optional.empty());
         state = switch (state.name()) {
             case RELOCATED -> settle(nowNanos);

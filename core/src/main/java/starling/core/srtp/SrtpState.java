@@ -27,7 +27,8 @@ public record SrtpState(Map<Integer, Long> sentRtp, int nextRtcp, Map<Integer, L
     }
 
     public static SrtpState of(SrtpSender sender, SrtpReceiver receiver) {
-        return new SrtpState(sender.highest(), sender.nextRtcp(), receiver.highestRtp(), receiver.highestRtcp(), sender.skipped());
+        return new SrtpState(sender.highest(), sender.nextRtcp(), receiver.highestRtp(), receiver.highestRtcp(),
+                sender.skipped());
     }
 
     /** Has two new ones with the same keys go on from here. */

@@ -36,7 +36,8 @@ final class LocalMoves implements MovePort {
     /** Outcomes that are not known yet, and who was asked: a connection that comes back has two actors for a while. */
     private final Set<Wish> awaited = ConcurrentHashMap.newKeySet();
 
-    LocalMoves(ConnectionTable connections, Function<ChannelId, List<String>> standbyNodes, Consumer<NodeCommand> nodeActor, Timers timers) {
+    LocalMoves(ConnectionTable connections, Function<ChannelId, List<String>> standbyNodes,
+            Consumer<NodeCommand> nodeActor, Timers timers) {
         this.connections = connections;
         this.standbyNodes = standbyNodes;
         this.nodeActor = nodeActor;

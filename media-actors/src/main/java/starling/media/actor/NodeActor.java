@@ -104,7 +104,8 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
         this.table = tables.connections;
         Turnstile turnstile = new Turnstile(node.limit().joins(), node.media()::handshakeDelayNanos,
                 context.getExecutionContext(), node.clocks());
-        this.host = new ConnectionHost(node, turnstile, tables.standbys.queue(), context.getSelf(), this::resume, this::parts);
+        this.host = new ConnectionHost(node, turnstile, tables.standbys.queue(), context.getSelf(), this::resume,
+                this::parts);
         this.parent = new BranchActor.Parent(node, context.getSelf(), Features.ALL, tables.channels, tables.standbys,
                 tables.lost);
         tables.nodeActor.complete(context.getSelf());
@@ -166,7 +167,8 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
 
     private Behavior<NodeCommand> onReceive(NodeCommand.Receive message) {
         MoveRequest request = message.step().request();
-        table.prepare(message.step(), () -> tables.standbys.promote(request).orElseGet(() -> startConnection(request.connection(), ArrivalActor.create(host, request))));
+        table.prepare(message.step(), () -> tables.standbys.promote(request)
+                .orElseGet(() -> startConnection(request.connection(), ArrivalActor.create(host, request))));
         return this;
     }
 

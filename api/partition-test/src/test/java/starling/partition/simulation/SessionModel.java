@@ -207,7 +207,8 @@ final class SessionModel {
     }
 
     boolean takesAudio() {
-        return host.isRunning() && forwards && (phase == Phase.LIVE || phase == Phase.FROZEN) && !tracks.receives().isEmpty();
+        return host.isRunning() && forwards && (phase == Phase.LIVE || phase == Phase.FROZEN)
+                && !tracks.receives().isEmpty();
     }
 
     Tapping tap(MediaTap tap) {

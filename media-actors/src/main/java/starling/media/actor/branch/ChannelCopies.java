@@ -60,7 +60,9 @@ final class ChannelCopies {
         branch.tally().standbyNodes(byStandby.keySet());
         List<MemberFacts> participants = !asked.shared()
                 ? participants(MIN_PARTICIPANTS)
-                : there.stream().limit(CARRIERS).anyMatch(entry.id()::equals) ? participants(MAX_PARTICIPANTS) : List.of();
+                : there.stream().limit(CARRIERS).anyMatch(entry.id()::equals)
+                        ? participants(MAX_PARTICIPANTS)
+                        : List.of();
         MemberMove.Described described = migrations.copy(entry);
         asked.reply()
                 .complete(new BranchCommand.Copied(described.member(), described.belonging(),
@@ -72,7 +74,8 @@ final class ChannelCopies {
     private List<MemberFacts> participants(int max) {
         Iterator<ChannelMembers.Known> listed = Stream.<ChannelMembers.Known>concat(
                 members.senders().stream().filter(sender -> sender.node() == null),
-                members.announcedHere().stream().limit(max).filter(each -> !each.counted && !each.member.role().sends()))
+                members.announcedHere().stream().limit(max)
+                        .filter(each -> !each.counted && !each.member.role().sends()))
                 .limit(max).iterator();
         List<MemberFacts> participants = new ArrayList<>();
         int chars = 0;

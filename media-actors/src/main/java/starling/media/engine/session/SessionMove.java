@@ -141,7 +141,8 @@ public final class SessionMove {
         turnPort = checkpoint.expected().turnPort();
         resumeTransport(state, nowNanos);
         ice.setRemote(client, nowNanos);
-        orders.resumeWithNextTracks(() -> resumeSrtp(state), state, now -> state.tracks().after(ageNanos + now - nowNanos));
+        orders.resumeWithNextTracks(() -> resumeSrtp(state), state,
+                now -> state.tracks().after(ageNanos + now - nowNanos));
         session.open(checkpoint.expected()).takeOver(state.dataChannels(), nowNanos);
         session.afterIce(nowNanos);
     }

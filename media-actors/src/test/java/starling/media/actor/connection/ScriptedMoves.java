@@ -107,7 +107,8 @@ final class ScriptedMoves implements MediaMoves {
     public CompletionStage<MediaCheckpoint> checkpoint(ConnectionId connection, int generation) {
         indicesLimited |= generation > 0;
         return CompletableFuture.completedStage(new MediaCheckpoint(
-                new ExpectedMedia(EXPECTED.remote(), List.of(), Optional.empty(), List.of(), 0, network), checkpointed));
+                new ExpectedMedia(EXPECTED.remote(), List.of(), Optional.empty(), List.of(), 0, network),
+                checkpointed));
     }
 
     @Override

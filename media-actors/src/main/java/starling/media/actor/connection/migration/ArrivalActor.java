@@ -72,7 +72,8 @@ public final class ArrivalActor extends AbstractBehavior<ConnectionCommand> {
     private Optional<Handover> handover = Optional.empty();
     private Optional<ClientProtocol> protocol = Optional.empty();
 
-    private ArrivalActor(ActorContext<ConnectionCommand> context, ConnectionHost host, MoveRequest first, ConnectionInput input, ConnectionMedia media) {
+    private ArrivalActor(ActorContext<ConnectionCommand> context, ConnectionHost host, MoveRequest first,
+            ConnectionInput input, ConnectionMedia media) {
         super(context);
         this.node = host.node();
         this.host = host;

@@ -83,7 +83,8 @@ public final class Departure {
         this.connection = connection;
         this.effects = connection.effects();
         this.pending = new Continuations(connection.context());
-        this.steps = new MoveSteps(wish.to(), effects.id(), promotion == null ? connection.node().random().nextLong() : promotion.appointment());
+        this.steps = new MoveSteps(wish.to(), effects.id(),
+                promotion == null ? connection.node().random().nextLong() : promotion.appointment());
         this.outcome = wish.reply();
     }
 

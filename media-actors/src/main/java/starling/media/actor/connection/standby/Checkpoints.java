@@ -77,7 +77,7 @@ final class Checkpoints {
         CompletableFuture<BranchCommand.Copied> reply = new CompletableFuture<>();
         connection.effects().tellChannel(
                 new BranchCommand.Checkpoint(appointment.connection(), appointment.standby().node(),
- appointment.nodes().knowsPromotion(appointment.standby()), reply));
+                        appointment.nodes().knowsPromotion(appointment.standby()), reply));
         steps.await(reply, channel -> steps.await(
                 connection.media().moves().checkpoint(appointment.connection(), generation),
                 media -> send(channel, media),

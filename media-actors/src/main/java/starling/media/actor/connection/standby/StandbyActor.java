@@ -65,7 +65,8 @@ public final class StandbyActor extends Receive<ConnectionCommand> {
             .on(ConnectionMedia.Reached.class, StandbyActor::onReached)
             .on(Orphaned.class, StandbyActor::onOrphaned)
             .on(ConnectionMedia.ClientTurned.class, StandbyActor::onClientTurned)
-            .on(OwnerProbed.class, (actor, probed) -> probed.exited() ? actor.onBroken() : actor.broken ? actor : actor.endEarlyJob())
+            .on(OwnerProbed.class,
+                    (actor, probed) -> probed.exited() ? actor.onBroken() : actor.broken ? actor : actor.endEarlyJob())
             .on(MemberMove.Expected.class, StandbyActor::onExpected)
             .on(Turn.class, StandbyActor::onTurn)
             .on(ConnectionCommand.Disconnect.class, StandbyActor::onOrdered)
@@ -373,7 +374,7 @@ public final class StandbyActor extends Receive<ConnectionCommand> {
         Handover handover = checkpoint.read().connection().after(now - checkpoint.receivedNanos);
         ClientProtocol protocol = host.protocols().apply(handover, transport.orElseThrow());
         protocol.movable().orElseThrow().offers()
-.takeOver(keepsSsrcs ? checkpoint.media.srtp().sentRtp().keySet() : Set.of(), now);
+                .takeOver(keepsSsrcs ? checkpoint.media.srtp().sentRtp().keySet() : Set.of(), now);
         expiry.cancel();
         return ConnectionActor.resume(host, protocol,
                 new ArrivalPlace(0, opening.connection().client(), place.orElseThrow(), input, media,

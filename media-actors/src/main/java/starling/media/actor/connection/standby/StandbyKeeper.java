@@ -342,7 +342,8 @@ public final class StandbyKeeper implements ConnectionPart {
         if (copied.isPresent()) {
             askForRelease(over, copied.get(), connection.now() + HARMLESS.toNanos());
         } else { // it has no keys
-            steps.await(over.ask(StandbyRequest.Step.RELEASE, new byte[0]), done -> onReleased(true), why -> onReleased(true));
+            steps.await(over.ask(StandbyRequest.Step.RELEASE, new byte[0]), done -> onReleased(true),
+                    why -> onReleased(true));
         }
     }
 

@@ -49,7 +49,8 @@ final class StoredCheckpoint {
                 .filter(section -> section.track().isPresent()).map(NegotiationState.Use::ssrc)
                 .collect(Collectors.toSet());
         return !(tracks.receives().isEmpty() && tracks.sends().isEmpty())
-                && offered.equals(tracks.sends().stream().map(track -> track.media().ssrc()).collect(Collectors.toSet()));
+                && offered
+                        .equals(tracks.sends().stream().map(track -> track.media().ssrc()).collect(Collectors.toSet()));
     }
 
     boolean isSender() {
