@@ -6,7 +6,7 @@ import { compilerSeconds, cpuSeconds } from './crowd-node.mjs';
 import { sleep } from './lib.mjs';
 import { sum } from './standby-calls.mjs';
 
-const SAMPLE_MS = 500;
+const SAMPLE_MS = 500, PRINT_S = 2;
 
 /** An event's `begin` returns the process whose exit completes it, and `undo` makes the first node take calls again. */
 export const failover = {
@@ -47,11 +47,11 @@ export async function measure(o, cluster) {
 /** Until all connections have media and a standby again, or the limit. Times are seconds since the event; one that was not reached is missing. */
 async function follow({ event, limit }, cluster) {
   const all = cluster.connections, pids = event.survivors(cluster).map((node) => node.p.pid);
-  const used = () => ({ nodes: sum(pids.map((pid) => cpuSeconds(pid))), jit: sum(pids.map((pid) => compilerSeconds(pid))), tool: cpuSeconds(cluster.load.pid) });
+  const used = () => ({ nodes: sum(pids.map((pid) => cpuSeconds(pid))), jit: sum(pids.map((pid) => compilerSeconds(pid))), tool: cpuSeconds(cluster.load.pid), machine: machineSeconds() });
   const before = used(), r = { all, standbys: 0, arrived: 0, fall: 0 };
   await cluster.ask('mark');
   const begun = performance.now(), seconds = () => (performance.now() - begun) / 1000;
-  let ended = false, printed = '';
+  let ended = false, printed = '', printedAt = -PRINT_S;
   event.begin(cluster).on('exit', (code) => { ended = true; if (code === 0) r.drained = seconds(); });
   const goesOn = () => !(ended && r.covered && r.cpuToMedia) && seconds() < limit;
   const counted = countOnNodes(cluster, r, seconds, goesOn); // apart, because busy nodes take seconds to answer
@@ -63,11 +63,18 @@ async function follow({ event, limit }, cluster) {
     if (r.clients.resumed === r.clients.receivers) r.cpuToMedia ??= r.cpu;
     const state = `${r.arrived} of ${all} ${event.verb}, ${r.standbys} standbys, ${r.clients.resumed} with media, ${r.clients.ice_restarts} ICE restarts`;
     const { nodes, jit, tool } = r.cpu;
-    if (state !== printed) console.log(`${r.seconds.toFixed(1)} s after ${event.label}: ${state}; CPU: nodes ${nodes.toFixed(1)} s (JIT ${jit.toFixed(1)} s), load tool ${tool.toFixed(1)} s`);
-    printed = state;
+    if (state === printed || r.seconds - printedAt < PRINT_S && goesOn()) continue;
+    console.log(`${r.seconds.toFixed(1)} s after ${event.label}: ${state}; CPU: nodes ${nodes.toFixed(1)} s (JIT ${jit.toFixed(1)} s), load tool ${tool.toFixed(1)} s`);
+    printed = state; printedAt = r.seconds;
   } while (goesOn());
   await counted;
   return r;
+}
+
+/** All but idle and iowait, with the time that a hypervisor took. */
+function machineSeconds() {
+  const [user, nice, system, , , irq, softirq, steal] = readFileSync('/proc/stat', 'utf8').split(/\s+/, 9).slice(1).map(Number);
+  return (user + nice + system + irq + softirq + steal) / 100;
 }
 
 async function countOnNodes(cluster, r, seconds, goesOn) {

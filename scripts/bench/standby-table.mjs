@@ -17,6 +17,7 @@ const rows = ({ verb }) => [
   ['notifications: join, leave', 0, ({ clients: c }) => [c.join_notifications, c.leave_notifications]],
   ['CPU until all have media: nodes, JIT (s)', 1, (r) => [work(r.cpuToMedia), r.cpuToMedia?.jit]],
   ['CPU until the end: nodes, JIT, load tool (s)', 1, (r) => [work(r.cpu), r.cpu.jit, r.cpu.tool]],
+  ['CPU of everything else on the machine (s)', 1, ({ cpu }) => [Math.max(0, cpu.machine - cpu.nodes - cpu.tool)]],
   ['load tool stalls: longest, total (ms)', 0, ({ clients: c }) => [c.tool_stall_max_ms, c.tool_stall_total_ms]],
   ['measured for (s)', 1, (r) => [r.seconds]],
 ];
