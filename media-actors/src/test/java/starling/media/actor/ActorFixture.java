@@ -4,6 +4,7 @@ import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import com.typesafe.config.ConfigFactory;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -60,6 +61,7 @@ import starling.media.port.NodeEvents;
 import starling.media.port.ReportIntervals;
 import starling.media.port.RpcDesk;
 import starling.media.port.SessionPort;
+import starling.media.port.Timers;
 import starling.testing.VirtualTime;
 
 /** A node's actors with time, media and cluster in the test's hands. */
@@ -134,7 +136,7 @@ public final class ActorFixture {
     private volatile Duration clockSetBy = Duration.ZERO;
     public final RandomGenerator random = RandomGenerator.of("L64X128MixRandom");
     public final ScriptedMediaNode media = new ScriptedMediaNode();
-    private final Clocks clocks = new Clocks(nanos::get, () -> Instant.EPOCH.plus(clockSetBy).plusNanos(nanos.get()));
+    private final Clocks clocks = new Clocks(nanos::get, () -> Instant.EPOCH.plus(clockSetBy).plusNanos(nanos.get()), timers());
     public final NodeTables tables;
     public final LocalMembers registry;
     public final ScriptedCluster cluster;
@@ -229,5 +231,14 @@ public final class ActorFixture {
     public static Member encrypted(Member plain) {
         return new Member(plain.ids(), plain.role(), plain.audio(), plain.video(), plain.formats(), plain.metadata(),
                 plain.soraClient(), plain.details(), plain.names(), plain.given(), true, false);
+    }
+
+    /** The machine's, but delayed tasks follow the actors' scheduler, whose time may be virtual. */
+    private Timers timers() {
+        return (Timers) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[]{Timers.class},
+                (proxy, method, args) -> method.getName().equals("after")
+                        ? kit.system().scheduler().scheduleOnce((Duration) args[0], (Runnable) args[1],
+                                kit.system().executionContext())
+                        : method.invoke(Clocks.SYSTEM.timers(), args));
     }
 }

@@ -1,12 +1,9 @@
 package starling.load.stay;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 import java.util.function.ToIntFunction;
-
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import java.util.function.ToLongFunction;
 import java.util.stream.DoubleStream;
 import starling.core.json.Json;

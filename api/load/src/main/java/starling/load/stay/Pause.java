@@ -1,8 +1,7 @@
 package starling.load.stay;
 
-import java.util.List;
-
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
 
 /** The longest time by which one client's next audio or video packet was overdue, whichever SSRC it had. Belongs to one thread. */
 final class Pause {

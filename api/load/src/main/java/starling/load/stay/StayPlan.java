@@ -1,7 +1,6 @@
 package starling.load.stay;
 
 import java.time.Duration;
-
 import starling.load.client.ClientRole;
 
 /**

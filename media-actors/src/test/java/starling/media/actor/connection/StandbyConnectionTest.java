@@ -2,6 +2,7 @@ package starling.media.actor.connection;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,6 +11,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +29,7 @@ import starling.core.id.RecordingId;
 import starling.core.id.SessionId;
 import starling.core.json.JsonText;
 import starling.core.media.TransportKind;
+import starling.core.media.WantedEncodings;
 import starling.core.member.ChannelCounts;
 import starling.core.member.Member;
 import starling.core.member.MemberFacts;
@@ -36,10 +39,13 @@ import starling.core.member.RecordingTerms;
 import starling.core.member.SessionTerms;
 import starling.core.rights.Identity;
 import starling.core.rights.Moderation;
+import starling.core.rights.Sending;
 import starling.core.signaling.Label;
+import starling.core.terms.AuthAnswer;
 import starling.core.terms.AuthVerdict;
 import starling.core.terms.Overrides;
 import starling.media.actor.command.ControlQueue;
+import starling.media.actor.command.Takeovers;
 import starling.media.channel.Audience;
 import starling.media.channel.BranchNews;
 import starling.media.channel.FeatureState;
@@ -49,6 +55,7 @@ import starling.media.channel.NewsPage;
 import starling.media.channel.NodeLife;
 import starling.media.engine.MediaCloseReason;
 import starling.media.engine.MediaEvents;
+import starling.media.engine.MediaState;
 import starling.media.engine.MediaStats;
 import starling.media.members.EndOrder;
 import starling.media.members.MemberSelection;
@@ -56,6 +63,7 @@ import starling.media.members.ModerationOrder;
 import starling.media.members.OrderPort;
 import starling.media.move.MoveOutcome;
 import starling.media.move.StandbyNodes;
+import starling.media.move.StandbyPort;
 import starling.media.port.ChannelReport;
 import starling.media.port.ConnectionLimit;
 
@@ -248,7 +256,7 @@ class StandbyConnectionTest extends TwoNodesAndACall {
         assertNull(b.media.tracks.get(id), "media after the answer to an older offer");
 
         answer(b);
-        run(1_000);
+        run(2_000);
         assertEquals(2, b.media.tracks.get(id).sends().size());
         assertCallOn(b);
     }
@@ -757,44 +765,240 @@ class StandbyConnectionTest extends TwoNodesAndACall {
     }
 
     /** Returns the standby node, which had no room for {@code others} further participants. */
-    private MovingNode largeFailover(int others) throws InterruptedException {
-        int count = ControlQueue.WINDOW + 1;
+    private MovingNode largeFailover(int count, int others) throws InterruptedException {
         MovingNode owner = node("nodeD", new ConnectionLimit(count + others), true, MemberNames.USUAL);
         MovingNode standby = node("nodeE", new ConnectionLimit(count), true, MemberNames.USUAL);
         ScriptedStandbys pair = new ScriptedStandbys(List.of(owner, standby));
         for (int i = 0; i < count + others; i++) {
-            id = enter(owner, new TestSocket(),
-                    ",\"data_channel_signaling\":true,\"ignore_disconnect_websocket\":true");
+            id = enter(owner, new TestSocket(), AuthAnswer.read(
+                    "{\"allowed\":true,\"data_channel_signaling\":true,\"ignore_disconnect_websocket\":true}").verdict(),
+                    ClientText.connect(MovingNode.ROOM.value(), i == count / 2 ? "sendonly" : "recvonly"));
             owner.media.events(id).dataChannelsOpened();
         }
         owner.tables.tell(MovingNode.ROOM, new HubNews.Teller(owner.branchLife, true));
         pass(1_100);
-        owner.registry.joined().stream().flatMap(each -> Stream.ofNullable(standby.media.events(each)))
-                .forEach(MediaEvents::reached);
+        for (int window = 0; window <= count / ControlQueue.WINDOW; window++) {
+            owner.registry.joined().stream().flatMap(each -> Stream.ofNullable(standby.media.events(each)))
+                    .forEach(MediaEvents::reached);
+        }
 
         pair.kill(owner);
-        run(4_000);
+        run(4_000 * (count / ControlQueue.WINDOW)); // its clients do not answer
         assertEquals(count, standby.registry.joined().size());
         return standby;
     }
 
     @Test
     void shouldReportALargeFailoverSoonIfParticipantsMayBeOnAnotherStandby() throws InterruptedException {
-        assertTrue(largeFailover(1).fixture.cluster.news.stream().anyMatch(BranchNews.Summary.class::isInstance));
+        assertTrue(largeFailover(ControlQueue.WINDOW + 1, 1).fixture.cluster.news.stream().anyMatch(BranchNews.Summary.class::isInstance));
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void shouldReportALargeFailoverToTheCoordinatorLaterOrWhenAsked(boolean asked) throws InterruptedException {
-        MovingNode standby = largeFailover(0);
-        assertEquals(List.of(), List.copyOf(standby.fixture.cluster.news));
+    @Test
+    void shouldAnnounceNobodyOfABroadcastAgain() throws InterruptedException {
+        MovingNode standby = largeFailover(130, 0);
 
-        if (asked) {
-            standby.tables.attach(MovingNode.ROOM);
-        } else {
-            run(42_000);
+        assertEquals(List.of(), standby.sent(Label.NOTIFY, "notify"));
+    }
+
+    /** Fills the node's queue for {@link ControlQueue#OVERDUE}, as a large failover does. */
+    private static void occupy(MovingNode node) {
+        ControlQueue queue = ((Takeovers) ScriptedStandbys.port(node)).queue();
+        for (int i = 0; i <= ControlQueue.WINDOW; i++) {
+            queue.add(i < ControlQueue.WINDOW ? ControlQueue.Kind.EARLY_MEDIA : ControlQueue.Kind.BOOKKEEPING, () -> {});
         }
-        assertTrue(standby.fixture.cluster.news.stream().anyMatch(BranchNews.Summary.class::isInstance));
+    }
+
+    /** Its checkpoint has its tracks, and its standby is busy. */
+    private void crashAmongMany() throws InterruptedException {
+        callWithEarlyMedia();
+        occupy(b);
+        cluster.kill(a);
+    }
+
+    private void callWithEarlyMedia() throws InterruptedException {
+        call("");
+        MediaState state = a.moves.checkpointed;
+        a.moves.checkpointed = new MediaState(state.dtls(), state.srtp(), state.dataChannels(),
+                new MediaState.Orders(a.media.tracks.get(id), Set.of(), WantedEncodings.BEST, 0, Sending.ALL),
+                state.tracks(), state.counted());
+        a.tables.tell(MovingNode.ROOM, new HubNews.Teller(a.branchLife, true));
+        run(2_000);
+    }
+
+    private static ModerationOrder lock() {
+        return new ModerationOrder(MovingNode.ROOM, MovingNode.SESSION,
+                new Moderated(1, new Moderation(true, Map.of()).text()), Optional.empty());
+    }
+
+    @Test
+    void shouldResumeMediaAtOnceAndTheRestInItsTurn() throws InterruptedException {
+        crashAmongMany();
+        assertTrue(b.wasTold("resume early"));
+        run(2_000);
+        assertEquals(List.of(List.of(), List.of()), List.of(b.registry.joined(), b.tables.branches()));
+
+        run(3_000);
+        assertEquals(1, b.media.calls().stream().filter("take over"::equals).count());
+        assertCallOn(b);
+    }
+
+    @Test
+    void shouldTakeOverAtOnceWhenTheCoordinatorAsks() throws InterruptedException {
+        crashAmongMany();
+
+        assertTrue(b.tables.awaitsRestore(MovingNode.ROOM, Set.of()));
+        assertEquals(List.of(id), b.registry.joined());
+        assertEquals(List.of(), List.copyOf(b.fixture.cluster.news), "the first summary waits for its turn");
+        b.tables.attach(MovingNode.ROOM);
+        assertEquals(1, b.fixture.cluster.news.stream().filter(BranchNews.Summary.class::isInstance).count());
+    }
+
+    @Test
+    void shouldNotResumeEarlyUnderOlderModerationThanTheStandbyHasConfirmed() throws InterruptedException {
+        callWithEarlyMedia();
+        orders(b).record(lock());
+        cluster.kill(a);
+        run(2_000);
+
+        assertFalse(b.wasTold("resume early"));
+        assertCallOn(b);
+    }
+
+    @Test
+    void shouldNotResumeEarlyWithoutItsLease() throws InterruptedException {
+        callWithEarlyMedia();
+        b.fixture.cluster.serves = false;
+        cluster.kill(a);
+
+        assertFalse(b.wasTold("resume early"));
+    }
+
+    @Test
+    void shouldNotResumeEarlyAfterADisconnect() throws InterruptedException {
+        callWithEarlyMedia();
+        orders(b).record(disconnect(MemberSelection.of(MovingNode.ROOM, id)));
+        cluster.kill(a);
+
+        assertFalse(b.wasTold("resume early"));
+        assertNothingOn(b);
+    }
+
+    @Test
+    void shouldSuspendEarlyMediaWhenModerationChanges() throws InterruptedException {
+        crashAmongMany();
+        orders(b).record(lock());
+
+        assertTrue(b.wasTold("suspend"));
+        run(2_000);
+        assertCallOn(b);
+    }
+
+    @Test
+    void shouldEndEarlyMediaAtADisconnect() throws InterruptedException {
+        crashAmongMany();
+
+        assertEquals(1, orders(b).record(disconnect(MemberSelection.of(MovingNode.ROOM, id))).pending());
+        assertNothingOn(b);
+    }
+
+    @Test
+    void shouldReportAClientThatLeavesDuringEarlyMedia() throws InterruptedException {
+        crashAmongMany();
+        MediaEvents events = b.media.events(id);
+        say(b, Label.SIGNALING, "{\"type\":\"disconnect\"}");
+        events.closed(MediaCloseReason.DTLS_CLOSED, MediaStats.EMPTY);
+
+        assertEquals(1, reports(b, ChannelReport.ConnectionDestroyed.class));
+    }
+
+    @Test
+    void shouldAskABusyStandbyAgainWithoutBackingOff() throws InterruptedException {
+        cluster.remove(c);
+        call("");
+        for (int i = 0; i < 8; i++) {
+            occupy(b);
+            run(2_000);
+        }
+        assertEquals(0, ScriptedStandbys.port(b).counts().held());
+
+        run(4_000);
+        assertEquals(1, ScriptedStandbys.port(b).counts().held());
+    }
+
+    @Test
+    void shouldKeepItsIndicesLimitedUntilTheClientHasAnsweredAProbe() throws InterruptedException {
+        callWithStandby();
+        answers = false;
+        cluster.remove(a);
+        cluster.join(a);
+        run(10_000);
+        assertTrue(a.moves.indicesLimited);
+        assertStandby();
+
+        answers = true;
+        run(2_000);
+        cluster.remove(ScriptedStandbys.port(b).counts().held() > 0 ? b : c);
+        assertFalse(a.moves.indicesLimited);
+    }
+
+    @Test
+    void shouldOfferNewSsrcsWhenTheIndicesRunOut() throws InterruptedException {
+        callWithStandby();
+        sender();
+        run(1_000);
+        List<String> before = find("a=ssrc:\\d+", offers(a).get(offers(a).size() - 1));
+
+        a.media.events(id).indicesRunOut();
+        run(1_000);
+
+        List<String> after = find("a=ssrc:\\d+", offers(a).get(offers(a).size() - 1));
+        assertEquals(before.size(), after.size());
+        assertTrue(!after.isEmpty() && Collections.disjoint(before, after));
+    }
+
+    @Test
+    void shouldPromoteTheStandbyWithoutAnOffer() throws InterruptedException {
+        callWithStandby();
+        int offered = offers(a).size();
+
+        CompletableFuture<MoveOutcome> outcome = lead(a, b);
+        run(500);
+
+        assertTrue(b.wasTold("promote"));
+        assertEquals(List.of(offered, 0), List.of(offers(a).size(), offers(b).size()));
+        assertEquals(new StandbyPort.Counts(0, 0), ScriptedStandbys.port(b).counts());
+        assertCallOn(b);
+        run(20_000);
+        assertOutcome(MoveOutcome.Kind.MOVED, outcome);
+    }
+
+    @Test
+    void shouldRestartIceIfTheStandbyCannotReachTheClient() throws InterruptedException {
+        callWithStandby();
+        b.moves.reached = CompletableFuture.failedFuture(new NoSuchElementException());
+        assertNotEquals(MoveOutcome.Kind.MOVED, lead(a, b).join().kind());
+        assertCallOn(a);
+        run(3_000);
+        assertStandby(b);
+
+        b.moves.reached = CompletableFuture.completedFuture(TransportKind.DIRECT_UDP);
+        move(a, b);
+        run(500);
+
+        assertEquals(1, b.media.calls().stream().filter("promote"::equals).count());
+        assertCallOn(b);
+    }
+
+    @Test
+    void shouldNotPromoteAStandbyOfTheLastRelease() throws InterruptedException {
+        cluster.promotes = false;
+        callWithStandby();
+
+        move(a, b);
+        run(500);
+
+        assertFalse(b.wasTold("promote"));
+        assertCallOn(b);
     }
 
     @Test

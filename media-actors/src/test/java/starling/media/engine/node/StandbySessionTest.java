@@ -194,6 +194,97 @@ class StandbySessionTest extends MovingRoom {
         assertEquals(0, standby.node.counters().get(LoopCounter.HANDLER_FAILED));
     }
 
+    private long videoPackets() {
+        return client.media.stream().filter(packet -> RtpHeader.ssrc(packet, 0) == ssrc).count();
+    }
+
+    private void resumeEarly(MovingNode standby, Fate fate) {
+        MovingNode owner = traveller.at;
+        standby.node.pass(owner.node.nowNanos() - standby.node.nowNanos());
+        IceCredentials credentials = client.addStandby(standby);
+        MediaCheckpoint checkpoint = await(owner.moves.checkpoint(client.id, negotiation.offerStandby(transport)));
+        int ageMillis = random.nextInt(100, 1_200);
+        run(ageMillis);
+        owner.node.frozen = fate != Fate.KEEPS_RUNNING;
+        standby.moves.takeOver(client.id, checkpoint, credentials, ageMillis * 1_000_000L);
+        standby.moves.resumeEarly(client.id);
+        traveller.at = standby;
+        owners.add(standby);
+        c.locate(client, standby);
+        run(300);
+        owner.node.frozen = fate == Fate.DIES;
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void shouldResumeUnderTheSameSsrcsWithoutAnOffer(int seed) throws IOException {
+        call(seed);
+        List<MovingNode> standbys = List.of(b, new MovingNode(network, 400, false), new MovingNode(network, 500, true));
+        network.introduce();
+        for (MovingNode standby : standbys) {
+            MovingNode owner = traveller.at;
+            resumeEarly(standby, Fate.values()[(seed + owners.size()) % Fate.values().length]);
+            run(300);
+            owner.node.frozen = true; // what it sends is too old for the client, and must not count
+            assertCallOn(standby);
+        }
+    }
+
+    @Test
+    void shouldForwardNothingFromItsSuspensionToTheNextNegotiation() throws IOException {
+        call(0);
+        resumeEarly(b, Fate.DIES);
+        b.moves.suspend(client.id);
+        run(100);
+        List.of(client.media, viewer.media).forEach(Collection::clear);
+        run(1_000);
+        assertEquals(List.of(0L, 0), List.of(videoPackets(), viewer.numbers().size()));
+
+        b.session(client).orders().negotiate(b.session(client).orders().state().tracks(), b.node.nowNanos());
+        assertCallOn(b);
+    }
+
+    @Test
+    void shouldSendNoEarlyMediaBeforeTheOwnerIsFenced() throws IOException {
+        call(0);
+        IceCredentials credentials = client.addStandby(b);
+        MediaCheckpoint checkpoint = await(a.moves.checkpoint(client.id, 1));
+        a.node.frozen = true;
+        client.records = lost -> {};
+        b.moves.takeOver(client.id, checkpoint, credentials, 0);
+        b.moves.resumeEarly(client.id);
+        run(100);
+        client.media.clear();
+        run(2_000);
+
+        assertEquals(0, client.media.size());
+    }
+
+    @Test
+    void shouldContinueWithoutAGapOnAPromotedStandby() throws IOException {
+        call(1);
+        IceCredentials credentials = client.addStandby(b);
+        await(a.moves.checkpoint(client.id, 1));
+        b.moves.promote(client.id, await(a.moves.announce(client.id)).orElseThrow());
+        await(b.moves.reach(client.id, credentials));
+        run(500);
+        assertSame(a.node, client.node(), "the path before the handover");
+
+        owners.clear();
+        b.moves.resume(client.id, await(a.moves.freeze(client.id)).promoted(1));
+        traveller.at = b;
+        run(30);
+        a.moves.leave(client.id, b.key);
+        c.locate(client, b);
+        run(500);
+
+        List<Integer> pictures = NumberedCamera.seen(client).stream().map(NumberedCamera.Seen::picture).toList();
+        assertEquals(IntStream.range(pictures.get(0), camera.pictures).boxed().toList(), pictures);
+        assertEquals(SimulatedClient.upTo(pictures.size()), client.numbers());
+        owners.add(b);
+        assertCallOn(b);
+    }
+
     @Test
     void shouldSendNoMediaAndEndWithoutTheClientsAnswer() throws IOException {
         call(0);
