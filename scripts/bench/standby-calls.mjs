@@ -7,6 +7,8 @@ import { http, sleep } from './lib.mjs';
 
 // Real clients have CPUs of their own, so the tool's loop and its collector go before the nodes. That takes root.
 const PRIORITIES = '-XX:JavaPriority10_To_OSPriority=-15 -XX:VMThreadPriority=-15';
+// Joins leave so many survivors that a large young generation takes 200 ms to collect.
+const HEAP = '-Xmn24m -XX:MaxTenuringThreshold=1 -XX:MetaspaceSize=128m';
 // Only the optimizing compiler uses the CPU's instructions for AES, GHASH and SHA. For the rest of the tool it costs more than it saves.
 const DIRECTIVES = '[{match: ["com/sun/crypto/provider/*.*", "sun/security/provider/*.*"], c2: {Exclude: false}}, {match: "*.*", c2: {Exclude: true}}]';
 export const sum = (values) => values.reduce((a, b) => a + b, 0);
@@ -35,7 +37,7 @@ export class Calls extends Cluster {
     this.connections = viewers ? size + 1 : size * people;
     rmSync(log, { force: true });
     writeFileSync(directives, DIRECTIVES);
-    const jvm = `${PRIORITIES} -XX:+UnlockDiagnosticVMOptions -XX:-DisplayVMOutput -XX:CompilerDirectivesFile=${directives}`;
+    const jvm = `${PRIORITIES} ${HEAP} -XX:+UnlockDiagnosticVMOptions -XX:-DisplayVMOutput -XX:CompilerDirectivesFile=${directives}`;
     this.load = this.launch([join(ROOT, 'scripts/load'), 'stay', '--movable', '--control', '--url', this.nodes[0].url, ...shape, ...load].map(String),
       { LOAD_JAVA_OPTS: `${jvm} ${process.env.LOAD_JAVA_OPTS ?? ''}` }, log, 'pipe', 'pipe');
     this.load.stdin.on('error', () => {}); // `ask` reports the tool's end
