@@ -15,7 +15,8 @@ from importlib.metadata import version
 from typing import Any
 
 import numpy
-from sora_sdk import Sora, SoraMediaTrack, SoraSignalingDirection, SoraSignalingErrorCode, SoraSignalingType
+from sora_sdk import (Sora, SoraMediaTrack, SoraSignalingDirection, SoraSignalingErrorCode, SoraSignalingType, SoraVideoCodecImplementation,
+                      create_video_codec_preference_from_implementation, get_video_codec_capability)
 
 Json = dict[str, Any]
 
@@ -30,11 +31,23 @@ def wait_for(event: threading.Event, what: str) -> None:
         raise TimeoutError(f'{what} did not come within 120 s')
 
 
+def create_sora() -> Sora:
+    """The SDK has H.264 only if the environment variable OPENH264 names that library."""
+    library = os.environ.get('OPENH264')
+    if not library:
+        return Sora()
+    capability = get_video_codec_capability(library)
+    preference = create_video_codec_preference_from_implementation(capability, SoraVideoCodecImplementation.INTERNAL)
+    preference.merge(create_video_codec_preference_from_implementation(capability, SoraVideoCodecImplementation.CISCO_OPENH264))
+    return Sora(library, preference)
+
+
 class Client:
     def __init__(self, url: str, connect: Json, video: Json) -> None:
         self.id = ''
         self.sdp = ''
-        self.observed: Json = {'tracks': [], 'switched': False}
+        self.observed: Json = {'tracks': [], 'switched': False, 'offers': 0, 'worstNetwork': 0, 'messages': 0, 'messageBreaks': 0}
+        self.last_number: int | None = None
         self.received: dict[str, Json] = {}
         self.counters: dict[int, Json] = {}
         self.settled = threading.Event()
@@ -43,7 +56,7 @@ class Client:
         self.lock = threading.Lock()
         self.closing = False
         # Clients do not share an instance: some of its calls hold the GIL and wait for a thread on which another client's callback needs it.
-        self.sora = Sora()
+        self.sora = create_sora()
         fields = dict(connect)
         codec = fields.pop('video')
         sends = connect['role'] != 'recvonly'
@@ -56,27 +69,44 @@ class Client:
         self.connection.on_signaling_message = self.on_signaling_message
         self.connection.on_notify = self.on_notify
         self.connection.on_switched = self.on_switched
+        self.connection.on_message = self.on_message
         self.connection.on_track = self.on_track
         self.connection.on_ws_close = self.on_ws_close
         self.connection.on_disconnect = self.on_disconnect
         self.connection.connect()
         threading.Thread(target=self.capture, kwargs=video, daemon=True).start()
+        for channel in connect.get('data_channels', []):
+            threading.Thread(target=self.send_numbers, args=[channel['label']], daemon=True).start()
 
     def on_signaling_message(self, _type: SoraSignalingType, _direction: SoraSignalingDirection, text: str) -> None:
         message = json.loads(text)
         if message['type'] in ('offer', 're-offer'):
             self.id = self.id or message['connection_id']
             self.sdp = message['sdp']
+            self.observed['offers'] += message['type'] == 're-offer'
         elif message['type'] == 'close':
             self.stop_reports()
 
     def on_notify(self, text: str) -> None:
         message = json.loads(text)
+        self.observed['worstNetwork'] = max(self.observed['worstNetwork'], message.get('unstable_level', 0))
         if message['event_type'] == 'connection.created' and message['connection_id'] == self.id:
             self.settled.set()
 
     def on_switched(self, _text: str) -> None:
         self.observed['switched'] = True
+
+    def on_message(self, _label: str, data: bytes) -> None:
+        self.observed['messages'] += 1
+        self.observed['messageBreaks'] += self.last_number not in (None, int(data) - 1)
+        self.last_number = int(data)
+
+    def send_numbers(self, label: str) -> None:
+        number = 0
+        while not self.ended.wait(0.05):
+            with self.lock:
+                if self.observed['switched'] and not self.closing:
+                    number += self.connection.send_data_channel(label, str(number).encode())
 
     def on_track(self, track: SoraMediaTrack) -> None:
         self.observed['tracks'].append(track.id)
@@ -111,12 +141,15 @@ class Client:
                 video_due = max(video_due + 1 / fps, now)
             time.sleep(TICK_SECONDS)
 
-    def report(self) -> Json:
+    def report(self, detailed: bool) -> Json:
         with self.lock:
             stats = {} if self.closing else {each['id']: each for each in json.loads(self.connection.get_stats())}
             sdp = self.sdp
             sections = sdp.split('\nm=')[1:]
-            self.count_decoded(list(stats.values()), sections)
+            senders = {int(ssrc): sender for section in sections for sender in re.findall(r'a=msid:(\S+)', section)
+                       for ssrc in re.findall(r'a=ssrc:(\d+)', section)}
+            inbound = [each for each in stats.values() if each['type'] == 'inbound-rtp' and each['ssrc'] in senders]
+            self.count_decoded(inbound, senders)
         if not stats:
             wait_for(self.ended, 'the disconnect')
             return self.observed
@@ -125,15 +158,12 @@ class Client:
         local, remote = (stats.get(pair.get(end), {}) for end in ('localCandidateId', 'remoteCandidateId'))
         path = {'local': local.get('relatedAddress', local.get('address')), 'turn': local.get('relayProtocol'), 'remote': remote.get('address')}
         return {**self.observed, 'received': self.received, 'ice': transport['iceState'], 'ufrag': re.findall(r'a=ice-ufrag:(\S+)', sdp)[0],
-                'path': {name: value for name, value in path.items() if value}, 'sections': len(sections)}
+                'path': {name: value for name, value in path.items() if value}, 'sections': len(sections), 'ssrcs': list(senders),
+                'streams': detailed and {f"{senders[each['ssrc']]} {each['kind']}": each for each in inbound}}
 
-    def count_decoded(self, stats: list[Json], sections: list[str]) -> None:
+    def count_decoded(self, inbound: list[Json], senders: dict[int, str]) -> None:
         """Adds what was decoded since the last call to `received`. The SDK's own counters restart with each new SSRC or decoder."""
-        senders = {int(ssrc): sender for section in sections for sender in re.findall(r'a=msid:(\S+)', section)
-                   for ssrc in re.findall(r'a=ssrc:(\d+)', section)}
-        for stream in stats:
-            if stream['type'] != 'inbound-rtp' or stream['ssrc'] not in senders:
-                continue
+        for stream in inbound:
             total = self.received.setdefault(senders[stream['ssrc']], {'frames': 0, 'samples': 0, 'energy': 0})
             counters = {'frames': stream.get('framesDecoded', 0), 'energy': stream.get('totalAudioEnergy', 0),
                         'samples': stream.get('totalSamplesReceived', 0) - stream.get('concealedSamples', 0)}
@@ -165,7 +195,7 @@ def call(method: str, argument: Json) -> Json | str | None:
             return client.id
         case 'report':
             time.sleep(argument['afterMillis'] / 1000)
-            return clients[argument['id']].report()
+            return clients[argument['id']].report(argument.get('detailed', False))
         case 'leave':
             clients[argument['id']].leave()
             return None

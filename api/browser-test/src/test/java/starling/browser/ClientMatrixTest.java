@@ -36,7 +36,7 @@ import starling.testing.Timing;
 @ExtendWith(Stage.Extension.class)
 class ClientMatrixTest {
     /** This machine as the clients see it. The nodes' addresses have one more digit. */
-    private static final String HOST = "10.79.0.1";
+    static final String HOST = "10.79.0.1";
     private static final int NODES = 3;
     /** The built source tree whose nodes run. */
     private static final Path TREE = Path.of(System.getProperty("matrix.tree", Directories.root().toString()));
@@ -161,7 +161,7 @@ class ClientMatrixTest {
         return cells;
     }
 
-    private static TestNetwork addNetwork(Stage stage) {
+    static TestNetwork addNetwork(Stage stage) {
         assumeTrue(TestNetwork.isPossible("roaming"), "needs root, ip and iptables");
         TestNetwork network = stage.closeAfterTest(TestNetwork.add("roaming"));
         IntStream.rangeClosed(1, NODES).forEach(node -> network.tell("plug", HOST + node));
@@ -169,7 +169,7 @@ class ClientMatrixTest {
     }
 
     /** @param prefix of each node's command */
-    private static Cluster startCluster(Stage stage, List<String> prefix, String more) throws Exception {
+    static Cluster startCluster(Stage stage, List<String> prefix, String more) throws Exception {
         Backend backend = stage.closeAfterTest(new Backend(
                 request -> request.path("metadata").isObject()
                         ? request.get("metadata").toString()

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** One connection of any {@link Engine}. */
 record MatrixClient(Engine.Running process, String name, String role, List<String> kinds, Video video, String id) {
@@ -43,8 +44,8 @@ record MatrixClient(Engine.Running process, String name, String role, List<Strin
         ObjectNode options = Driver.parameters().put("url", url).set("connect", connect);
         options.putObject("video").put("width", video.width).put("height", video.width * 2 / 3).put("fps", video.fps)
                 .put("noise", video.noise);
-        return new MatrixClient(process, connect.get("client_id").asText(), connect.get("role").asText(),
-                connect.get("video").isObject() ? List.of("audio", "video") : List.of("audio"), video,
+        List<String> kinds = Stream.of("audio", "video").filter(kind -> connect.path(kind).asBoolean(true)).toList();
+        return new MatrixClient(process, connect.get("client_id").asText(), connect.get("role").asText(), kinds, video,
                 process.call("join", options).asText());
     }
 
@@ -58,7 +59,16 @@ record MatrixClient(Engine.Running process, String name, String role, List<Strin
     }
 
     JsonNode reportAfter(Duration delay) {
-        JsonNode report = read(delay);
+        return assertConnected(read(delay));
+    }
+
+    /** The report with {@code streams}, which has the W3C statistics of each received track under its sender's id and its kind. */
+    JsonNode detailedReport() {
+        return assertConnected(
+                process.call("report", Driver.parameters().put("id", id).put("afterMillis", 0).put("detailed", true)));
+    }
+
+    private JsonNode assertConnected(JsonNode report) {
         assertFalse(report.has("ended"), () -> this + " was disconnected: " + report.get("ended").asText());
         return report;
     }

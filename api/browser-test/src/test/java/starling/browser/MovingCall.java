@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /** Two people in a call with sound, picture and messages, who are to notice nothing while it moves. */
@@ -27,11 +28,14 @@ final class MovingCall {
     private static final String LABEL = "#count";
     /** Pictures of two seconds: what a move has broken shows by then, and the next one may follow. */
     private static final int FRAMES = 30;
+    /** Half a second of audio, which is more than a jitter buffer still holds when the standby takes over. */
+    private static final int SAMPLES = 24_000;
 
     final String channel;
     final List<Participant> people;
     private final List<Integer> sound = new ArrayList<>();
     private final List<Integer> picture = new ArrayList<>();
+    private String formerHost = "";
     private List<String> formerSsrcs = List.of();
 
     /** @param how they come, beside what makes them movable */
@@ -86,9 +90,13 @@ final class MovingCall {
         }, "no standbys");
         goOn();
         people.forEach(Participant::takePauses);
-        formerSsrcs = people.stream()
-                .map(person -> Participant.inbound(person.report(), other(person), "video").get("ssrc").asText())
-                .toList();
+        formerHost = host();
+        formerSsrcs = ssrcs();
+    }
+
+    private List<String> ssrcs() {
+        return people.stream().flatMap(person -> Stream.of("audio", "video")
+                .map(kind -> Participant.inbound(person.report(), other(person), kind).get("ssrc").asText())).toList();
     }
 
     static double standbys(String apiUrl) {
@@ -97,13 +105,17 @@ final class MovingCall {
                 .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ')))).sum();
     }
 
-    /** Waits until both hear and see each other under the SSRCs of a standby. */
+    /** Waits until both hear and see each other through a standby, which must keep the SSRCs. */
     void awaitTakeover() {
         for (Participant person : people) {
-            person.until("r.inbound.some((s) => s.framesDecoded > 0 && !" + formerSsrcs + ".includes(s.ssrc))", LIMIT);
-            person.untilHears(other(person), LIMIT);
+            JsonNode report = person.until("r.transport && r.transport.address !== '" + formerHost + "'", LIMIT);
+            JsonNode audio = Participant.inbound(report, other(person), "audio");
+            person.until("r.inbound.some((s) => s.kind === 'audio' && s.totalSamplesReceived - s.concealedSamples > "
+                    + (audio.get("totalSamplesReceived").asLong() - audio.get("concealedSamples").asLong() + SAMPLES)
+                    + ")", LIMIT);
         }
         notePauses();
+        assertEquals(formerSsrcs, ssrcs(), "SSRCs");
     }
 
     /** Milliseconds, of sound or picture. */

@@ -237,12 +237,16 @@ enum Scenario {
             boolean survives = cell.signaling == DATA_CHANNEL && cell.process.engine() != Engine.FIREFOX;
             cell.awaitStandbys(survives);
             cell.call.awaitMedia("the standby's offer");
+            JsonNode ssrcs = cell.client.report().get("ssrcs");
             cell.together(() -> {
                 cell.home().kill();
                 return cell.home().awaitExit();
             });
             cell.awaitOtherNode(survives);
             cell.call.watch("the crash");
+            if (survives) {
+                assertEquals(ssrcs, cell.client.report().get("ssrcs"), "the standby keeps the SSRCs");
+            }
         }
     };
 
@@ -302,12 +306,12 @@ enum Scenario {
     }
 
     /** The auth webhook responds with the client's metadata. */
-    private static ObjectNode authResponse(ObjectNode connect) {
-        return connect.putObject("metadata").put("allowed", true);
+    static ObjectNode authResponse(ObjectNode connect) {
+        return connect.withObjectProperty("metadata").put("allowed", true);
     }
 
     /** @param feature {@code simulcast} or {@code spotlight} */
-    private static Consumer<ObjectNode> encodings(String feature, int... scales) {
+    static Consumer<ObjectNode> encodings(String feature, int... scales) {
         return connect -> {
             ArrayNode encodings = authResponse(connect.put("simulcast", true).put(feature, true))
                     .putArray(feature + "_encodings");

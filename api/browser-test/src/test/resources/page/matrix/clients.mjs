@@ -63,7 +63,7 @@ export function clientsOf(connect) {
       return connection.id;
     },
 
-    async report({ id, afterMillis }) {
+    async report({ id, afterMillis, detailed }) {
       await new Promise((resolve) => setTimeout(resolve, afterMillis));
       const client = clients.get(id);
       const { pc, observed, received } = client;
@@ -74,10 +74,22 @@ export function clientsOf(connect) {
       }
       const { sdp } = pc.remoteDescription;
       const sections = sdp.split(/^m=/m).slice(1);
-      countDecoded(client, stats, sendersBySsrc(sections));
+      const senders = sendersBySsrc(sections);
+      countDecoded(client, stats, senders);
+      const inbound = stats.filter(({ type, ssrc }) => type === 'inbound-rtp' && senders.has(ssrc));
       return {
+        streams: detailed && Object.fromEntries(inbound.map((stream) => [`${senders.get(stream.ssrc)} ${stream.kind}`, stream])),
+        ssrcs: [...senders].filter(([, sender]) => sender).map(([ssrc]) => ssrc),
         ...observed, received, ice: pc.iceConnectionState, ufrag: sdp.match(/^a=ice-ufrag:(\S+)/m)[1], path: selectedPath(stats), sections: sections.length,
       };
+    },
+
+    /** Sends only this simulcast encoding. */
+    async sendOnly({ id, rid }) {
+      const sender = clients.get(id).pc.getSenders().find(({ track }) => track?.kind === 'video');
+      const parameters = sender.getParameters();
+      parameters.encodings.forEach((encoding) => { encoding.active = encoding.rid === rid; });
+      await sender.setParameters(parameters);
     },
 
     async leave({ id }) {
