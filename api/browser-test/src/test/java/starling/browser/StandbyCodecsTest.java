@@ -54,15 +54,23 @@ class StandbyCodecsTest {
         start(stage, 8, "");
         setMuted(true);
 
-        restart(crash("a crash with a fresh checkpoint", () -> null));
-        restart(crash("a crash with an old checkpoint", () -> {
-            simulcast.reportAfter(Duration.ofSeconds(20));
-            simulcast.process().call("sendOnly", Driver.parameters().put("id", simulcast.id()).put("rid", "r0"));
-            return clients.get(0).await("the switch to r0",
+        checkpoint();
+        muted.reportAfter(Duration.ofSeconds(1));
+        NodeProcess dead = crash("a crash with a fresh checkpoint");
+
+        checkpoint();
+        NodeProcess restarted = cluster.launch(dead.address().number(), Directories.root());
+        muted.reportAfter(Duration.ofSeconds(15));
+        simulcast.process().call("sendOnly", Driver.parameters().put("id", simulcast.id()).put("rid", "r0"));
+        for (MatrixClient receiver : receivers()) {
+            receiver.await("the switch to r0",
                     report -> report.at("/received/" + simulcast.id() + "/width").asInt() == LARGE.width() / 2);
-        }));
-        crash("the third crash", () -> null);
-        awaitStandbys();
+        }
+        restarted.awaitReady();
+        dead = crash("a crash with an old checkpoint");
+
+        cluster.restart(dead.address().number());
+        crash("the third crash");
         watch("the unmute", CRASH_PAUSE_MILLIS, () -> setMuted(false));
 
         assertEquals("", String.join("\n", problems));
@@ -74,15 +82,13 @@ class StandbyCodecsTest {
         start(stage, 0, "audio_nack = false\n");
 
         NodeProcess drained = owner();
-        promote("the drain", () -> {
-            assertEquals(0, drained.drain("--move", 60));
-            return null;
-        });
-        assertEquals(0, drained.command("drain", "--cancel").waitFor());
+        // The command `drain` would start a JVM, which takes CPU time from the calls.
+        promote("the drain", () -> drained.operation("Starling_20261123.StartDrain", "{\"move\":true}"));
+        drained.operation("Starling_20261123.CancelDrain", "");
         awaitStandbys();
         NodeProcess standby = nodes().stream().filter(node -> standbys(node) > 0).findFirst().orElseThrow();
         promote("MoveChannel", () -> api("Starling_20261225.MoveChannel", "node_name", standby.name()));
-        crash("a crash after the promotions", () -> null);
+        crash("a crash after the promotions");
 
         assertEquals("", String.join("\n", problems));
     }
@@ -129,34 +135,37 @@ class StandbyCodecsTest {
         return client;
     }
 
-    /**
-     * Returns the dead node.
-     *
-     * @param prelude runs between the standbys' appointment and the crash
-     */
-    private NodeProcess crash(String event, Callable<?> prelude) throws Exception {
+    /** A request for an encoding makes the owner send a checkpoint. */
+    private void checkpoint() throws Exception {
         awaitStandbys();
-        prelude.call();
+        for (MatrixClient receiver : receivers()) {
+            api("Sora_20251217.RequestSimulcastRid", "receiver_connection_id", receiver.id(), "rid", "r1");
+        }
+    }
+
+    /** Returns the dead node. */
+    private NodeProcess crash(String event) throws Exception {
+        awaitStandbys();
         NodeProcess dead = owner();
-        watch(event, CRASH_PAUSE_MILLIS, () -> {
+        watch(event, CRASH_PAUSE_MILLIS, () -> leave(dead.address().host(), () -> {
             dead.kill();
-            clients.forEach(client -> client.awaitOtherNodeThan(dead.address().host()));
             return null;
-        });
+        }));
         return dead;
     }
 
-    private void restart(NodeProcess dead) throws Exception {
-        cluster.restart(dead.address().number());
+    private Void leave(String host, Callable<?> cause) throws Exception {
+        cause.call();
+        clients.forEach(client -> client.awaitOtherNodeThan(host));
+        return null;
     }
 
     private void promote(String event, Callable<?> move) throws Exception {
         awaitStandbys();
         String former = owner().address().host();
-        for (Reception each : watch(event, PROMOTION_PAUSE_MILLIS, move)) {
+        for (Reception each : watch(event, PROMOTION_PAUSE_MILLIS, () -> leave(former, move))) {
             String where = event + " at " + each.receiver().name() + ": ";
             int offers = each.after().path("offers").asInt() - each.before().path("offers").asInt();
-            expect(!each.receiver().node().equals(former), where + "has not moved");
             expect(each.before().get("ufrag").equals(each.after().get("ufrag")), where + "ICE restart");
             expect(offers <= 1, where + offers + " offers, but only the next standby needs one");
             expect(each.after().path("messageBreaks").asInt() == 0, where + "messages are lost or out of order");
