@@ -14,6 +14,11 @@ public final class RelayedStream {
     /** When the other node last sent a new packet or its highest number; {@link Long#MAX_VALUE} before the first. */
     private long newestNanos = Long.MAX_VALUE;
 
+    public RelayedStream() {
+        // The other node may be overloaded, or wait for the packet itself, for much longer than the RTT to it.
+        nacks.backOff();
+    }
+
     /**
      * A packet, or word that its number carries no media.
      *
@@ -37,11 +42,6 @@ public final class RelayedStream {
             nacks.onKeyFrame(seq);
         }
         return true;
-    }
-
-    /** The other node may be waiting for a missing packet itself, for much longer than the RTT to it. */
-    public void expectSlowRepair() {
-        nacks.backOff();
     }
 
     /** Before the first packet from a node: those up to this number have come by another way. */

@@ -78,6 +78,24 @@ class RelayedStreamTest {
         assertFalse(stream.pollKeyFrameRequest());
     }
 
+    /** Each request waits in the late node's socket, and makes it send another copy. */
+    @Test
+    void shouldNeitherFloodALateNodeNorGiveUpOnIt() {
+        stream.onPacket(FIRST, false, false, 0);
+        stream.onPacket(FIRST + 2, false, false, 0);
+        asked(6 * MILLI);
+        stream.onPacket(FIRST + 1, true, false, 7 * MILLI); // an RTT of 1 ms
+        stream.onPacket(FIRST + 4, false, false, 10 * MILLI);
+
+        int requests = 0;
+        for (long now = 10 * MILLI; now < 300 * MILLI; now += MILLI) {
+            requests += asked(now).size();
+        }
+
+        assertEquals(5, requests);
+        assertFalse(stream.pollKeyFrameRequest());
+    }
+
     @Test
     void shouldNotAskForWhatWasBeforeTheFirst() {
         stream.onPacket(FIRST, false, false, 0);

@@ -125,9 +125,6 @@ final class RelayUpstream implements Upstream, TreePosition.Output, TimerWheel.E
         stream = new RelayedStream();
         recoveredBefore = 0;
         lostBefore = 0;
-        if (position != null) {
-            stream.expectSlowRepair();
-        }
     }
 
     /** How far the other node has sent; false if that is about the source before it started anew. */
@@ -222,7 +219,6 @@ final class RelayUpstream implements Upstream, TreePosition.Output, TimerWheel.E
                 return false;
             }
             position = new TreePosition(origin, this, nowNanos);
-            stream.expectSlowRepair();
         }
         subscribeNanos = nowNanos + TreePosition.POLL_NANOS;
         boolean onlyRelays = source.hasReceivers() && !source.hasClients();
