@@ -141,10 +141,10 @@ final class RelayPeer {
     }
 
     /** Ends what is not wanted any more. */
-    void expire(long nowNanos) {
+    void expire() {
         for (RelaySinks fetched : sinks) {
             if (fetched != null) {
-                fetched.expire(nowNanos);
+                fetched.expire();
             }
         }
     }

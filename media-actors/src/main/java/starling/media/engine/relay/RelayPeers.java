@@ -108,7 +108,7 @@ final class RelayPeers implements TimerWheel.Expiry {
     @Override
     public void onTimer(long nowNanos) {
         for (RelayPeer peer : peers) {
-            peer.expire(nowNanos);
+            peer.expire();
         }
         host.tools().timers().schedule(sweep, nowNanos + SWEEP_NANOS);
     }

@@ -26,7 +26,7 @@ final class RelaySink extends Sink {
     /** The latest request of a child for which this node is a relay; null at the origin. */
     private @Nullable TreeRequest child;
     private Source source;
-    private long refreshedNanos;
+    private int sweepsSinceRefresh;
 
     RelaySink(RelayHost host, RelayLink link, int handle, SourceKey key, Runnable unsubscribe) {
         this.sources = host.sources();
@@ -45,8 +45,9 @@ final class RelaySink extends Sink {
         return key;
     }
 
-    long refreshedNanos() {
-        return refreshedNanos;
+    /** Counts a sweep, and returns how many there were since the last {@link #refresh}. */
+    int onSweep() {
+        return ++sweepsSinceRefresh;
     }
 
     /**
@@ -55,7 +56,7 @@ final class RelaySink extends Sink {
      * @param after the newest packet that the other node has got by another way; -1: none
      */
     void refresh(long after, long nowNanos) {
-        refreshedNanos = nowNanos;
+        sweepsSinceRefresh = 0;
         if (source == null || !source.isFed()) {
             Source found = sources.subscribeAfter(key, after);
             if (source == null) {

@@ -7,7 +7,8 @@ import starling.core.media.SourceKey;
 /** The sources that one loop of another node fetches from this loop, by the handles it gave them. Used by the loop's thread alone. */
 final class RelaySinks {
     private static final int INITIAL_SLOTS = 16;
-    private static final long EXPIRY_NANOS = 3_000_000_000L;
+    /** Time counts in sweeps, a second apart: after a stall of this loop, the renewals still wait in its socket. */
+    private static final int EXPIRY_SWEEPS = 3;
 
     private final RelayHost host;
     private final RelayLink link;
@@ -62,9 +63,9 @@ final class RelaySinks {
         }
     }
 
-    void expire(long nowNanos) {
+    void expire() {
         for (int slot = 0; slot < end; slot++) {
-            if (sinks[slot] != null && nowNanos - sinks[slot].refreshedNanos() > EXPIRY_NANOS) {
+            if (sinks[slot] != null && sinks[slot].onSweep() > EXPIRY_SWEEPS) {
                 close(slot);
             }
         }

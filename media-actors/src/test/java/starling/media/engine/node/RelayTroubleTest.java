@@ -121,6 +121,27 @@ class RelayTroubleTest {
         assertTrue(traffic(b, A).received().lost() > 900, "lost: " + traffic(b, A).received().lost());
     }
 
+    /** A subscription that expires loses packets until its next renewal, and then asks for a key frame. */
+    @Test
+    void shouldKeepSubscriptionsWhoseRenewalsWaitBehindAStall() throws IOException {
+        SimulatedNode a = network.node(A, false);
+        SimulatedNode b = network.node(B, false);
+        network.introduce();
+        SimulatedClient sender = sender(a);
+        receiver(b, sender);
+        network.run(100);
+        send(sender, 0, 10);
+
+        a.frozen = true;
+        for (int i = 0; i < MediaLoop.AT_ONCE; i++) {
+            network.deliver(a, new byte[10]); // the loop's first turn reads only these
+        }
+        network.run(3_500);
+        a.relayLoop().cycle(a.nowNanos());
+
+        assertEquals(1, traffic(a, B).sent().streams());
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldGoOnWithANodeThatWasForgottenForAWhile(boolean byBoth) throws IOException {
