@@ -32,20 +32,18 @@ final class PlaceRequest {
     private final NodeTransport transport;
     private final ActorRef<ShardingEnvelope<ChannelActor.Command>> channels;
     private final ClusterView view;
-    private final Function<ActorRef<ChannelActor.PlaceReply>, ShardingEnvelope<ChannelActor.Command>> question;
     private final BooleanSupplier serves;
     private final LongSupplier nanoClock;
     private final long deadlineNanos;
     private final CompletableFuture<ChannelActor.PlaceReply> reply = new CompletableFuture<>();
+    /** Repeated as it is, so that the coordinator can tell a repetition from another client. */
+    private final CompletableFuture<ShardingEnvelope<ChannelActor.Command>> sent = new CompletableFuture<>();
 
     private PlaceRequest(NodeTransport transport, ActorRef<ShardingEnvelope<ChannelActor.Command>> channels,
-            ClusterView view,
-            Function<ActorRef<ChannelActor.PlaceReply>, ShardingEnvelope<ChannelActor.Command>> question,
-            BooleanSupplier serves, LongSupplier nanoClock) {
+            ClusterView view, BooleanSupplier serves, LongSupplier nanoClock) {
         this.transport = transport;
         this.channels = channels;
         this.view = view;
-        this.question = question;
         this.serves = serves;
         this.nanoClock = nanoClock;
         this.deadlineNanos = nanoClock.getAsLong() + LIMIT.toNanos();
@@ -61,8 +59,8 @@ final class PlaceRequest {
             ActorRef<ShardingEnvelope<ChannelActor.Command>> channels, ClusterView view,
             Function<ActorRef<ChannelActor.PlaceReply>, ShardingEnvelope<ChannelActor.Command>> question,
             BooleanSupplier serves, LongSupplier nanoClock) {
-        PlaceRequest request = new PlaceRequest(transport, channels, view, question, serves, nanoClock);
-        request.ask();
+        PlaceRequest request = new PlaceRequest(transport, channels, view, serves, nanoClock);
+        request.ask(question);
         request.lookLater();
         return request.reply;
     }
@@ -86,8 +84,11 @@ final class PlaceRequest {
                 reply instanceof ChannelActor.Refused refused ? refused.reason() : CloseReason.CHANNEL_UNAVAILABLE);
     }
 
-    private void ask() {
-        transport.ask(channels, question, LIMIT).thenAccept(reply::complete);
+    private void ask(Function<ActorRef<ChannelActor.PlaceReply>, ShardingEnvelope<ChannelActor.Command>> question) {
+        transport.ask(channels, question.andThen(request -> {
+            sent.complete(request);
+            return request;
+        }), LIMIT).thenAccept(reply::complete);
     }
 
     /** Also when the actor system ends: its timer forgets everything else. */
@@ -109,7 +110,7 @@ final class PlaceRequest {
         }
         try {
             if (view.removedWithin(UNSETTLED_NANOS)) {
-                ask();
+                channels.tell(sent.join());
             }
             lookLater();
         } catch (IllegalStateException e) { // the actor system has ended

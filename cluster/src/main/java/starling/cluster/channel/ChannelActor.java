@@ -181,7 +181,7 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
         this.audience = new AudienceDesk(streams, book.moving(), nanoClock);
         this.desk = new SessionDesk(book, this::tellOfSession, view::relays, cluster.random());
         this.home = new ChannelHome(book, view, nanoClock, cluster.random());
-        this.roll = new RollCall(view);
+        this.roll = new RollCall(view, nanoClock.getAsLong());
         this.features = new CoordinatorFeatures(here.features(), here.settings(),
                 new CoordinatorFeatures.Context(book, desk, mail::tell, home::session, () -> !roll.isOpen(),
                         nanoClock));
@@ -386,7 +386,9 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
             return this;
         }
         if (roll.isOpen() || young()) {
-            roll.missing().forEach(mail::ask);
+            if (!roll.isOpen() || roll.pollRepeat(now)) {
+                roll.missing().forEach(mail::ask);
+            }
         } else {
             // Branches that are not told of each other speak once a minute.
             boolean shared = book.branches().stream().filter(held -> view.relays(held.node())).count() > 1;
@@ -530,7 +532,7 @@ public final class ChannelActor extends AbstractBehavior<ChannelActor.Command> {
 
     /** Holds joins and commands until every node has reported its pending takeovers. */
     private void awaitStandbys() {
-        if (roll.reopen()) {
+        if (roll.reopen(now())) {
             streams.complete(false);
             roll.missing().forEach(mail::ask);
             armTick();

@@ -1,9 +1,9 @@
 package starling.cluster.channel;
 
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import starling.core.member.CloseReason;
@@ -31,7 +31,8 @@ final class PlaceQueue {
     }
 
     private final LongSupplier nanoClock;
-    private final Deque<Waiting> waiting = new ArrayDeque<>();
+    /** Oldest first. After a removal, nodes repeat their requests; the copies must not fill the queue. */
+    private final Map<ChannelActor.Place, Waiting> waiting = new LinkedHashMap<>();
 
     PlaceQueue(LongSupplier nanoClock) {
         this.nanoClock = nanoClock;
@@ -48,17 +49,20 @@ final class PlaceQueue {
      *     time
      */
     boolean add(ChannelActor.Place request, boolean stranger) {
+        if (waiting.containsKey(request)) {
+            return false;
+        }
         if (waiting.size() >= (stranger ? MAX_WAITING : 2 * MAX_WAITING)) {
             request.replyTo().tell(UNAVAILABLE);
             return false;
         }
-        waiting.add(new Waiting(request, stranger, nanoClock.getAsLong() + PATIENCE.toNanos()));
+        waiting.put(request, new Waiting(request, stranger, nanoClock.getAsLong() + PATIENCE.toNanos()));
         return waiting.size() == 1;
     }
 
     /** Answers those about whom something is decided, and those who have waited long enough. */
     void answer(Decision decision) {
-        Iterator<Waiting> each = waiting.iterator();
+        Iterator<Waiting> each = waiting.values().iterator();
         while (each.hasNext()) {
             Waiting client = each.next();
             Optional<ChannelActor.PlaceReply> reply = decision.of(client.request(), client.stranger());
@@ -71,6 +75,6 @@ final class PlaceQueue {
 
     /** The bookkeeping ends here. */
     void refuseAll() {
-        waiting.forEach(client -> client.tell(UNAVAILABLE));
+        waiting.values().forEach(client -> client.tell(UNAVAILABLE));
     }
 }

@@ -15,6 +15,7 @@ import starling.cluster.node.ProtocolLevel;
 /** Which members have said whether they have a branch of a channel. Part of {@link ChannelActor}. */
 final class RollCall {
     private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration MAX_REPEAT_INTERVAL = Duration.ofSeconds(2);
 
     private final ClusterView view;
     private final Set<NodeRef> answered = new HashSet<>();
@@ -22,9 +23,12 @@ final class RollCall {
     /** Whether all have answered, but a session report that follows a summary may still be missing. */
     private boolean awaitsReports;
     private long reportsDueNanos;
+    private long openedNanos;
+    private long repeatNanos;
 
-    RollCall(ClusterView view) {
+    RollCall(ClusterView view, long nowNanos) {
         this.view = view;
+        openedNanos = repeatNanos = nowNanos;
     }
 
     /** Whether somebody has not answered since the bookkeeping began; members that come later do not open it again. */
@@ -33,12 +37,22 @@ final class RollCall {
     }
 
     /** A node was lost. Its participants may be pending on any other node, so all have to answer again. Returns false if there are no standbys. */
-    boolean reopen() {
+    boolean reopen(long nowNanos) {
         if (!hasStandbys()) {
             return false;
         }
         answered.clear();
         open = true;
+        openedNanos = repeatNanos = nowNanos;
+        return true;
+    }
+
+    /** Whether to ask the missing members again now. It backs off, because a late node gets the questions of all new coordinators. */
+    boolean pollRepeat(long nowNanos) {
+        if (nowNanos - repeatNanos < 0) {
+            return false;
+        }
+        repeatNanos = nowNanos + Math.min((nowNanos - openedNanos) / 2, MAX_REPEAT_INTERVAL.toNanos());
         return true;
     }
 

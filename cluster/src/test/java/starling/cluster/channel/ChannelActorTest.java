@@ -377,7 +377,10 @@ class ChannelActorTest {
         cluster.node(B, 0, NodeMode.NORMAL, false);
 
         for (int i = 0; i < 1000; i++) {
-            find(A);
+            channel.tell(new ChannelActor.Find(ROOM, A, false, kit.spawn(Behaviors.receiveMessage(reply -> {
+                client.getRef().tell(reply);
+                return Behaviors.stopped();
+            }))));
         }
         client.expectNoMessage(A_WHILE);
 
@@ -385,6 +388,35 @@ class ChannelActorTest {
         expectRefusal(CloseReason.CHANNEL_UNAVAILABLE);
         place(A, false);
         client.expectNoMessage(A_WHILE);
+    }
+
+    /** After a removal each client's request is repeated, because it may have gone to the dead node. */
+    @Test
+    void shouldQueueARepeatedRequestOnce() throws Exception {
+        start();
+        for (int i = 0; i <= PlaceQueue.MAX_WAITING; i++) {
+            find(B);
+        }
+
+        List.of(A, B, C).forEach(node -> found(node, Optional.empty()));
+
+        expectHome(B);
+        client.expectNoMessage(A_WHILE);
+    }
+
+    /** Every new coordinator asks it, so a node that is late gets these questions for hundreds of channels. */
+    @Test
+    void shouldAskALateMemberLessAndLessOften() throws Exception {
+        start();
+        found(A, Optional.empty());
+        found(B, Optional.empty());
+
+        for (int i = 0; i < 40; i++) {
+            nanos.addAndGet(Duration.ofMillis(250).toNanos());
+            time.pass(Duration.ofMillis(250));
+        }
+
+        assertEquals(9, QUESTIONS.size());
     }
 
     /** Who was let in has a place there, and the node has told of it. */

@@ -100,6 +100,11 @@ public final class PlannedView {
         view.publish(NodeTable.of(nodes));
     }
 
+    /** Makes {@link ClusterView#removedWithin} count from now. */
+    public void noteRemoval() {
+        view.removed();
+    }
+
     public void remove(NodeRef node) {
         nodes.remove(node.name());
         view.publish(NodeTable.of(nodes));
