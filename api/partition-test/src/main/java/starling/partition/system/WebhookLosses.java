@@ -10,7 +10,7 @@ import starling.partition.system.Command.Step;
 import starling.partition.system.History.Outage;
 import starling.partition.system.History.Webhook;
 
-/** The webhooks that may be missing, repeated or early, as docs/webhooks.md and the promises in docs/cluster.md state. */
+/** The webhooks that may be missing, repeated or early, as docs/failures.md states. */
 @NullMarked
 record WebhookLosses(History history) {
     boolean mayLackStart(Client client) {
