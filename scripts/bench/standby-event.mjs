@@ -10,13 +10,13 @@ const SAMPLE_MS = 500, PRINT_S = 2;
 
 /** An event's `begin` returns the process whose exit completes it, and `undo` makes the first node take calls again. */
 export const failover = {
-  label: 'kill -9', verb: 'taken over', survivors: (cluster) => cluster.nodes.slice(1),
+  label: 'kill -9', verb: 'taken over', arrivals: 'connections_taken_over_total', survivors: (cluster) => cluster.nodes.slice(1),
   begin({ nodes: [{ p }] }) { p.kill('SIGKILL'); return p; },
   async undo(cluster) { cluster.launchNode(cluster.nodes[0]); },
 };
 
 export const drain = {
-  label: 'drain --move', verb: 'moved', survivors: (cluster) => cluster.nodes,
+  label: 'drain --move', verb: 'moved', arrivals: 'connections', survivors: (cluster) => cluster.nodes,
   begin: (cluster) => drainCommand(cluster, '--move', '--calls-only'),
   async undo(cluster) { await once(drainCommand(cluster, '--cancel'), 'exit'); },
 };
@@ -49,12 +49,13 @@ async function follow({ event, limit }, cluster) {
   const all = cluster.connections, pids = event.survivors(cluster).map((node) => node.p.pid);
   const used = () => ({ nodes: sum(pids.map((pid) => cpuSeconds(pid))), jit: sum(pids.map((pid) => compilerSeconds(pid))), tool: cpuSeconds(cluster.load.pid), machine: machineSeconds() });
   const before = used(), r = { all, standbys: 0, arrived: 0, fall: 0 };
+  const earlier = await cluster.metric(event.arrivals);
   await cluster.ask('mark');
   const begun = performance.now(), seconds = () => (performance.now() - begun) / 1000;
   let ended = false, printed = '', printedAt = -PRINT_S;
   event.begin(cluster).on('exit', (code) => { ended = true; if (code === 0) r.drained = seconds(); });
   const goesOn = () => !(ended && r.covered && r.cpuToMedia) && seconds() < limit;
-  const counted = countOnNodes(cluster, r, seconds, goesOn); // apart, because busy nodes take seconds to answer
+  const counted = countOnNodes(cluster, event.arrivals, earlier, r, seconds, goesOn); // apart, because busy nodes take seconds to answer
   do {
     await sleep(SAMPLE_MS);
     r.clients = await cluster.ask('report');
@@ -77,9 +78,9 @@ function machineSeconds() {
   return (user + nice + system + irq + softirq + steal) / 100;
 }
 
-async function countOnNodes(cluster, r, seconds, goesOn) {
+async function countOnNodes(cluster, arrivals, earlier, r, seconds, goesOn) {
   for (let peak = 0; await sleep(2 * SAMPLE_MS), goesOn();) {
-    const [arrived, held] = await cluster.metrics('connections', 'standby_connections').catch(() => []);
+    const [total, held] = await cluster.metrics(arrivals, 'standby_connections').catch(() => []), arrived = total - earlier;
     if (!arrived || !goesOn()) continue;
     // The gauge also counts the old standbys of connections that have not arrived. It is exact only while none is arriving.
     if (arrived <= r.arrived) r.standbys = Math.max(0, held - Math.max(0, r.all - r.arrived));

@@ -38,7 +38,7 @@ Environment: STARLING_JAVA_OPTS for the nodes, LOAD_JAVA_OPTS for the load tool.
 Exit codes: 0 measured, 1 could not be measured, 2 wrong options, 130 interrupted.`;
 
 const LOW_RATE = ['--video-kbps', 10, '--video-fps', 2];
-const MEDIA = new Map([['video', ['--no-audio', ...LOW_RATE]], ['audio', ['--like-browser', '--no-video']], ['both', ['--like-browser', ...LOW_RATE]]]);
+const MEDIA = new Map([['video', ['--like-browser', '--no-audio', ...LOW_RATE]], ['audio', ['--like-browser', '--no-video']], ['both', ['--like-browser', ...LOW_RATE]]]);
 const EVENT = { calls: 500, people: 2, warm: 10, talking: 5, rehearse: 0, busy: 0 };
 const SCENARIOS = new Map([
   ['failover', { ...EVENT, event: failover, limit: 60 }], // clients and standbys have given up by then

@@ -73,6 +73,7 @@ final class MovingMembers implements MovePort {
             case "disconnect" -> 0;
             case "hasTakeoverBacklog" -> false;
             case "afterMove" -> handedOver;
+            case "afterRestore" -> CompletableFuture.completedStage(true);
             case "hasBranch" -> !here.isEmpty();
             case "channelOf" -> {
                 looks.incrementAndGet();

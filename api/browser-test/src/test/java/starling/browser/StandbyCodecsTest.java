@@ -112,7 +112,8 @@ class StandbyCodecsTest {
         join("chromium", chromium, "VP8", "L1T3", SMALL, receives);
         // A native SDK gets a scalability mode only this way.
         join("sdk", sdk, "VP9", "L1T1", SMALL, receives.andThen(Scenario.encodings("simulcast", 1))
-                .andThen(connect -> connect.withObject("/metadata/simulcast_encodings/0").put("scalabilityMode", "L1T3")));
+                .andThen(connect -> connect.withObject("/metadata/simulcast_encodings/0").put("scalabilityMode",
+                        "L1T3")));
         join("vp9", chromium, "VP9", "L1T3", SMALL, videoOnly);
         join("vp9-svc", chromium, "VP9", "L2T3_KEY", LARGE, videoOnly);
         join("av1-svc", chromium, "AV1", "L2T3", LARGE, videoOnly);

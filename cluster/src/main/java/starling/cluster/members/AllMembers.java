@@ -254,7 +254,13 @@ public final class AllMembers {
     /** The other node that has most members of a channel; empty: this one has some, or is the only one. */
     public CompletionStage<Optional<MemberNode>> owner(ChannelId channel) {
         if (here.hasBranch(channel)) {
-            return CompletableFuture.completedStage(Optional.empty());
+            return here.afterRestore(channel).thenApply(restored -> {
+                if (!restored) {
+                    throw new ClusterException(ClusterError.NODE_UNREACHABLE,
+                            "the channel's node has failed (expected: a finished takeover; call again)");
+                }
+                return Optional.empty();
+            });
         }
         return others(to -> new MembersActor.Count(MemberSelection.all(channel), to)).thenApply(answers -> {
             Optional<MemberNode> owner = answers.stream().filter(AllMembers::found)

@@ -153,6 +153,7 @@ public final class MembersActor {
             boolean orphaned = here.standbys().filter(standbys -> standbys.isOrphaned(connection))
                     .isPresent();
             Optional<Integer> epoch = here.moves().epoch(connection);
+            here.standbys().ifPresent(standbys -> standbys.expedite(connection));
             return new Epoch(epoch, orphaned && epoch.isEmpty());
         }
     }

@@ -97,7 +97,8 @@ class OfferPropertyTest {
     }
 
     private void useStandby(SplittableRandom random) {
-        if (firefox || !client.session.mobility().allowsStandby()) {
+        if (firefox || !client.session.mobility().allowsStandby()
+                || client.session.offers().standbyCredentials().isEmpty()) {
             return;
         }
         LocalTransport standby = Sdps.transport().named(client.session.offers().standbyCredentials().orElseThrow());

@@ -61,6 +61,8 @@ public final class LocalMembers implements MemberPort {
     private static final int REVIEWED_AT_ONCE = 100;
     /** An actor answers at once; one that has just ended does not. */
     private static final Duration ENDED = Duration.ofSeconds(3);
+    /** For takeovers that an API call has taken out of the queue. */
+    private static final Duration RESTORED = Duration.ofSeconds(2);
 
     private final NodeContext node;
     private final NodeTables tables;
@@ -110,6 +112,16 @@ public final class LocalMembers implements MemberPort {
     @Override
     public boolean hasBranch(ChannelId channel) {
         return tables.channels.row(channel).isPresent() || tables.standbys.expedite(channel);
+    }
+
+    @Override
+    public CompletionStage<Boolean> afterRestore(ChannelId channel) {
+        if (tables.channels.row(channel).isPresent()) {
+            return CompletableFuture.completedStage(true);
+        }
+        return timers
+                .completeOnTimeout(tables.standbys.afterTakeovers(channel).thenApply(done -> true), false, RESTORED)
+                .thenApply(done -> done || tables.channels.row(channel).isPresent());
     }
 
     @Override

@@ -2,6 +2,7 @@ package starling.media.members;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import starling.core.id.ChannelId;
 import starling.core.id.ClientId;
@@ -17,9 +18,13 @@ import starling.media.streaming.AudioStreamingPort;
 /** What operations may do with the members of this node's channels. Answers at once, from any thread. */
 public interface MemberPort {
 
-    /** Whether the channel has a branch here, with members or without. */
     /** Whether the channel is on this node, or about to be restored here. */
     boolean hasBranch(ChannelId channel);
+
+    /** Waits a moment for a channel that is about to be restored here. Completes with false if it still is not. */
+    default CompletionStage<Boolean> afterRestore(ChannelId channel) {
+        return CompletableFuture.completedStage(true);
+    }
 
     /** The channel of a connection here; empty if it is not here, or in no channel yet. */
     Optional<ChannelId> channelOf(ConnectionId connection);

@@ -22,6 +22,9 @@ public interface StandbyPort {
     /** Whether the connection's owner is gone, and this node has not decided about the takeover yet. */
     boolean isOrphaned(ConnectionId connection);
 
+    /** Somebody waits for the connection. If its takeover is queued, it starts now. */
+    void expedite(ConnectionId connection);
+
     Counts counts();
 
     /** Whether a large failover is under way. Appointing new standbys would take the CPU from them. */

@@ -136,7 +136,8 @@ public final class ActorFixture {
     private volatile Duration clockSetBy = Duration.ZERO;
     public final RandomGenerator random = RandomGenerator.of("L64X128MixRandom");
     public final ScriptedMediaNode media = new ScriptedMediaNode();
-    private final Clocks clocks = new Clocks(nanos::get, () -> Instant.EPOCH.plus(clockSetBy).plusNanos(nanos.get()), timers());
+    private final Clocks clocks = new Clocks(nanos::get, () -> Instant.EPOCH.plus(clockSetBy).plusNanos(nanos.get()),
+            timers());
     public final NodeTables tables;
     public final LocalMembers registry;
     public final ScriptedCluster cluster;

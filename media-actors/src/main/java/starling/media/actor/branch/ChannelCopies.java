@@ -60,7 +60,7 @@ final class ChannelCopies {
         branch.tally().standbyNodes(byStandby.keySet());
         List<MemberFacts> participants = !asked.shared()
                 ? participants(MIN_PARTICIPANTS)
-                : there.stream().limit(CARRIERS).anyMatch(entry.id()::equals)
+                : isCarrier(there, entry.id())
                         ? participants(MAX_PARTICIPANTS)
                         : List.of();
         MemberMove.Described described = migrations.copy(entry);
@@ -69,6 +69,10 @@ final class ChannelCopies {
                         new ChannelCopy(session.session(),
                                 session.gate().terms(), features.states(), participants,
                                 session.reports().shortPast(), isAlone())));
+    }
+
+    private static boolean isCarrier(Set<ConnectionId> onStandby, ConnectionId id) {
+        return onStandby.stream().limit(CARRIERS).anyMatch(id::equals);
     }
 
     private List<MemberFacts> participants(int max) {
@@ -98,9 +102,11 @@ final class ChannelCopies {
 
     void released(BranchCommand.StandbyReleased message) {
         ConnectionId id = message.connection();
+        if (byStandby.values().stream().anyMatch(connections -> isCarrier(connections, id))) {
+            version = List.of(); // it may have been about to carry a change
+        }
         byStandby.values().removeIf(connections -> connections.remove(id) && connections.isEmpty());
         branch.tally().standbyNodes(byStandby.keySet());
-        version = List.of(); // it may have been about to carry a change
         afterFlush();
     }
 

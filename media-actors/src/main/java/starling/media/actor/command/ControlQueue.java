@@ -18,6 +18,8 @@ public final class ControlQueue {
     public static final int WINDOW = 32;
     /** A job that takes longer waits for a client or another node, which costs nothing. It stops counting. */
     public static final Duration OVERDUE = Duration.ofSeconds(3);
+    /** Jobs that start beyond the window wait for the CPU instead, and get so much longer for each one ahead. */
+    private static final Duration PER_EXCESS_JOB = Duration.ofMillis(20);
 
     /** The most urgent first. */
     public enum Kind {
@@ -62,7 +64,7 @@ public final class ControlQueue {
         private void run() {
             counted = true;
             running[kind]++;
-            timers.after(OVERDUE, this::end);
+            timers.after(OVERDUE.plus(PER_EXCESS_JOB.multipliedBy(Math.max(0, running[kind] - WINDOW))), this::end);
             start.run();
         }
 

@@ -27,11 +27,21 @@ public final class ConnectionInput implements SignalingInput {
     record ProtocolViolated() implements ConnectionCommand.UntilClosing {}
 
     private final List<ConnectionCommand> early = new ArrayList<>();
+    private final Runnable needsActor;
     private @Nullable ActorRef<ConnectionCommand> actor;
     private int waiting;
     private int waitingBytes;
     private boolean socketEnded;
     private boolean violated;
+
+    public ConnectionInput() {
+        this(() -> {});
+    }
+
+    /** @param needsActor runs on the loop's thread at the first data channel message that has to wait for the actor */
+    public ConnectionInput(Runnable needsActor) {
+        this.needsActor = needsActor;
+    }
 
     @Override
     public synchronized boolean text(String frame) {
@@ -49,6 +59,9 @@ public final class ConnectionInput implements SignalingInput {
 
     /** By a data channel; called on the media loop's thread. */
     synchronized void message(Label label, byte[] message) {
+        if (actor == null && waiting == 0) {
+            needsActor.run();
+        }
         if (waiting == MAX_WAITING || waitingBytes > MAX_WAITING_BYTES) {
             violate();
         }

@@ -99,6 +99,7 @@ public final class Source {
     public void onMoved(long nowNanos) {
         onUpstreamEnded(nowNanos);
         if (keyFrames != null) {
+            keyFrames.onOutage(0, nowNanos); // a request to the former upstream may have been lost
             keyFrames.onTimer(nowNanos); // who waits is not asked for while there is no upstream
         }
         onFeedback();

@@ -420,7 +420,7 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
             afterIce(nowNanos);
         }
         if (nowNanos >= watch.dueNanos() && table.silent().postpones(ice.state(), watch.dueNanos(), nowNanos)) {
-            watch.postpone(nowNanos);
+            watch.postpone(table.silent().retryNanos(nowNanos));
         }
         boolean lost = nowNanos >= watch.dueNanos() && watch.isLost(ice.state(), isQuietFirefox(), nowNanos);
         if (consent != null) {

@@ -78,8 +78,8 @@ final class PathWatch {
     }
 
     /** The silence may not be the client's fault. */
-    void postpone(long nowNanos) {
-        dueNanos = nowNanos + NANOS;
+    void postpone(long untilNanos) {
+        dueNanos = untilNanos;
     }
 
     /** When {@link #isLost} wants to be asked; {@link Long#MAX_VALUE}: not at all. */

@@ -17,9 +17,11 @@ final class SilentClients {
     /** A loop that runs a timer so late has not read its socket in time either. */
     private static final long LATE_NANOS = 250_000_000L;
     private static final long RESTART_GAP_NANOS = 200_000_000L;
+    private static final int RETRY_STEPS = 5;
 
     private int silent;
     private boolean many;
+    private int postponed;
     private long recoveredNanos = Long.MIN_VALUE;
     private long nextRestartNanos = Long.MIN_VALUE;
 
@@ -36,6 +38,12 @@ final class SilentClients {
 
     boolean areMany(long nowNanos) {
         return many || nowNanos < recoveredNanos;
+    }
+
+    /** When to decide again. The times differ, because only one of the clients that are due together gets its restart. */
+    long retryNanos(long nowNanos) {
+        postponed = (postponed + 1) % RETRY_STEPS;
+        return nowNanos + (RETRY_STEPS + postponed) * RESTART_GAP_NANOS;
     }
 
     /** Whether to decide later about an ICE restart that was due at that time. Disconnected clients still get theirs, a few each second. */

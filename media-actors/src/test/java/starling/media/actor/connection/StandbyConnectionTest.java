@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -766,31 +767,42 @@ class StandbyConnectionTest extends TwoNodesAndACall {
 
     /** Returns the standby node, which had no room for {@code others} further participants. */
     private MovingNode largeFailover(int count, int others) throws InterruptedException {
+        return largeFailover(count, others, 0);
+    }
+
+    /** @param ended the first connections, which the API disconnects just before the crash */
+    private MovingNode largeFailover(int count, int others, int ended) throws InterruptedException {
+        List<ConnectionId> ids = new ArrayList<>();
         MovingNode owner = node("nodeD", new ConnectionLimit(count + others), true, MemberNames.USUAL);
         MovingNode standby = node("nodeE", new ConnectionLimit(count), true, MemberNames.USUAL);
         ScriptedStandbys pair = new ScriptedStandbys(List.of(owner, standby));
         for (int i = 0; i < count + others; i++) {
             id = enter(owner, new TestSocket(), AuthAnswer.read(
-                    "{\"allowed\":true,\"data_channel_signaling\":true,\"ignore_disconnect_websocket\":true}").verdict(),
+                    "{\"allowed\":true,\"data_channel_signaling\":true,\"ignore_disconnect_websocket\":true}")
+                    .verdict(),
                     ClientText.connect(MovingNode.ROOM.value(), i == count / 2 ? "sendonly" : "recvonly"));
             owner.media.events(id).dataChannelsOpened();
+            ids.add(id);
         }
         owner.tables.tell(MovingNode.ROOM, new HubNews.Teller(owner.branchLife, true));
         pass(1_100);
         for (int window = 0; window <= count / ControlQueue.WINDOW; window++) {
-            owner.registry.joined().stream().flatMap(each -> Stream.ofNullable(standby.media.events(each)))
+            ids.stream().flatMap(each -> Stream.ofNullable(standby.media.events(each)))
                     .forEach(MediaEvents::reached);
         }
 
+        ids.subList(0, ended)
+                .forEach(each -> orders(standby).record(disconnect(MemberSelection.of(MovingNode.ROOM, each))));
         pair.kill(owner);
-        run(4_000 * (count / ControlQueue.WINDOW)); // its clients do not answer
-        assertEquals(count, standby.registry.joined().size());
+        run(4_000 * Math.max(1, count / ControlQueue.WINDOW)); // its clients do not answer
+        assertEquals(count - ended, standby.registry.joined().size());
         return standby;
     }
 
     @Test
     void shouldReportALargeFailoverSoonIfParticipantsMayBeOnAnotherStandby() throws InterruptedException {
-        assertTrue(largeFailover(ControlQueue.WINDOW + 1, 1).fixture.cluster.news.stream().anyMatch(BranchNews.Summary.class::isInstance));
+        assertTrue(largeFailover(ControlQueue.WINDOW + 1, 1).fixture.cluster.news.stream()
+                .anyMatch(BranchNews.Summary.class::isInstance));
     }
 
     @Test
@@ -800,11 +812,20 @@ class StandbyConnectionTest extends TwoNodesAndACall {
         assertEquals(List.of(), standby.sent(Label.NOTIFY, "notify"));
     }
 
+    @Test
+    void shouldKeepTheParticipantsWhenTheConnectionsThatCarriedThemHaveEnded() throws InterruptedException {
+        MovingNode standby = largeFailover(10, 0, 2);
+
+        assertEquals(List.of(), standby.sent(Label.NOTIFY, "notify").stream()
+                .filter(message -> message.contains("connection.created")).toList());
+    }
+
     /** Fills the node's queue for {@link ControlQueue#OVERDUE}, as a large failover does. */
     private static void occupy(MovingNode node) {
         ControlQueue queue = ((Takeovers) ScriptedStandbys.port(node)).queue();
         for (int i = 0; i <= ControlQueue.WINDOW; i++) {
-            queue.add(i < ControlQueue.WINDOW ? ControlQueue.Kind.EARLY_MEDIA : ControlQueue.Kind.BOOKKEEPING, () -> {});
+            queue.add(i < ControlQueue.WINDOW ? ControlQueue.Kind.EARLY_MEDIA : ControlQueue.Kind.BOOKKEEPING,
+                    () -> {});
         }
     }
 
@@ -909,6 +930,48 @@ class StandbyConnectionTest extends TwoNodesAndACall {
         events.closed(MediaCloseReason.DTLS_CLOSED, MediaStats.EMPTY);
 
         assertEquals(1, reports(b, ChannelReport.ConnectionDestroyed.class));
+    }
+
+    @Test
+    void shouldTakeOverAtOnceWhenTheClientSendsAMessage() throws InterruptedException {
+        crashAmongMany();
+
+        say(b, Label.SIGNALING, "{\"type\":\"disconnect\"}");
+
+        assertEquals(1, reports(b, ChannelReport.ConnectionDestroyed.class));
+    }
+
+    @Test
+    void shouldRestoreTheChannelBeforeAnApiCallLooksAtIt() throws InterruptedException {
+        crashAmongMany();
+        CompletableFuture<Boolean> restored = b.registry.afterRestore(MovingNode.ROOM).toCompletableFuture();
+        assertFalse(restored.isDone());
+
+        assertTrue(b.registry.hasBranch(MovingNode.ROOM));
+
+        assertTrue(restored.getNow(false));
+        assertEquals(List.of(id), b.registry.joined());
+    }
+
+    @Test
+    void shouldTakeOverAtOnceWhenTheConnectionIsLookedUp() throws InterruptedException {
+        crashAmongMany();
+
+        ScriptedStandbys.port(b).expedite(id);
+
+        assertEquals(List.of(id), b.registry.joined());
+    }
+
+    @Test
+    void shouldNotEndEarlyMediaWhoseTurnDoesNotCome() throws InterruptedException {
+        crashAmongMany();
+
+        for (int second = 0; second < 92; second++) {
+            occupy(b);
+            run(1_000);
+        }
+
+        assertCallOn(b);
     }
 
     @Test

@@ -44,6 +44,14 @@ class SilentClientsTest {
     }
 
     @Test
+    void shouldSpreadClientsThatAreDueTogether() {
+        change(100, CONNECTED, DISCONNECTED, 0);
+
+        assertEquals(5, IntStream.range(0, 100).mapToLong(i -> silent.retryNanos(0) / MILLI).sorted()
+                .filter(millis -> !postpones(DISCONNECTED, millis)).count());
+    }
+
+    @Test
     void shouldNotBlameAClientForALateLoop() {
         change(1, CONNECTED, CHECKING, 0);
 

@@ -71,6 +71,7 @@ public final class Departure {
     /** Whether late messages are under way; the next ones wait for that, and keep their order. */
     private boolean passing;
     private boolean released;
+    private boolean triedPromotion;
 
     Departure(Connection connection, ConnectionCommand.Move wish) {
         this(connection, wish, null, null);
@@ -99,6 +100,10 @@ public final class Departure {
         return step == Step.OVER;
     }
 
+    boolean hasTriedPromotion() {
+        return triedPromotion;
+    }
+
     /** Cancels what the previous step waits for. */
     private void enter(Step next) {
         step = next;
@@ -111,6 +116,7 @@ public final class Departure {
 
     private List<Effect> prepare(ExpectedMedia expected) {
         enter(Step.PREPARING);
+        triedPromotion = promotion != null;
         return await(steps
                 .take(MoveRequest.Step.PREPARE, MoveForm.PREPARATION.write(effects.preparation(expected)), PREPARED)
                 .thenApply(MoveForm.TRANSPORT::read), MoveOutcome.Kind.UNANSWERED, this::offer);

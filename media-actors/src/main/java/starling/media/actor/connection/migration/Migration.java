@@ -30,6 +30,7 @@ public final class Migration implements ConnectionPart {
     private @Nullable Departure departure;
     /** Null unless it has just come from one. */
     private @Nullable Arrived arrived;
+    /** The next attempt then restarts ICE. */
     private boolean promotionFailed;
 
     /** @param standby has to be released or promoted before the connection migrates */
@@ -66,7 +67,6 @@ public final class Migration implements ConnectionPart {
         Optional<StandbyKeeper.Promotion> promotion = keeper.flatMap(kept -> kept.promotionOn(wish.to().node()));
         if (promotion.isPresent() && !promotionFailed && connection.effects().state() == ConnectionState.LIVE
                 && connection.movable().offers().holdForPromotion()) {
-            promotionFailed = true; // if it is still here for the next attempt
             departure = new Departure(connection, wish, keeper.get(), promotion.get());
             departure.begin();
         } else {
@@ -99,6 +99,7 @@ public final class Migration implements ConnectionPart {
         }
         List<Effect> now = leaving.filter(wanted);
         departure = leaving.isOver() ? null : leaving;
+        promotionFailed = leaving.hasTriedPromotion();
         return now;
     }
 

@@ -11,6 +11,7 @@ import starling.core.media.TransportKind;
 import starling.core.signaling.Effect;
 import starling.core.signaling.Label;
 import starling.media.actor.command.BranchCommand;
+import starling.media.actor.command.ConnectionState;
 import starling.media.actor.connection.Connection;
 import starling.media.actor.connection.Continuations;
 import starling.media.engine.MediaCheckpoint;
@@ -72,16 +73,27 @@ final class Checkpoints {
 
     private void copy() {
         copying = true;
+        if (connection.effects().state() == ConnectionState.DEPARTING) { // the promotion brings the exact state
+            steps.after(PAUSE, this::copy);
+            return;
+        }
         outdated = false;
         steps.after(INTERVAL, () -> failed.accept("its channel or media loop does not answer"));
         CompletableFuture<BranchCommand.Copied> reply = new CompletableFuture<>();
         connection.effects().tellChannel(
                 new BranchCommand.Checkpoint(appointment.connection(), appointment.standby().node(),
                         appointment.nodes().knowsPromotion(appointment.standby()), reply));
-        steps.await(reply, channel -> steps.await(
-                connection.media().moves().checkpoint(appointment.connection(), generation),
-                media -> send(channel, media),
-                failed), failed);
+        steps.await(reply, this::copyMedia, failed);
+    }
+
+    private void copyMedia(BranchCommand.Copied channel) {
+        // The loop must have all filters and permissions whose revisions the checkpoint names.
+        if (connection.media().flush(connection.now())) {
+            steps.await(connection.media().moves().checkpoint(appointment.connection(), generation),
+                    media -> send(channel, media), failed);
+        } else {
+            steps.after(PAUSE, this::copy);
+        }
     }
 
     private void send(BranchCommand.Copied channel, MediaCheckpoint media) {

@@ -86,17 +86,17 @@ public final class StandbyActor extends Receive<ConnectionCommand> {
      * The cluster has removed the owner.
      *
      * @param missed the channel's orders since the appointment, which the owner may not have carried out
-     * @param early whether the checkpoint suffices for media, so that this need not wait for the local channel and an offer
+     * @param early its job in the queue if the checkpoint suffices for media, so that this need not wait for the local channel and an offer
      */
     record Orphaned(StoredCheckpoint checkpoint, Supplier<MemberMove.Takeover> channel, List<EndOrder> missed,
-            boolean early) implements ConnectionCommand.BeforeArrival {}
+            Optional<ControlQueue.Job> early) implements ConnectionCommand.BeforeArrival {}
 
     record OwnerProbed(boolean exited) implements ConnectionCommand.BeforeArrival {}
 
     /** The channel has newer filters or moderation than the checkpoint. */
     record RulesChanged() implements ConnectionCommand.BeforeArrival {}
 
-    /** Somebody waits for the channel. */
+    /** Somebody waits for the connection or its channel. */
     record Needed() implements ConnectionCommand.BeforeArrival {}
 
     /** The owner has given this standby up. */
@@ -117,7 +117,7 @@ public final class StandbyActor extends Receive<ConnectionCommand> {
     private final ConnectionHost host;
     private final ConnectionId id;
     private final StandbyRequest.Opening opening;
-    private final ConnectionInput input = new ConnectionInput();
+    private final ConnectionInput input;
     private final ConnectionMedia media;
     private final CompletableFuture<MoveAnswer> reached = new CompletableFuture<>();
     private Cancellable expiry;
@@ -131,6 +131,8 @@ public final class StandbyActor extends Receive<ConnectionCommand> {
     private Early early = Early.NO;
     private int deferred;
     private boolean keepsSsrcs;
+    /** May be learned before {@link Orphaned}, which is sent outside the table's lock. */
+    private boolean rulesChanged;
     private boolean broken;
     private boolean hasTurn;
     private boolean channelAsked;
@@ -143,6 +145,8 @@ public final class StandbyActor extends Receive<ConnectionCommand> {
         this.host = host;
         this.id = id;
         this.opening = opening;
+        ActorRef<ConnectionCommand> self = context.getSelf();
+        this.input = new ConnectionInput(() -> self.tell(new Needed()));
         this.media = new ConnectionMedia(node.media(), id, context.getSelf(), input, node.clocks());
         this.expiry = context.scheduleOnce(WINDOW, context.getSelf(), new Expired());
     }
@@ -197,6 +201,7 @@ public final class StandbyActor extends Receive<ConnectionCommand> {
 
     private Behavior<ConnectionCommand> onOrphaned(Orphaned message) {
         orphaned = Optional.of(message);
+        earlyJob = message.early().orElse(null);
         Optional<EndOrder> order = message.missed().stream().filter(message.checkpoint()::isSelectedBy).findFirst();
         if (order.isPresent()) {
             return onOrdered(ConnectionCommand.of(order.get()));
@@ -204,10 +209,11 @@ public final class StandbyActor extends Receive<ConnectionCommand> {
         expireIn(WINDOW);
         // A node without its lease may have been replaced as the standby, and then its SRTP indices are the owner's again.
         keepsSsrcs = node.cluster().serves();
-        if (message.early() && keepsSsrcs) {
+        if (earlyJob != null && keepsSsrcs && !rulesChanged) {
             early = Early.ALLOWED;
-            earlyJob = host.queue().add(Kind.EARLY_MEDIA, () -> {});
             enqueue();
+        } else {
+            endEarlyJob();
         }
         context.pipeToSelf(node.cluster().hasExited(opening.owner()),
                 (exited, failure) -> new OwnerProbed(failure == null && exited));
@@ -292,6 +298,7 @@ public final class StandbyActor extends Receive<ConnectionCommand> {
     }
 
     private Behavior<ConnectionCommand> onRulesChanged(RulesChanged message) {
+        rulesChanged = true;
         if (early == Early.BEGUN) {
             media.moves().suspend(id);
         } else {
@@ -341,6 +348,10 @@ public final class StandbyActor extends Receive<ConnectionCommand> {
     }
 
     private Behavior<ConnectionCommand> onExpired() {
+        if (early == Early.BEGUN && !hasTurn) { // its media flows, so it only lacks its turn
+            expireIn(WINDOW);
+            return expedite();
+        }
         return broken ? giveUp("this node could not take over in time") : Behaviors.stopped();
     }
 

@@ -1,8 +1,9 @@
 package starling.media.actor.connection.standby;
 
 import akka.actor.typed.ActorRef;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -53,11 +54,44 @@ final class StandbyChannel {
         }
     }
 
+    /**
+     * The checkpoints that restore the channel of one owner. They outlast their connections, because the others may be older.
+     *
+     * @param carrier the newest with participants; the owner refreshes those at every change of the channel
+     */
+    private record Copies(StoredCheckpoint newest, StoredCheckpoint carrier) {
+        Copies with(StoredCheckpoint next) {
+            return new Copies(next, next.hasParticipants || !carrier.hasParticipants ? next : carrier);
+        }
+
+        ChannelCopy read() {
+            ChannelCopy copy = newest.read().channel();
+            return new ChannelCopy(copy.session(), copy.terms(), copy.states(), carrier.read().channel().participants(),
+                    copy.past(), copy.alone());
+        }
+    }
+
     final Set<Entry> entries = new LinkedHashSet<>(2);
+    private final Map<NodeLife, Copies> copies = new HashMap<>(2);
     /** Confirmed to the caller, so it must hold even if the owner dies before its next checkpoint. */
     private Optional<ModerationOrder> moderation = Optional.empty();
     /** The newest that any checkpoint, order or local channel has shown. */
     private Rules rules = Rules.NONE;
+
+    void store(Entry entry, StoredCheckpoint checkpoint) {
+        entry.checkpoint = checkpoint;
+        copies.merge(entry.opening.owner(), new Copies(checkpoint, checkpoint), (known, any) -> known.with(checkpoint));
+    }
+
+    /** Returns whether it was the last one. */
+    boolean remove(Entry entry) {
+        entries.remove(entry);
+        NodeLife owner = entry.opening.owner();
+        if (entries.stream().noneMatch(other -> other.opening.owner().equals(owner))) {
+            copies.remove(owner);
+        }
+        return entries.isEmpty();
+    }
 
     /** Returns whether they are news. */
     boolean learn(Rules seen) {
@@ -72,15 +106,7 @@ final class StandbyChannel {
 
     /** Whether that owner had all of the channel, so that no other node can have changed its rules. */
     boolean wasAlone(NodeLife owner) {
-        return copy(owner).filter(checkpoint -> checkpoint.alone).isPresent();
-    }
-
-    /** The owner refreshes those with participants at every change of the channel. */
-    private Optional<StoredCheckpoint> copy(NodeLife owner) {
-        return entries.stream().filter(entry -> entry.opening.owner().equals(owner))
-                .flatMap(entry -> Stream.ofNullable(entry.checkpoint))
-                .max(Comparator.comparing((StoredCheckpoint checkpoint) -> checkpoint.hasParticipants)
-                        .thenComparingLong(checkpoint -> checkpoint.receivedNanos));
+        return Optional.ofNullable(copies.get(owner)).filter(known -> known.newest().alone).isPresent();
     }
 
     void moderate(ModerationOrder order) {
@@ -97,13 +123,14 @@ final class StandbyChannel {
     /** The channel as that owner had it. The supplier parses it, so call that outside the lock. */
     Supplier<MemberMove.Takeover> takeover(NodeLife owner, EndLog orders) {
         Optional<ModerationOrder> confirmed = moderation;
-        Optional<StoredCheckpoint> newest = copy(owner);
+        Optional<Copies> known = Optional.ofNullable(copies.get(owner));
         return () -> {
-            ChannelCopy copy = newest.orElseThrow().read().channel();
+            ChannelCopy copy = known.orElseThrow().read();
+            StoredCheckpoint carrier = known.orElseThrow().carrier();
             return new MemberMove.Takeover(owner, confirmed.filter(order -> order.session().equals(copy.session()))
                     .map(order -> copy.with(StateMessages.state(order.moderated()))).orElse(copy),
-                    orders.ordersSince(newest.orElseThrow().read().connection().member().channelId(),
-                            newest.orElseThrow().receivedNanos));
+                    orders.ordersSince(carrier.read().connection().member().channelId(),
+                            carrier.receivedNanos));
         };
     }
 }

@@ -1,5 +1,7 @@
 package starling.media.actor.connection.standby;
 
+import static java.util.Objects.requireNonNull;
+
 import akka.actor.typed.ActorRef;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -92,7 +94,7 @@ public final class Standbys implements StandbyPort, Takeovers {
             asked.reply().complete(MoveAnswer.refused("the cluster has removed the owner"));
         } else {
             if (checkpoint != null) {
-                entry.checkpoint = checkpoint;
+                requireNonNull(channels.get(entry.channel())).store(entry, checkpoint);
                 learn(entry.channel(), checkpoint.rules);
             }
             entry.actor.tell(asked);
@@ -156,7 +158,10 @@ public final class Standbys implements StandbyPort, Takeovers {
         // A terminated session must not be restored. The actor checks the other orders, because that needs its checkpoint.
         entry.pending = missed.stream()
                 .noneMatch(order -> order.session().equals(Optional.of(entry.opening.connection().session())));
-        return new StandbyActor.Orphaned(own, takeover, missed, rulesKnown && own.hasTracks);
+        // Counted before any actor runs. Otherwise the first ones' bookkeeping would keep the dispatcher from the last ones.
+        return new StandbyActor.Orphaned(own, takeover, missed, rulesKnown && own.hasTracks
+                ? Optional.of(queue.add(ControlQueue.Kind.EARLY_MEDIA, () -> {}))
+                : Optional.empty());
     }
 
     private synchronized List<Entry> pendingEntries(ChannelId id) {
@@ -220,6 +225,20 @@ public final class Standbys implements StandbyPort, Takeovers {
         return !pending.isEmpty();
     }
 
+    @Override
+    public synchronized void expedite(ConnectionId connection) {
+        Entry entry = entries.get(connection);
+        if (entry != null && entry.pending) {
+            entry.actor.tell(new StandbyActor.Needed());
+        }
+    }
+
+    /** Completes when the takeovers that {@link #expedite(ChannelId)} starts have succeeded or failed. */
+    public CompletableFuture<Void> afterTakeovers(ChannelId channel) {
+        return CompletableFuture.allOf(pendingEntries(channel).stream().limit(ControlQueue.WINDOW)
+                .map(entry -> entry.released).toArray(CompletableFuture[]::new));
+    }
+
     /** Gives up the standby whose appointment has the number of this migration, and returns its actor, which is to receive the connection. */
     public synchronized Optional<ActorRef<ConnectionCommand>> promote(MoveRequest prepare) {
         Optional<Entry> promoted = Optional.ofNullable(entries.get(prepare.connection()))
@@ -257,7 +276,7 @@ public final class Standbys implements StandbyPort, Takeovers {
         }
         entries.remove(id);
         channels.computeIfPresent(entry.channel(),
-                (any, channel) -> channel.entries.remove(entry) && channel.entries.isEmpty() ? null : channel);
+                (any, channel) -> channel.remove(entry) ? null : channel);
         entry.released.complete(arrivals.containsKey(id) ? MoveAnswer.refused("it has taken over") : MoveAnswer.DONE);
         return true;
     }
