@@ -18,8 +18,10 @@ public final class ControlQueue {
     public static final int WINDOW = 32;
     /** A job that takes longer waits for a client or another node, which costs nothing. It stops counting. */
     public static final Duration OVERDUE = Duration.ofSeconds(3);
-    /** Jobs that start beyond the window wait for the CPU instead, and get so much longer for each one ahead. */
+    /** Early media waits for the CPU and not for the window, so it gets this much longer for each job beyond the window. */
     private static final Duration PER_EXCESS_JOB = Duration.ofMillis(20);
+    /** A migration that succeeds counts for so long, because a drain sends its channels to several nodes in turn. */
+    private static final Duration MIGRATION_COUNTS = Duration.ofSeconds(5);
 
     /** The most urgent first. */
     public enum Kind {
@@ -28,34 +30,47 @@ public final class ControlQueue {
         /** A loop resumes media ahead of the takeover. It never waits, because it takes round trips and little CPU. */
         EARLY_MEDIA,
         /** The rest of that takeover, until the client's answer. */
-        BOOKKEEPING,
-        /** A connection is about to migrate here. It never waits, because its node sets the pace. */
-        MIGRATION,
+        COMPLETION,
         /** A restored channel gets its coordinator. */
         COORDINATOR,
+        /** A connection migrates here. It never waits, because its node sets the pace. */
+        MIGRATION,
         /** A connection gets a standby. */
         APPOINTMENT;
 
         private boolean waits() {
             return this != EARLY_MEDIA && this != MIGRATION;
         }
+
+        private Duration overdue(int running) {
+            return switch (this) {
+                case EARLY_MEDIA -> OVERDUE.plus(PER_EXCESS_JOB.multipliedBy(Math.max(0, running - WINDOW)));
+                case MIGRATION -> MIGRATION_COUNTS;
+                default -> OVERDUE;
+            };
+        }
+
+        /** Eight migrations fill the window, so that a drain goes before the appointments, which cost more. */
+        private int weight() {
+            return this == MIGRATION ? WINDOW / 8 : 1;
+        }
     }
 
     /** One piece of work, waiting or running. */
     public final class Job {
-        private final int kind;
+        private final Kind kind;
         private final Runnable start;
         private boolean counted;
 
         private Job(Kind kind, Runnable start) {
-            this.kind = kind.ordinal();
+            this.kind = kind;
             this.start = start;
         }
 
         /** Starts it now if it still waits. */
         public void expedite() {
             synchronized (ControlQueue.this) {
-                if (waiting.get(kind).remove(this)) {
+                if (waiting.get(kind.ordinal()).remove(this)) {
                     run();
                 }
             }
@@ -63,16 +78,16 @@ public final class ControlQueue {
 
         private void run() {
             counted = true;
-            running[kind]++;
-            timers.after(OVERDUE.plus(PER_EXCESS_JOB.multipliedBy(Math.max(0, running[kind] - WINDOW))), this::end);
+            running[kind.ordinal()] += kind.weight();
+            timers.after(kind.overdue(running[kind.ordinal()]), this::end);
             start.run();
         }
 
         /** It is done, or no longer needed. May be called again. */
         public void end() {
             synchronized (ControlQueue.this) {
-                waiting.get(kind).remove(this);
-                running[kind] -= counted ? 1 : 0;
+                waiting.get(kind.ordinal()).remove(this);
+                running[kind.ordinal()] -= counted ? kind.weight() : 0;
                 counted = false;
                 startWaiting();
             }
@@ -92,7 +107,7 @@ public final class ControlQueue {
     public synchronized Job add(Kind kind, Runnable start) {
         Job job = new Job(kind, start);
         if (kind.waits()) {
-            waiting.get(job.kind).add(job);
+            waiting.get(kind.ordinal()).add(job);
             startWaiting();
         } else {
             job.run();
@@ -113,6 +128,6 @@ public final class ControlQueue {
 
     /** Whether takeovers wait for their turn. */
     public synchronized boolean hasTakeoverBacklog() {
-        return !waiting.get(Kind.TAKEOVER.ordinal()).isEmpty() || !waiting.get(Kind.BOOKKEEPING.ordinal()).isEmpty();
+        return !waiting.get(Kind.TAKEOVER.ordinal()).isEmpty() || !waiting.get(Kind.COMPLETION.ordinal()).isEmpty();
     }
 }

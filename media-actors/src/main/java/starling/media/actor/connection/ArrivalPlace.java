@@ -1,6 +1,7 @@
 package starling.media.actor.connection;
 
 import java.net.InetAddress;
+import java.util.Optional;
 import starling.core.media.TransportKind;
 import starling.media.actor.command.ControlQueue;
 import starling.media.port.FairPlaces;
@@ -10,7 +11,7 @@ import starling.media.port.FairPlaces;
  *
  * @param move by which it comes
  * @param path by which its client has got through
- * @param job that has brought it
+ * @param takeover its job in the queue; empty for a migration
  */
 public record ArrivalPlace(long move, InetAddress client, FairPlaces.Place inLimit, ConnectionInput input,
-        ConnectionMedia media, TransportKind path, ControlQueue.Job job) {}
+        ConnectionMedia media, TransportKind path, Optional<ControlQueue.Job> takeover) {}

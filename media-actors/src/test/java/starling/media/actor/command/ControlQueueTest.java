@@ -31,17 +31,17 @@ class ControlQueueTest {
         List<Job> early = add(WINDOW + 1, Kind.EARLY_MEDIA);
         assertEquals(WINDOW + 1, started.size());
         started.clear();
-        Stream.of(Kind.APPOINTMENT, Kind.COORDINATOR, Kind.BOOKKEEPING).forEach(kind -> add(1, kind));
+        Stream.of(Kind.APPOINTMENT, Kind.COORDINATOR, Kind.COMPLETION).forEach(kind -> add(1, kind));
         assertTrue(queue.hasTakeoverBacklog());
 
         early.get(0).end();
         early.get(0).end();
         assertEquals(List.of(), started);
         early.get(1).end();
-        assertEquals(List.of(Kind.BOOKKEEPING), started);
+        assertEquals(List.of(Kind.COMPLETION), started);
         assertFalse(queue.hasTakeoverBacklog());
         early.forEach(Job::end);
-        assertEquals(List.of(Kind.BOOKKEEPING, Kind.COORDINATOR, Kind.APPOINTMENT), started);
+        assertEquals(List.of(Kind.COMPLETION, Kind.COORDINATOR, Kind.APPOINTMENT), started);
     }
 
     @Test
@@ -52,6 +52,19 @@ class ControlQueueTest {
         add(WINDOW + 1, Kind.TAKEOVER);
 
         assertEquals(Collections.nCopies(WINDOW, Kind.TAKEOVER), started);
+    }
+
+    @Test
+    void shouldAppointBesideAFewMigrationsButNotDuringADrain() {
+        add(7, Kind.MIGRATION);
+        add(1, Kind.APPOINTMENT).get(0).end();
+        Job eighth = add(1, Kind.MIGRATION).get(0);
+        add(1, Kind.APPOINTMENT);
+        assertEquals(1, Collections.frequency(started, Kind.APPOINTMENT));
+
+        eighth.end();
+
+        assertEquals(2, Collections.frequency(started, Kind.APPOINTMENT));
     }
 
     @Test

@@ -824,7 +824,7 @@ class StandbyConnectionTest extends TwoNodesAndACall {
     private static void occupy(MovingNode node) {
         ControlQueue queue = ((Takeovers) ScriptedStandbys.port(node)).queue();
         for (int i = 0; i <= ControlQueue.WINDOW; i++) {
-            queue.add(i < ControlQueue.WINDOW ? ControlQueue.Kind.EARLY_MEDIA : ControlQueue.Kind.BOOKKEEPING,
+            queue.add(i < ControlQueue.WINDOW ? ControlQueue.Kind.EARLY_MEDIA : ControlQueue.Kind.COMPLETION,
                     () -> {});
         }
     }

@@ -216,11 +216,10 @@ public final class ArrivalActor extends AbstractBehavior<ConnectionCommand> {
 
     private Behavior<ConnectionCommand> go(Late late) {
         ArrivalPlace here = new ArrivalPlace(move, preparation.orElseThrow().client(), place.orElseThrow(), input,
-                media, path.orElseThrow(), job);
+                media, path.orElseThrow(), Optional.empty());
         Behavior<ConnectionCommand> connection = ConnectionActor.resume(host,
                 protocol.orElseThrow(), here, handover.orElseThrow(), late);
         overdue.cancel();
-        job.end();
         reply.complete(MoveAnswer.DONE);
         return connection;
     }

@@ -1,7 +1,5 @@
 package starling.media.actor.connection.standby;
 
-import static java.util.Objects.requireNonNull;
-
 import akka.actor.Cancellable;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
@@ -279,7 +277,7 @@ public final class StandbyActor extends Receive<ConnectionCommand> {
     private void enqueue() {
         ActorRef<ConnectionCommand> self = context.getSelf();
         if (job == null) {
-            job = host.queue().add(early == Early.NO ? Kind.TAKEOVER : Kind.BOOKKEEPING, () -> self.tell(new Turn()));
+            job = host.queue().add(early == Early.NO ? Kind.TAKEOVER : Kind.COMPLETION, () -> self.tell(new Turn()));
         }
     }
 
@@ -389,7 +387,7 @@ public final class StandbyActor extends Receive<ConnectionCommand> {
         expiry.cancel();
         return ConnectionActor.resume(host, protocol,
                 new ArrivalPlace(0, opening.connection().client(), place.orElseThrow(), input, media,
-                        TransportKind.DIRECT_UDP, requireNonNull(job)),
+                        TransportKind.DIRECT_UDP, Optional.ofNullable(job)),
                 handover, new Late(List.of(), Optional.empty()));
     }
 

@@ -122,7 +122,7 @@ public final class StandbyKeeper implements ConnectionPart {
 
     @Override
     public List<Effect> onArrived(ArrivalPlace here, Handover handover, Late late) {
-        job = here.job();
+        job = here.takeover().orElse(null);
         return List.of();
     }
 

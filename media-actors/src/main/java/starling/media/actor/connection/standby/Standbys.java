@@ -158,7 +158,7 @@ public final class Standbys implements StandbyPort, Takeovers {
         // A terminated session must not be restored. The actor checks the other orders, because that needs its checkpoint.
         entry.pending = missed.stream()
                 .noneMatch(order -> order.session().equals(Optional.of(entry.opening.connection().session())));
-        // Counted before any actor runs. Otherwise the first ones' bookkeeping would keep the dispatcher from the last ones.
+        // Counted before any actor runs. Otherwise the first takeovers would keep the dispatcher from the last ones' media.
         return new StandbyActor.Orphaned(own, takeover, missed, rulesKnown && own.hasTracks
                 ? Optional.of(queue.add(ControlQueue.Kind.EARLY_MEDIA, () -> {}))
                 : Optional.empty());
