@@ -185,7 +185,7 @@ class StandbyCodecsTest {
         Map<MatrixClient, JsonNode> after = reports();
         Map<MatrixClient, JsonNode> nodeAfter = nodeStatistics();
 
-        System.out.println(java.time.LocalTime.now() + " after " + event + ":");
+        System.out.println("after " + event + ":");
         List<Reception> receptions = receivers().stream().map(receiver -> new Reception(receiver,
                 lossy, before.get(receiver), resumed.get(receiver), after.get(receiver)))
                 .toList();

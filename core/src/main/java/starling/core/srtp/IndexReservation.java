@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
 final class IndexReservation {
     private static final long NONE = Long.MAX_VALUE;
 
-    private final SrtpSender.IndexWatcher watcher;
+    private final IndexWatcher watcher;
     /** The first index that a standby may use. */
     private long limit = NONE;
     private long checkpointAt = NONE;
@@ -20,7 +20,7 @@ final class IndexReservation {
     private long nextCheckpointAt = NONE;
     private long nextRenumberAt = NONE;
 
-    IndexReservation(SrtpSender.IndexWatcher watcher) {
+    IndexReservation(IndexWatcher watcher) {
         this.watcher = watcher;
     }
 

@@ -63,7 +63,7 @@ public final class SrtpSendContext {
     }
 
     /** See {@link SrtpSender#reserve}. */
-    Optional<Start> reserve(int nextSequence, boolean untilFirstPacket, SrtpSender.IndexWatcher watcher) {
+    Optional<Start> reserve(int nextSequence, boolean untilFirstPacket, IndexWatcher watcher) {
         long highest = sent.highest();
         long next = Math.max(highest + 1, SrtpPackets.guessIndex(highest, nextSequence & 0xFFFF));
         int behind = skipped() + (highest < 0 ? 0 : (int) (next - highest - 1));

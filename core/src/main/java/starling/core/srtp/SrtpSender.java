@@ -11,15 +11,6 @@ import java.util.function.IntPredicate;
 public final class SrtpSender {
     private static final int MAX_RTCP_INDEX = Integer.MAX_VALUE;
 
-    /** Hears, from within {@link SrtpSendContext#protect}, how much is left of the indices below a standby's. */
-    public interface IndexWatcher {
-        /** Half of them are used. */
-        void checkpointDue();
-
-        /** Three quarters are used. Without a confirmation the SSRC has to be replaced. */
-        void indicesRunOut();
-    }
-
     private final PacketProtection protection;
     private final SsrcMap<SrtpSendContext> contexts = new SsrcMap<>(Integer.MAX_VALUE);
     private int rtcpIndex;

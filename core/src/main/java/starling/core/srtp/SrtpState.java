@@ -1,6 +1,5 @@
 package starling.core.srtp;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -13,7 +12,7 @@ import java.util.Map;
  * @param skippedRtp by SSRC, how far takeovers have moved its index beyond what the receiver is known to have
  */
 public record SrtpState(Map<Integer, Long> sentRtp, int nextRtcp, Map<Integer, Long> receivedRtp,
-        Map<Integer, Long> receivedRtcp, @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<Integer, Long> skippedRtp) {
+        Map<Integer, Long> receivedRtcp, Map<Integer, Long> skippedRtp) {
     /** More SRTCP packets than a node sends in the three minutes between its last checkpoint and noticing a takeover. */
     private static final int RTCP_RESERVE = 1 << 22;
 

@@ -22,7 +22,7 @@ class IndexReservationTest {
     private static final int SSRC = 7;
 
     /** One node's sender, and every index that it has sealed. */
-    private static final class Node implements SrtpSender.IndexWatcher {
+    private static final class Node implements IndexWatcher {
         final SrtpSender srtp = SrtpSender.withTransform(PROFILE, PacketTransform.NONE);
         final SrtpReceiver unused = SrtpReceiver.withTransform(PROFILE, PacketTransform.NONE);
         final BitSet used = new BitSet();

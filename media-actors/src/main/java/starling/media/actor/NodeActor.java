@@ -192,7 +192,7 @@ public final class NodeActor extends AbstractBehavior<NodeCommand> {
             asked.reply().complete(MoveAnswer.refused(stopping ? "it stops" : "it still lists the connection itself"));
         } else {
             tables.standbys.open(asked, node.cluster(), opening -> startConnection(id,
-                    StandbyActor.create(host, id, opening)));
+                    StandbyActor.create(host, id, opening, ArrivalActor::promote)));
         }
         return this;
     }

@@ -30,6 +30,11 @@ public record MediaState(DtlsState dtls, SrtpState srtp, DataChannelsState dataC
         return dtls.generation();
     }
 
+    /** In a checkpoint, the SSRCs that the standby may keep. */
+    public Set<Integer> reservedSsrcs() {
+        return srtp.sentRtp().keySet();
+    }
+
     /** The exact state for the standby of this generation, whose DTLS records and nominations outrank the owner's. */
     public MediaState promoted(int generation) {
         return new MediaState(dtls.forStandby(generation), srtp, dataChannels, orders, tracks, counted);

@@ -1,6 +1,7 @@
 package starling.media.move;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
@@ -27,6 +28,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.zip.DeflaterOutputStream;
@@ -38,6 +40,7 @@ import starling.core.media.ParameterSets;
 import starling.core.media.TransportKind;
 import starling.core.member.FilterReader;
 import starling.core.member.ForwardingFilters;
+import starling.core.srtp.SrtpState;
 import starling.core.terms.ReachOverrides;
 
 /**
@@ -46,6 +49,7 @@ import starling.core.terms.ReachOverrides;
  */
 public final class MoveForm<T> {
     private static final ObjectMapper JSON = JsonMapper.builder().addModule(new Jdk8Module()).addModule(values())
+            .addMixIn(SrtpState.class, OptionalSkips.class)
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
             .disable(SerializationFeature.FAIL_ON_ORDER_MAP_BY_INCOMPARABLE_KEY)
@@ -63,6 +67,13 @@ public final class MoveForm<T> {
             StandbyRequest.Checkpoint.class);
 
     private static final int MAX_INFLATED_BYTES = 16 << 20;
+
+    /** Only a takeover fills this member, and the core has no JSON annotations. */
+    private interface OptionalSkips {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        @SuppressWarnings("UnusedMethod") // Jackson reads its annotation
+        Map<Integer, Long> skippedRtp();
+    }
 
     private final Class<T> type;
     private final ObjectWriter writer;

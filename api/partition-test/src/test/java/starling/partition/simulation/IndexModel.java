@@ -7,6 +7,7 @@ import java.util.Optional;
 import starling.core.media.NegotiatedMedia;
 import starling.core.media.SendTrack;
 import starling.core.rtp.RtpHeader;
+import starling.core.srtp.IndexWatcher;
 import starling.core.srtp.PacketTransform;
 import starling.core.srtp.SrtpProfile;
 import starling.core.srtp.SrtpReceiver;
@@ -15,7 +16,7 @@ import starling.core.srtp.SrtpSender;
 import starling.core.srtp.SrtpState;
 
 /** The SRTP indices of one media session. The reservations are the product's own; a model sends the packets, and fails if two nodes share an index. */
-final class IndexModel implements SrtpSender.IndexWatcher {
+final class IndexModel implements IndexWatcher {
     private static final SrtpProfile PROFILE = SrtpProfile.AEAD_AES_128_GCM;
     /** Audio, and video of 2.5 and 8 Mbit/s. The last one reaches a standby's indices in 20 s. */
     private static final int[] PACKETS_PER_SECOND = {50, 260, 800};

@@ -2,14 +2,14 @@ package starling.media.engine.session;
 
 import org.jspecify.annotations.NullMarked;
 import starling.core.ice.ServerIceAgent;
-import starling.core.srtp.SrtpSender;
+import starling.core.srtp.IndexWatcher;
 import starling.media.engine.MediaCheckpoint;
 import starling.media.engine.track.SessionMedia;
 import starling.media.engine.way.SessionTools;
 
 /** What a session reports for the sake of a standby: on the owner that a checkpoint is due, on the standby that the client sends there. One loop's thread. */
 @NullMarked
-final class SessionStandby implements SrtpSender.IndexWatcher {
+final class SessionStandby implements IndexWatcher {
     /** From a takeover to the client's answer. As for any offer; ICE ends the session of an absent client sooner. */
     private static final long ANSWER_NANOS = 30_000_000_000L;
     private static final long REPORT_NANOS = 1_000_000_000L;

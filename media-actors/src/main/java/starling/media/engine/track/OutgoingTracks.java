@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import starling.core.media.MediaKind;
 import starling.core.media.SendTrack;
 import starling.core.media.TrackKey;
+import starling.core.srtp.IndexWatcher;
 import starling.core.srtp.SrtpSendContext.Start;
 import starling.core.srtp.SrtpSender;
 import starling.core.stream.SendState;
@@ -159,7 +160,7 @@ final class OutgoingTracks {
     }
 
     /** Leaves SRTP indices of every SSRC to a standby; empty if it has to use new SSRCs. */
-    Optional<Map<Integer, Start>> reserve(SrtpSender.IndexWatcher watcher, long nowNanos) {
+    Optional<Map<Integer, Start>> reserve(IndexWatcher watcher, long nowNanos) {
         SrtpSender srtp = session.out().srtp();
         srtp.beginReservations();
         // A later answer could accept RTX, whose SSRC would have no limit then.

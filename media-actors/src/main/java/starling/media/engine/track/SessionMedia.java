@@ -22,9 +22,9 @@ import starling.core.media.TrackKey;
 import starling.core.rtp.RtpExtensions;
 import starling.core.rtp.RtpHeader;
 import starling.core.settings.SenderLimits;
+import starling.core.srtp.IndexWatcher;
 import starling.core.srtp.SrtpReceiver;
 import starling.core.srtp.SrtpSendContext.Start;
-import starling.core.srtp.SrtpSender;
 import starling.core.srtp.SrtpState;
 import starling.core.stream.ReceiveLimit;
 import starling.media.engine.ConnectionCounter;
@@ -112,7 +112,7 @@ public final class SessionMedia implements IncomingTrack.Feedback {
     }
 
     /** See {@link OutgoingTracks#reserve}. */
-    public Optional<Map<Integer, Start>> reserve(SrtpSender.IndexWatcher watcher, long nowNanos) {
+    public Optional<Map<Integer, Start>> reserve(IndexWatcher watcher, long nowNanos) {
         return outgoing.reserve(watcher, nowNanos);
     }
 

@@ -34,7 +34,6 @@ import starling.media.actor.connection.ConnectionHost;
 import starling.media.actor.connection.ConnectionInput;
 import starling.media.actor.connection.ConnectionMedia;
 import starling.media.actor.connection.Handlers;
-import starling.media.actor.connection.migration.ArrivalActor;
 import starling.media.members.EndOrder;
 import starling.media.move.Handover;
 import starling.media.move.Late;
@@ -80,6 +79,13 @@ public final class StandbyActor extends Receive<ConnectionCommand> {
             .on(Expired.class, (actor, expired) -> actor.onExpired())
             .on(ConnectionCommand.UntilClosing.class, StandbyActor::defer);
 
+    /** What a standby becomes when the owner migrates the connection to it. */
+    public interface Promoted {
+        Behavior<ConnectionCommand> create(ConnectionHost host, ConnectionCommand.MoveStep prepare,
+                ConnectionInput input,
+                ConnectionMedia media, LocalTransport transport);
+    }
+
     /**
      * The cluster has removed the owner.
      *
@@ -115,6 +121,7 @@ public final class StandbyActor extends Receive<ConnectionCommand> {
     private final ConnectionHost host;
     private final ConnectionId id;
     private final StandbyRequest.Opening opening;
+    private final Promoted promoted;
     private final ConnectionInput input;
     private final ConnectionMedia media;
     private final CompletableFuture<MoveAnswer> reached = new CompletableFuture<>();
@@ -137,7 +144,8 @@ public final class StandbyActor extends Receive<ConnectionCommand> {
     private boolean channelReady;
 
     private StandbyActor(ActorContext<ConnectionCommand> context, ConnectionHost host, ConnectionId id,
-            StandbyRequest.Opening opening) {
+            StandbyRequest.Opening opening, Promoted promoted) {
+        this.promoted = promoted;
         this.context = context;
         this.node = host.node();
         this.host = host;
@@ -150,9 +158,9 @@ public final class StandbyActor extends Receive<ConnectionCommand> {
     }
 
     public static Behavior<ConnectionCommand> create(ConnectionHost host, ConnectionId id,
-            StandbyRequest.Opening opening) {
+            StandbyRequest.Opening opening, Promoted promoted) {
         return Behaviors
-                .setup(context -> new StandbyActor(context, host, id, opening));
+                .setup(context -> new StandbyActor(context, host, id, opening, promoted));
     }
 
     @Override
@@ -331,7 +339,7 @@ public final class StandbyActor extends Receive<ConnectionCommand> {
             return this;
         }
         expiry.cancel();
-        return ArrivalActor.promote(host, prepare, input, media, transport.orElseThrow());
+        return promoted.create(host, prepare, input, media, transport.orElseThrow());
     }
 
     private Behavior<ConnectionCommand> onClientTurned(ConnectionMedia.ClientTurned message) {
@@ -383,7 +391,7 @@ public final class StandbyActor extends Receive<ConnectionCommand> {
         Handover handover = checkpoint.read().connection().after(now - checkpoint.receivedNanos);
         ClientProtocol protocol = host.protocols().apply(handover, transport.orElseThrow());
         protocol.movable().orElseThrow().offers()
-                .takeOver(keepsSsrcs ? checkpoint.media.srtp().sentRtp().keySet() : Set.of(), now);
+                .takeOver(keepsSsrcs ? checkpoint.media.reservedSsrcs() : Set.of(), now);
         expiry.cancel();
         return ConnectionActor.resume(host, protocol,
                 new ArrivalPlace(0, opening.connection().client(), place.orElseThrow(), input, media,
