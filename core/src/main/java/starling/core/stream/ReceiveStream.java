@@ -1,7 +1,6 @@
 package starling.core.stream;
 
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import starling.core.buffer.PacketBuffer;
 import starling.core.codec.KeyFrames;
@@ -87,12 +86,7 @@ public final class ReceiveStream {
         this(track, state.ssrc());
         unwrapper.resume(state.highest());
         newestNanos = nowNanos;
-        Set<Long> missing = Set.copyOf(state.missing());
-        for (long seq = Math.max(0, state.highest() - SequenceWindow.SIZE + 1); seq <= state.highest(); seq++) {
-            if (!missing.contains(seq)) {
-                window.add(seq);
-            }
-        }
+        window.resume(state.highest(), state.missing());
         state.missing().forEach(seq -> nacks.onGap(seq, seq + 1, nowNanos));
     }
 

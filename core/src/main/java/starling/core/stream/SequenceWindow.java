@@ -1,6 +1,7 @@
 package starling.core.stream;
 
 import java.util.Arrays;
+import java.util.List;
 
 /** Which of the last {@value #SIZE} unwrapped sequence numbers were received. Not thread safe. */
 final class SequenceWindow {
@@ -30,6 +31,20 @@ final class SequenceWindow {
         }
         words[word] |= bit;
         return NEW;
+    }
+
+    /** Marks all numbers up to {@code newest} as received, except the missing ones. */
+    void resume(long newest, List<Long> missing) {
+        if (newest < 0) {
+            return;
+        }
+        highest = newest;
+        Arrays.fill(words, -1L);
+        for (long seq : missing) {
+            if (seq < newest && seq > newest - SIZE) {
+                words[(int) (seq & MASK) >>> 6] &= ~(1L << seq);
+            }
+        }
     }
 
     /** Whether {@link #add} would find the number new. */
