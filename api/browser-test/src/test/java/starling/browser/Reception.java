@@ -61,10 +61,12 @@ record Reception(MatrixClient receiver, boolean lossy, JsonNode before, JsonNode
         if (Math.abs(overall(track, "packetsLost")) > MAX_LOST_PACKETS) {
             problems.add("counts the jump as loss: " + line);
         }
-        if (lossy && video && quiet(track, "retransmittedPacketsReceived") == 0) {
-            problems.add("gets no RTX: " + line);
-        }
         return problems;
+    }
+
+    /** Whether RTX has repaired the video since the event. One with a few packets a second may have lost none. */
+    boolean getsRtx(MatrixClient sender) {
+        return quiet(sender.id() + " video", "retransmittedPacketsReceived") > 0;
     }
 
     /** Whether the track was decoded at any time since the first report. */

@@ -48,7 +48,8 @@ class StandbyCodecsTest {
     private boolean lossy;
 
     /**
-     * The loss brings NACK, RTX and RED. Each crash skips 16,000 sequence numbers from a random start below 2^15, so the third takes half of the tracks across the rollover. */
+     * The loss brings NACK, RTX and RED. Each crash skips 16,000 sequence numbers from a random start below 2^15, so the third takes half of the tracks across the rollover.
+     */
     @Test
     void shouldDecodeAllCodecsAfterThreeCrashes(Stage stage) throws Exception {
         start(stage, 8, "");
@@ -205,8 +206,13 @@ class StandbyCodecsTest {
                     }
                 }
             }
+            expect(!lossy || sendersOf(receiver).stream().anyMatch(each::getsRtx), where + "no RTX");
             judgeAtNode(where, each, nodeBefore.get(receiver), nodeAfter.get(receiver));
         }
+        // A receiver with audio NACK gets RED only while it has bandwidth to spare.
+        expect(!lossy || nodeAfter.values().stream()
+                .anyMatch(node -> node.at("/audio_repair/downlink_red_depth").asInt() > 0),
+                event + ": no RED");
         return receptions;
     }
 
@@ -227,7 +233,6 @@ class StandbyCodecsTest {
         expect(level <= (lossy ? 2 : 0), "network.status blames the client: " + figures);
         if (lossy) {
             expect(after.at("/network_status/unstable_level").asInt() > 0, "the node misses the loss: " + figures);
-            expect(after.at("/audio_repair/downlink_red_depth").asInt() > 0, "no RED: " + figures);
         }
     }
 
