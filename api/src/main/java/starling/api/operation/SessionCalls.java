@@ -11,10 +11,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import starling.api.webhook.SessionMetadata;
 import starling.cluster.members.AllMembers;
+import starling.cluster.members.TakeoverPendingException;
 import starling.core.id.ChannelId;
 import starling.core.id.SessionId;
 import starling.core.member.Notify;
@@ -77,7 +79,8 @@ record SessionCalls(Owner owner, AllMembers members) {
     private CompletionStage<JsonNode> terminate(ObjectNode parameters) {
         ChannelId channel = Ids.channel(parameters);
         SessionId session = Ids.session(parameters);
-        return owner.check(channel)
+        return TakeoverPendingException
+                .recover(owner.check(channel), () -> CompletableFuture.<Void>completedStage(null))
                 .thenCompose(here -> members.terminate(channel, session))
                 .thenApply(reached -> {
                     if (!reached.found()) {

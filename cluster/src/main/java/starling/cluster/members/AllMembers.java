@@ -256,8 +256,7 @@ public final class AllMembers {
         if (here.hasBranch(channel)) {
             return here.afterRestore(channel).thenApply(restored -> {
                 if (!restored) {
-                    throw new ClusterException(ClusterError.NODE_UNREACHABLE,
-                            "the channel's node has failed (expected: a finished takeover; call again)");
+                    throw new TakeoverPendingException(channel);
                 }
                 return Optional.empty();
             });

@@ -119,9 +119,10 @@ public final class LocalMembers implements MemberPort {
         if (tables.channels.row(channel).isPresent()) {
             return CompletableFuture.completedStage(true);
         }
+        // Not on the thread that completes a takeover, which holds the lock of the standbys.
         return timers
                 .completeOnTimeout(tables.standbys.afterTakeovers(channel).thenApply(done -> true), false, RESTORED)
-                .thenApply(done -> done || tables.channels.row(channel).isPresent());
+                .thenApplyAsync(done -> done || tables.channels.row(channel).isPresent(), timers.background());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package starling.media.move;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,15 +17,22 @@ import starling.media.channel.FeatureState;
  *
  * @param participants of that node, senders first; the list may be cut short
  * @param alone whether no other node had participants or reported the session, so that a takeover need not wait for the coordinator
+ * @param partial whether it lacks the participants, and is not refreshed when the channel changes. Other connections carry the whole copy
  */
 @NullMarked
 public record ChannelCopy(SessionId session, SessionTerms terms, List<FeatureState> states,
-        List<MemberFacts> participants, SessionPast past, boolean alone) {
+        List<MemberFacts> participants, SessionPast past, boolean alone,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean partial) {
+    public ChannelCopy(SessionId session, SessionTerms terms, List<FeatureState> states,
+            List<MemberFacts> participants, SessionPast past, boolean alone) {
+        this(session, terms, states, participants, past, alone, false);
+    }
+
     /** The same with this state, unless it has a newer revision of it. */
     public ChannelCopy with(FeatureState state) {
         Map<String, FeatureState> byName = new LinkedHashMap<>();
         states.forEach(own -> byName.put(own.name(), own));
         byName.merge(state.name(), state, BinaryOperator.maxBy(Comparator.comparingLong(FeatureState::revision)));
-        return new ChannelCopy(session, terms, List.copyOf(byName.values()), participants, past, alone);
+        return new ChannelCopy(session, terms, List.copyOf(byName.values()), participants, past, alone, partial);
     }
 }

@@ -58,17 +58,16 @@ final class ChannelCopies {
         Set<ConnectionId> there = byStandby.computeIfAbsent(asked.standby(), any -> new LinkedHashSet<>());
         there.add(entry.id());
         branch.tally().standbyNodes(byStandby.keySet());
-        List<MemberFacts> participants = !asked.shared()
-                ? participants(MIN_PARTICIPANTS)
-                : isCarrier(there, entry.id())
-                        ? participants(MAX_PARTICIPANTS)
-                        : List.of();
+        boolean partial = asked.shared() && !isCarrier(there, entry.id());
+        List<MemberFacts> participants = partial
+                ? List.of()
+                : participants(asked.shared() ? MAX_PARTICIPANTS : MIN_PARTICIPANTS);
         MemberMove.Described described = migrations.copy(entry);
         asked.reply()
                 .complete(new BranchCommand.Copied(described.member(), described.belonging(),
                         new ChannelCopy(session.session(),
                                 session.gate().terms(), features.states(), participants,
-                                session.reports().shortPast(), isAlone())));
+                                session.reports().shortPast(), isAlone(), partial)));
     }
 
     private static boolean isCarrier(Set<ConnectionId> onStandby, ConnectionId id) {

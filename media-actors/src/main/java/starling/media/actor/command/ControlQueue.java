@@ -18,8 +18,8 @@ public final class ControlQueue {
     public static final int WINDOW = 32;
     /** A job that takes longer waits for a client or another node, which costs nothing. It stops counting. */
     public static final Duration OVERDUE = Duration.ofSeconds(3);
-    /** Early media waits for the CPU and not for the window, so it gets this much longer for each job beyond the window. */
-    private static final Duration PER_EXCESS_JOB = Duration.ofMillis(20);
+    /** Early media waits for the CPU and not for the window. So it is overdue only when no other has finished for this long. */
+    private static final Duration STALLED = Duration.ofSeconds(1);
     /** A migration that succeeds counts for so long, because a drain sends its channels to several nodes in turn. */
     private static final Duration MIGRATION_COUNTS = Duration.ofSeconds(5);
 
@@ -40,14 +40,6 @@ public final class ControlQueue {
 
         private boolean waits() {
             return this != EARLY_MEDIA && this != MIGRATION;
-        }
-
-        private Duration overdue(int running) {
-            return switch (this) {
-                case EARLY_MEDIA -> OVERDUE.plus(PER_EXCESS_JOB.multipliedBy(Math.max(0, running - WINDOW)));
-                case MIGRATION -> MIGRATION_COUNTS;
-                default -> OVERDUE;
-            };
         }
 
         /** Eight migrations fill the window, so that a drain goes before the appointments, which cost more. */
@@ -79,18 +71,36 @@ public final class ControlQueue {
         private void run() {
             counted = true;
             running[kind.ordinal()] += kind.weight();
-            timers.after(kind.overdue(running[kind.ordinal()]), this::end);
+            expireIn(kind == Kind.MIGRATION ? MIGRATION_COUNTS : OVERDUE);
             start.run();
+        }
+
+        private void expireIn(Duration delay) {
+            long before = earlyMediaEnded;
+            timers.after(delay, () -> {
+                synchronized (ControlQueue.this) {
+                    if (counted && kind == Kind.EARLY_MEDIA && earlyMediaEnded != before) {
+                        expireIn(STALLED);
+                    } else {
+                        remove();
+                    }
+                }
+            });
         }
 
         /** It is done, or no longer needed. May be called again. */
         public void end() {
             synchronized (ControlQueue.this) {
-                waiting.get(kind.ordinal()).remove(this);
-                running[kind.ordinal()] -= counted ? kind.weight() : 0;
-                counted = false;
-                startWaiting();
+                earlyMediaEnded += counted && kind == Kind.EARLY_MEDIA ? 1 : 0;
+                remove();
             }
+        }
+
+        private void remove() {
+            waiting.get(kind.ordinal()).remove(this);
+            running[kind.ordinal()] -= counted ? kind.weight() : 0;
+            counted = false;
+            startWaiting();
         }
     }
 
@@ -98,6 +108,7 @@ public final class ControlQueue {
     private final List<Set<Job>> waiting = Stream.of(Kind.values()).<Set<Job>>map(kind -> new LinkedHashSet<>())
             .toList();
     private final int[] running = new int[Kind.values().length];
+    private long earlyMediaEnded;
 
     public ControlQueue(Timers timers) {
         this.timers = timers;

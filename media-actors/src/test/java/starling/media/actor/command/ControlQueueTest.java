@@ -67,6 +67,24 @@ class ControlQueueTest {
         assertEquals(2, Collections.frequency(started, Kind.APPOINTMENT));
     }
 
+    private void runTimers() {
+        List<Runnable> due = List.copyOf(overdue);
+        overdue.clear();
+        due.forEach(Runnable::run);
+    }
+
+    @Test
+    void shouldWaitForEarlyMediaOnlyWhileSomeOfItFinishes() {
+        List<Job> early = add(2 * WINDOW, Kind.EARLY_MEDIA);
+        add(1, Kind.COMPLETION);
+        early.get(0).end();
+
+        runTimers();
+        assertFalse(started.contains(Kind.COMPLETION));
+        runTimers();
+        assertTrue(started.contains(Kind.COMPLETION));
+    }
+
     @Test
     void shouldSkipCancelledJobsAndPassOverdueOnes() {
         add(WINDOW, Kind.TAKEOVER);

@@ -949,7 +949,7 @@ class StandbyConnectionTest extends TwoNodesAndACall {
 
         assertTrue(b.registry.hasBranch(MovingNode.ROOM));
 
-        assertTrue(restored.getNow(false));
+        assertTrue(restored.join());
         assertEquals(List.of(id), b.registry.joined());
     }
 

@@ -73,7 +73,7 @@ final class Checkpoints {
 
     private void copy() {
         copying = true;
-        if (connection.effects().state() == ConnectionState.DEPARTING) { // the promotion brings the exact state
+        if (isBeingPromoted()) {
             steps.after(PAUSE, this::copy);
             return;
         }
@@ -86,9 +86,14 @@ final class Checkpoints {
         steps.await(reply, this::copyMedia, failed);
     }
 
+    /** The promotion brings the exact state. */
+    private boolean isBeingPromoted() {
+        return connection.effects().state() == ConnectionState.DEPARTING;
+    }
+
     private void copyMedia(BranchCommand.Copied channel) {
         // The loop must have all filters and permissions whose revisions the checkpoint names.
-        if (connection.media().flush(connection.now())) {
+        if (!isBeingPromoted() && connection.media().flush(connection.now())) {
             steps.await(connection.media().moves().checkpoint(appointment.connection(), generation),
                     media -> send(channel, media), failed);
         } else {

@@ -74,7 +74,7 @@ public final class StandbyActor extends Receive<ConnectionCommand> {
             .on(ConnectionCommand.MoveStep.class, StandbyActor::onPromoted)
             .on(ConnectionMedia.ResumedEarly.class, (actor, resumed) -> actor.endEarlyJob())
             .on(RulesChanged.class, StandbyActor::onRulesChanged)
-            .on(Needed.class, (actor, needed) -> actor.expedite())
+            .on(Needed.class, (actor, message) -> actor.expedite())
             .on(Dismissed.class, (actor, dismissed) -> actor.early == Early.BEGUN ? actor : actor.onExpired())
             .on(Expired.class, (actor, expired) -> actor.onExpired())
             .on(ConnectionCommand.UntilClosing.class, StandbyActor::defer);
@@ -140,6 +140,8 @@ public final class StandbyActor extends Receive<ConnectionCommand> {
     private boolean rulesChanged;
     private boolean broken;
     private boolean hasTurn;
+    /** Somebody waits, so that no job of this takeover queues. */
+    private boolean needed;
     private boolean channelAsked;
     private boolean channelReady;
 
@@ -287,9 +289,13 @@ public final class StandbyActor extends Receive<ConnectionCommand> {
         if (job == null) {
             job = host.queue().add(early == Early.NO ? Kind.TAKEOVER : Kind.COMPLETION, () -> self.tell(new Turn()));
         }
+        if (needed) {
+            job.expedite();
+        }
     }
 
     private Behavior<ConnectionCommand> expedite() {
+        needed = true;
         if (job != null) {
             job.expedite();
         }

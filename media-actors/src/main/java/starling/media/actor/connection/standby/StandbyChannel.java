@@ -15,6 +15,7 @@ import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.media.actor.command.ConnectionCommand;
 import starling.media.actor.command.MemberMove;
+import starling.media.channel.FeatureState;
 import starling.media.channel.NodeLife;
 import starling.media.channel.StateMessages;
 import starling.media.members.EndLog;
@@ -57,17 +58,20 @@ final class StandbyChannel {
     /**
      * The checkpoints that restore the channel of one owner. They outlast their connections, because the others may be older.
      *
-     * @param carrier the newest with participants; the owner refreshes those at every change of the channel
+     * @param carrier the newest with the whole copy; the owner refreshes those at every change of the channel
      */
     private record Copies(StoredCheckpoint newest, StoredCheckpoint carrier) {
         Copies with(StoredCheckpoint next) {
-            return new Copies(next, next.hasParticipants || !carrier.hasParticipants ? next : carrier);
+            return new Copies(next, next.isCarrier || !carrier.isCarrier ? next : carrier);
         }
 
+        /** A change can reach the standby with another checkpoint first, but that one may also be late. */
         ChannelCopy read() {
-            ChannelCopy copy = newest.read().channel();
-            return new ChannelCopy(copy.session(), copy.terms(), copy.states(), carrier.read().channel().participants(),
-                    copy.past(), copy.alone());
+            ChannelCopy copy = carrier.read().channel();
+            for (FeatureState state : newest.read().channel().states()) {
+                copy = copy.with(state);
+            }
+            return copy;
         }
     }
 
@@ -106,7 +110,8 @@ final class StandbyChannel {
 
     /** Whether that owner had all of the channel, so that no other node can have changed its rules. */
     boolean wasAlone(NodeLife owner) {
-        return Optional.ofNullable(copies.get(owner)).filter(known -> known.newest().alone).isPresent();
+        return Optional.ofNullable(copies.get(owner)).filter(known -> known.newest().alone && known.carrier().alone)
+                .isPresent();
     }
 
     void moderate(ModerationOrder order) {

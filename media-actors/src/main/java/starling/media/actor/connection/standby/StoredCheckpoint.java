@@ -21,8 +21,8 @@ final class StoredCheckpoint {
     final MediaState media;
     /** Those that {@link #media} obeys. */
     final Rules rules;
-    /** Whether it lists the channel's participants, which only a few of a channel's checkpoints do. */
-    final boolean hasParticipants;
+    /** Whether it has the whole copy of the channel, which only a few of a channel's checkpoints do. */
+    final boolean isCarrier;
     /** Whether no other node had a part of the channel. */
     final boolean alone;
     /** Whether {@link #media} has all tracks, under the SSRCs of the latest offer. */
@@ -38,7 +38,7 @@ final class StoredCheckpoint {
         this.receivedNanos = receivedNanos;
         this.media = all.connection().media();
         this.rules = new Rules(ties.withheld().revision(), ties.moderation().revision());
-        this.hasParticipants = !all.channel().participants().isEmpty();
+        this.isCarrier = !all.channel().partial();
         this.alone = all.channel().alone();
         this.hasTracks = hasTracks(all.connection());
     }
