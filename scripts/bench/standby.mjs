@@ -27,7 +27,7 @@ const HELP = `usage: standby failover|drain|cpu|heap [options]
 For failover and drain:
   --against DIR        then measures the nodes of that built checkout, and prints both with their ratio
   --media KIND         video (2 packets a second), audio (Opus) or both (default: video; both for a broadcast).
-                       With audio, the clients negotiate as Chromium does
+                       The clients negotiate as Chromium does
   --talking PERCENT    senders with 50 audio packets a second; the others send 2.5, as with DTX (default: 5)
   --viewers N          a broadcast of one sender in place of the calls. The sender talks only with --talking 100
   --rehearse N         warm standbys: the same event happens first to N calls or viewers (default: 0, cold standbys)
