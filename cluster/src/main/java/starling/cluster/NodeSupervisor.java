@@ -32,6 +32,7 @@ import starling.cluster.node.NodeMode;
 import starling.cluster.node.NodeName;
 import starling.cluster.node.NodeStartException;
 import starling.cluster.node.NodeStatus;
+import starling.cluster.node.ProtocolLevel;
 import starling.cluster.overview.LocalOverview;
 import starling.cluster.overview.NodeOverview;
 import starling.core.id.ChannelId;
@@ -261,6 +262,11 @@ final class NodeSupervisor implements ClusterPort, ClusterOperations {
     public Optional<StandbyNodes> standbys() {
         return lives.current().filter(life -> life.view().member())
                 .map(life -> new ClusterStandbys(life.view(), life.memberCalls()));
+    }
+
+    @Override
+    public boolean carriesAttributes() {
+        return lives.current().map(life -> life.view().allSpeak(ProtocolLevel.PROMOTION)).orElse(true);
     }
 
     @Override

@@ -202,6 +202,56 @@ class ActivityEventsTest {
         assertEquals(List.of("true", "false", "true"), mutes(ben, anna));
     }
 
+    @Test
+    void shouldKeepAttributesForLateJoinersThroughMigrationsAndANewCoordinator() {
+        MovingClient anna = enter(0);
+        setAttributes(anna, Map.of("hand", "up"));
+        anna.move(nodes.node(2), () -> {});
+        nodes.replaceHub();
+        nodes.pass(SECOND);
+
+        MovingClient ben = observe(enter(1));
+        nodes.pass(Duration.ofSeconds(30));
+        setAttributes(anna, Map.of());
+        nodes.pass(SECOND);
+        ben.move(nodes.node(3), () -> {});
+        nodes.pass(SECOND);
+
+        assertEquals(List.of("{\"hand\":\"up\"}", "{}", "{}"), attributes(ben));
+    }
+
+    @Test
+    void shouldNotRevealTheAttributesOfAHiddenClient() {
+        MovingClient anna = observe(enter(0));
+        setAttributes(enter(Role.RECVONLY, new BundleId("other"), true), Map.of("secret", "yes"));
+        setAttributes(enter(1), Map.of("open", "yes"));
+        nodes.pass(SECOND);
+
+        assertEquals(List.of("{\"open\":\"yes\"}"), attributes(anna));
+    }
+
+    @Test
+    void shouldSpreadManyLargeAttributesOverSeveralEvents() {
+        for (int i = 0; i < 60; i++) {
+            setAttributes(enter(0), Map.of("text", i + "x".repeat(1000)));
+        }
+        MovingClient ben = observe(enter(1));
+        nodes.pass(SECOND);
+
+        assertEquals(60, attributes(ben).size());
+        assertEquals(60, Set.copyOf(attributes(ben)).size());
+        events(ben).forEach(event -> assertTrue(event.path("attributes").toString().length() <= 32 << 10));
+    }
+
+    private static void setAttributes(MovingClient client, Map<String, String> attributes) {
+        client.prefer(new ClientPreferences(false, Optional.empty(), Choice.ALL, Optional.of(attributes)));
+    }
+
+    private static List<String> attributes(MovingClient client) {
+        return events(client).stream().flatMap(event -> event.path("attributes").findValues("attributes").stream())
+                .map(JsonNode::toString).toList();
+    }
+
     /** Nodes also stop reporting while the cluster has an older node. */
     @Test
     void shouldForgetAnotherNodesParticipantsWithoutReportsAndKeepTheOwn() {

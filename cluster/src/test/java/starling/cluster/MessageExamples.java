@@ -420,6 +420,7 @@ final class MessageExamples {
     private static ConnectionActivity activity() {
         return new ConnectionActivity(new ConnectionId("HG1001TNTD5VSCZ02YAN3N45VM"), 1, true,
                 new ConnectionActivity.Status(2, Optional.of(new ClientPreferences.Muted(true, true)),
-                        List.of(320 << 16 | 180)));
+                        List.of(320 << 16 | 180)),
+                Optional.of(Map.of("hand", "up")));
     }
 }

@@ -31,6 +31,17 @@ public final class ReceiveLimit {
         return Math.max(bytesUntil, packetsUntil) - nowNanos < AHEAD_NANOS;
     }
 
+    /** The same for a client that is told to {@linkplain #pauseNanos pause}, and may have sent this much before it hears of that. */
+    public boolean admits(long nowNanos, int windowBytes, int windowPackets) {
+        return Math.max(bytesUntil - windowBytes * NANOS_PER_BYTE_AT_1_KBPS / kilobitsPerSecond,
+                packetsUntil - windowPackets * packetNanos) - nowNanos < AHEAD_NANOS;
+    }
+
+    /** The time until half of the advance is free again. */
+    public long pauseNanos(long nowNanos) {
+        return Math.max(0, Math.max(bytesUntil, packetsUntil) - nowNanos - AHEAD_NANOS / 2);
+    }
+
     /** An authentic packet came. */
     public void onPacket(int bytes, long nowNanos) {
         bytesUntil = Math.max(bytesUntil, nowNanos) + bytes * NANOS_PER_BYTE_AT_1_KBPS / kilobitsPerSecond;

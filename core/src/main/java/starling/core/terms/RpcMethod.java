@@ -30,6 +30,7 @@ public enum RpcMethod {
     STOP_RECORDING("starling/StopRecording", "Sora_20231220.StopRecording"), //
     OBSERVE("starling/Observe", Access.OPEN), //
     SET_MUTED("starling/SetMuted", Access.OPEN), //
+    SET_ATTRIBUTES("starling/SetAttributes", Access.OPEN), //
     LIMIT_SUBSCRIPTION("starling/LimitSubscription", Access.OPEN);
 
     private enum Access {

@@ -35,7 +35,9 @@ public record Terms(ConnectRequest request, Overrides overrides) {
                 overrides.simulcast().applyTo(connect.simulcast()), overrides.spotlight().applyTo(connect.spotlight()),
                 JsonText.NONE, connect.signalingNotifyMetadata(), connect.soraClient(),
                 overrides.filters().orElse(connect.filters()),
-                overrides.dataChannels().messaging().orElse(connect.messaging()));
+                overrides.dataChannels().messaging()
+                        .map(given -> given.stream().map(channel -> channel.replacing(connect.messaging())).toList())
+                        .orElse(connect.messaging()));
         return new Terms(request, overrides);
     }
 

@@ -40,6 +40,22 @@ class ReceiveLimitTest {
         assertEquals(11.0 * rate, admitted(bytes, perSecond), rate * 0.01);
     }
 
+    @ParameterizedTest
+    @CsvSource({"256000, 4", "10, 256"})
+    void shouldAdmitEachWindowOfAClientThatPausesAndStillLimitItsRate(int bytes, int window) {
+        ReceiveLimit slow = new ReceiveLimit(1000, 100, 0);
+        long now = 0;
+        for (int i = 0; i < 10 * window; i++) {
+            assertTrue(slow.admits(now, 1 << 20, 256), "message " + i);
+            slow.onPacket(bytes, now);
+            now += (i + 1) % window == 0 ? slow.pauseNanos(now) : 0;
+        }
+        for (int i = 0; i < 2 * window; i++) {
+            slow.onPacket(bytes, now);
+        }
+        assertFalse(slow.admits(now, 1 << 20, 256));
+    }
+
     @Test
     void shouldAdmitAtOnceWhatCameDuringAPauseOfASecond() {
         long now = 5 * SECOND;

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -104,6 +105,16 @@ class DeclaredChannelsTest {
                     + "{\"type\":\"sender_connection_id\"}]} | header: more than one sender_connection_id"})
     void shouldBlameTheFieldThatIsWrong(String channel, String key) {
         assertEquals(Optional.of("data_channels[0]." + key), blamed("[" + channel + "]"));
+    }
+
+    @Test
+    void shouldKeepReceiptsOnALabelThatTheAuthWebhookDeclaresAgain() {
+        String label = "{\"label\":\"#a\",\"direction\":\"sendrecv\",\"header\":[{\"type\":\"sender_connection_id\"}]";
+        List<MessagingChannel> own = List.of(read(label + ",\"protocol\":\"starling-receipts\"}"));
+
+        assertEquals(List.of(true, false, false, false),
+                Stream.of(label, label.replace("#a", "#b"), label + ",\"protocol\":\"p\"", label + ",\"compress\":true")
+                        .map(given -> read(given + "}").replacing(own).hasReceipts()).toList());
     }
 
     @Test

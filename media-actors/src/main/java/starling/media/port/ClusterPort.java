@@ -52,6 +52,11 @@ public interface ClusterPort {
         return serves() ? Optional.empty() : Optional.of("it serves nobody at the moment");
     }
 
+    /** False while the cluster has an older node, which would drop the attributes from the activity that it passes on. */
+    default boolean carriesAttributes() {
+        return true;
+    }
+
     /** Empty while this node is no member of a cluster. */
     default Optional<StandbyNodes> standbys() {
         return Optional.empty();

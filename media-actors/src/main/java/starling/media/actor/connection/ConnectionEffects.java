@@ -35,6 +35,7 @@ import starling.core.signaling.RpcError;
 import starling.core.signaling.RpcResult;
 import starling.core.terms.AuthVerdict;
 import starling.core.terms.ClientPreferences;
+import starling.core.terms.RpcMethod;
 import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.ConnectionCommand;
 import starling.media.actor.command.ConnectionState;
@@ -345,9 +346,13 @@ public final class ConnectionEffects {
         if (state.isFrozen()) {
             return new RpcResult.Failed(RpcError.REFUSED, "the connection is migrating to another node; call again");
         }
+        if (call.method() == RpcMethod.SET_ATTRIBUTES && !node.cluster().carriesAttributes()) {
+            return new RpcResult.Failed(RpcError.METHOD_NOT_FOUND,
+                    "attributes need this version on all nodes of the cluster; finish the upgrade");
+        }
         Fields params = new Fields(call.params());
         ClientPreferences before = streams.preferences();
-        ClientPreferences next = before.after(call.method(), params);
+        ClientPreferences next = before.after(call.method(), params, member.orElseThrow());
         if (params.problem().isPresent()) {
             return new RpcResult.Failed(RpcError.INVALID_PARAMS, params.problem().get());
         }

@@ -3,6 +3,7 @@ package starling.media.engine.messaging;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import starling.core.datachannel.DataChannels;
@@ -14,6 +15,7 @@ import starling.core.messaging.MessageDeflater;
 import starling.core.messaging.MessageForm;
 import starling.core.messaging.MessageInflater;
 import starling.core.messaging.MessageLabel;
+import starling.core.messaging.Receipt;
 import starling.core.messaging.Receivers;
 import starling.core.sctp.MessageBytes;
 import starling.core.settings.SenderLimits;
@@ -43,9 +45,17 @@ public final class LoopMessages {
      * A message as a client of this loop has sent it.
      *
      * @param listed whether it begins with a list of receivers, once it is expanded
+     * @param receipt takes the outcome, if the client has asked for it
      */
     private record Sent(MessageSender sender, MessageLabel label, long number, boolean compressed, boolean listed,
-            byte[] bytes) {}
+            byte[] bytes, @Nullable Consumer<Receipt> receipt) {
+
+        void answer(Receipt outcome) {
+            if (receipt != null) {
+                receipt.accept(outcome);
+            }
+        }
+    }
 
     private final LoopTools tools;
     private final MessageRoutes routes;
@@ -116,7 +126,7 @@ public final class LoopMessages {
      * @param message as it came; belongs to the loop from now on
      */
     public void send(MessageSender sender, MessageLabel label, boolean compressed, byte[] message) {
-        send(new Sent(sender, label, sender.nextNumber(), compressed, false, message));
+        send(new Sent(sender, label, sender.nextNumber(), compressed, false, message, null));
     }
 
     /**
@@ -124,7 +134,13 @@ public final class LoopMessages {
      * of the label: so it keeps its place among them, finds who moves, and nothing that its sender can see depends on who is there.
      */
     public void sendToListed(MessageSender sender, MessageLabel label, boolean compressed, byte[] message) {
-        send(new Sent(sender, label, sender.nextNumber(), compressed, true, message));
+        send(new Sent(sender, label, sender.nextNumber(), compressed, true, message, null));
+    }
+
+    /** For an uncompressed message whose sender waits for the outcome, and pauses as the receipts say. */
+    public void sendWithReceipt(MessageSender sender, MessageLabel label, boolean listed, byte[] message,
+            Consumer<Receipt> receipt) {
+        send(new Sent(sender, label, sender.nextNumber(), false, listed, message, receipt));
     }
 
     private void send(Sent sent) {
@@ -149,6 +165,7 @@ public final class LoopMessages {
 
     private void refused(Sent sent) {
         sent.sender.refuse();
+        sent.answer(Receipt.REFUSED);
         routes.labels().refused(sent.label, this);
     }
 
@@ -178,15 +195,22 @@ public final class LoopMessages {
 
     /** @return false: it goes nowhere */
     private boolean take(Sent sent) {
-        if (!sent.sender.limit().admits(tools.nowNanos())) {
+        ReceiveLimit limit = sent.sender.limit();
+        if (!(sent.receipt == null
+                ? limit.admits(tools.nowNanos())
+                : limit.admits(tools.nowNanos(), Receipt.WINDOW_BYTES, Receipt.WINDOW_MESSAGES))) {
             return false;
         }
         if (sent.compressed) {
             expansion = new Expansion(sent);
             return true;
         }
-        sent.sender.limit().onPacket(sent.bytes.length, tools.nowNanos());
-        return forward(sent, sent.bytes);
+        limit.onPacket(sent.bytes.length, tools.nowNanos());
+        boolean forwarded = forward(sent, sent.bytes);
+        if (forwarded) {
+            sent.answer(Receipt.ACCEPTED);
+        }
+        return forwarded;
     }
 
     private boolean forward(Sent sent, byte[] expanded) {

@@ -41,6 +41,11 @@ public final class MessageSender {
         return limit;
     }
 
+    /** How long it has to wait to stay within its limit. */
+    public long pauseNanos(long nowNanos) {
+        return limit.pauseNanos(nowNanos);
+    }
+
     WaitingBytes waiting() {
         return waiting;
     }

@@ -165,7 +165,7 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
         }
         ice.setRemote(new IceCredentials(transport.iceUfrag(), transport.icePassword()), nowNanos);
         if (transport.sctpPort() > 0 && !offers.isEmpty()) {
-            openDataChannels(offers, messaging);
+            openDataChannels(offers, messaging).subscribe();
         }
         dtls.expect(transport);
         afterIce(nowNanos);
@@ -198,10 +198,11 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
         orders.negotiate(tracks, nowNanos);
     }
 
-    private void openDataChannels(List<ChannelOffer> offers, Optional<MessagingTerms> messaging) {
+    private SessionDataChannels openDataChannels(List<ChannelOffer> offers, Optional<MessagingTerms> messaging) {
         dataChannels = new SessionDataChannels(lent, dtls, end, table.host().messages(), offers, remote);
         messaging.ifPresent(
                 terms -> dataChannels.exchange(terms, table.messages(), table.host().messageRoutes().labels()));
+        return dataChannels;
     }
 
     /** How it goes to another node, or comes from one. */
@@ -598,8 +599,7 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
         @Override
         public SessionDataChannels open(ExpectedMedia expected) {
             setRemote(expected.remote());
-            openDataChannels(expected.channels(), expected.messaging());
-            return dataChannels;
+            return openDataChannels(expected.channels(), expected.messaging());
         }
 
         @Override

@@ -85,8 +85,18 @@ final class SessionDataChannels implements DataChannels.Output {
         }
     }
 
+    /** For a joining client, before its handshake. */
+    void subscribe() {
+        if (messages != null) {
+            messages.subscribe();
+        }
+    }
+
     /** DTLS is up. */
     void connect(long nowNanos) {
+        if (messages != null) {
+            messages.connected();
+        }
         dataChannels.connect(nowNanos);
     }
 
@@ -289,7 +299,10 @@ final class SessionDataChannels implements DataChannels.Output {
 
     /** What the client has not got yet. */
     int waitingBytes() {
-        return ended ? 0 : dataChannels.waitingBytes() + (backlog == null ? 0 : backlog.bytes());
+        return ended
+                ? 0
+                : dataChannels.waitingBytes() + (backlog == null ? 0 : backlog.bytes())
+                        + (messages == null ? 0 : messages.earlyBytes());
     }
 
     /** There is no memory for what it holds. */

@@ -1,6 +1,9 @@
 package starling.media.engine.session;
 
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import starling.core.datachannel.ChannelOffer;
 import starling.core.datachannel.DataChannels;
@@ -12,6 +15,7 @@ import starling.core.messaging.MessageForm;
 import starling.core.messaging.MessageLabel;
 import starling.core.messaging.MessagingChannel;
 import starling.core.messaging.MessagingTerms;
+import starling.core.messaging.Receipt;
 import starling.core.sctp.MessageBytes;
 import starling.media.engine.LabelCounter;
 import starling.media.engine.LoopCounter;
@@ -27,6 +31,9 @@ import starling.media.engine.way.SessionTools;
 
 /** What one client says to the others of its channel, and gets of them, by the data channels that it has declared. One loop's thread. */
 final class SessionMessages {
+    /** Of the messages that wait for a joining client's data channels to open. Later ones are dropped. */
+    private static final int MAX_EARLY_BYTES = 4 << 20;
+
     private final SessionTools session;
     private final LoopTools tools;
     private final LoopMessages loop;
@@ -70,12 +77,37 @@ final class SessionMessages {
         return terms;
     }
 
-    /** From now on it gets what others say there. */
+    /** Asks for the messages of its labels. A joining client does so before its handshake, so that other nodes know of it when it is announced. */
+    void subscribe() {
+        labels().forEach(Declared::subscribe);
+    }
+
+    /** The client is about to be announced, and its data channels open some round trips later. Its messages wait until then. */
+    void connected() {
+        labels().forEach(one -> one.early = new Backlog());
+    }
+
     void opened(int channel) {
         Declared one = declared[channel];
-        if (one != null && one.channel.receives() && !closed) {
-            loop.add(one.label, one);
+        if (one == null || closed) {
+            return;
         }
+        one.subscribe();
+        one.answer(Receipt.READY, new byte[0]);
+        Backlog early = one.early;
+        one.early = null;
+        if (early != null) {
+            early.deliver();
+        }
+    }
+
+    /** What waits for data channels that are not open yet. */
+    int earlyBytes() {
+        return labels().mapToInt(one -> one.early == null ? 0 : one.early.bytes()).sum();
+    }
+
+    private Stream<Declared> labels() {
+        return Arrays.stream(declared).filter(Objects::nonNull);
     }
 
     /** The client has sent something; false if that channel is for something else. */
@@ -89,6 +121,10 @@ final class SessionMessages {
             tools.counters().increment(LoopCounter.MESSAGES_NOT_FORWARDED);
             tally.refused();
             one.counts.add(LabelCounter.REFUSED_MESSAGE, 1);
+            one.answer(Receipt.FORBIDDEN, message);
+        } else if (one.channel.hasReceipts()) {
+            loop.sendWithReceipt(sender, one.label, one.channel.namesReceivers(), message,
+                    receipt -> one.answer(receipt, message));
         } else if (one.channel.namesReceivers()) {
             loop.sendToListed(sender, one.label, one.channel.compressed(), message);
         } else {
@@ -100,9 +136,7 @@ final class SessionMessages {
     /** The client is still on another node: what others say is collected for it. */
     void expect(Backlog collected) {
         backlog = collected;
-        for (int channel = 0; channel < declared.length; channel++) {
-            opened(channel);
-        }
+        subscribe();
         move().expect();
     }
 
@@ -173,6 +207,9 @@ final class SessionMessages {
         for (Declared one : declared) {
             if (one != null) {
                 loop.remove(one.label, one);
+                if (one.early != null) {
+                    one.early.discard();
+                }
                 labels.leave(one.label, one.channel.receives(), one.channel.sends());
             }
         }
@@ -193,6 +230,9 @@ final class SessionMessages {
         private final MessageForm form;
         private final LabelTally counts;
         private long givenUp;
+        private boolean subscribed;
+        /** Null unless the client is connected and this data channel is not open yet. */
+        private @Nullable Backlog early;
 
         Declared(int place, MessagingChannel channel) {
             this.place = place;
@@ -200,6 +240,28 @@ final class SessionMessages {
             this.label = new MessageLabel(session.channel(), channel.label());
             this.form = MessageForm.of(channel);
             this.counts = labels.enter(label, loop, channel.receives(), channel.sends());
+        }
+
+        private void subscribe() {
+            if (channel.receives() && !subscribed) {
+                subscribed = true;
+                loop.add(label, this);
+            }
+        }
+
+        /** A receipt that finds no room is left out: its client does not read. */
+        private void answer(Receipt receipt, byte[] message) {
+            if (channel.hasReceipts() && !closed) {
+                answer(receipt.write(session.id(), message, sender.pauseNanos(tools.nowNanos())));
+            }
+        }
+
+        private void answer(byte[] receipt) {
+            if (backlog != null) {
+                backlog.add(MessageBytes.own(receipt), false, () -> answer(receipt));
+            } else if (dataChannels.queue(place, false, receipt, tools.nowNanos())) {
+                flushLater();
+            }
         }
 
         @Override
@@ -229,7 +291,11 @@ final class SessionMessages {
             }
             if (backlog != null) {
                 collect(backlog, from, number, message);
-            } else if (isNew(from, number)) {
+            } else if (early != null) {
+                if (earlyBytes() > MAX_EARLY_BYTES || !early.add(message, false, () -> take(from, number, message))) {
+                    dropped();
+                }
+            } else if (dataChannels.isOpen(place) && isNew(from, number)) {
                 queue(message);
             }
         }

@@ -44,13 +44,14 @@ public final class LocalActivity implements LocalPart {
     /** An event about so many fits into a data channel message. */
     private static final int MAX_CONNECTIONS = 1000;
     private static final int CONNECTIONS_PER_MESSAGE = 200;
+    private static final int CONNECTIONS_PER_MESSAGE_WITH_ATTRIBUTES = 50;
 
     private record Report(ConnectionActivity activity, long nanos) {}
 
     private final LocalChannel channel;
     private final Participants participants;
     private final Observers observers;
-    private final Map<ConnectionId, ClientPreferences.Muted> muted = new HashMap<>();
+    private final Map<ConnectionId, ClientPreferences> preferences = new HashMap<>();
     /** The latest about each connection on any node, until it expires. */
     private final Map<ConnectionId, Report> reports = new HashMap<>();
     private boolean sampling;
@@ -75,7 +76,7 @@ public final class LocalActivity implements LocalPart {
         if (client == null) {
             return;
         }
-        changed.preferences().muted().ifPresent(now -> muted.put(client.id(), now));
+        preferences.put(client.id(), changed.preferences());
         boolean notified = client.member().details().flatMap(Member.Details::notified)
                 .orElse(channel.node().settings().signaling().notifies());
         if (changed.preferences().observes() && notified) {
@@ -111,7 +112,7 @@ public final class LocalActivity implements LocalPart {
 
     @Override
     public void left(ConnectionId id) {
-        muted.remove(id);
+        preferences.remove(id);
         observers.remove(id);
     }
 
@@ -166,10 +167,12 @@ public final class LocalActivity implements LocalPart {
             }
             Report last = reports.get(each.id());
             // The preferences of a migrated client follow its arrival.
-            Optional<ClientPreferences.Muted> declared = Optional.ofNullable(muted.get(each.id()))
+            ClientPreferences own = preferences.getOrDefault(each.id(), ClientPreferences.NONE);
+            Optional<ClientPreferences.Muted> declared = own.muted()
                     .or(() -> last == null ? Optional.empty() : last.activity().status().muted());
             ConnectionActivity activity = new ConnectionActivity(each.id(), each.moves(), sample.speaking(),
-                    new ConnectionActivity.Status(sample.unstableLevel(), declared, sample.frameSizes()));
+                    new ConnectionActivity.Status(sample.unstableLevel(), declared, sample.frameSizes()),
+                    own.attributes().or(() -> last == null ? Optional.empty() : last.activity().attributes()));
             if (fullReportDue || last == null || !last.activity().equals(activity)
                     || (activity.speaking() && now - last.nanos() >= SPEECH_REPEAT_NANOS)) {
                 reports.put(each.id(), new Report(activity, now));
@@ -188,25 +191,30 @@ public final class LocalActivity implements LocalPart {
             renewalNanos = now() + ActivityRelay.RENEWAL_NANOS;
             channel.node().cluster().tell(new BranchNews.Activity(channel.id(), channel.life(), true, List.of()));
         }
-        for (int from = 0; from < due.size(); from += CONNECTIONS_PER_MESSAGE) {
+        int page = due.stream().anyMatch(activity -> activity.attributes().isPresent())
+                ? CONNECTIONS_PER_MESSAGE_WITH_ATTRIBUTES
+                : CONNECTIONS_PER_MESSAGE;
+        for (int from = 0; from < due.size(); from += page) {
             channel.node().cluster().tell(new BranchNews.Activity(channel.id(), channel.life(), false,
-                    List.copyOf(due.subList(from, Math.min(due.size(), from + CONNECTIONS_PER_MESSAGE)))));
+                    List.copyOf(due.subList(from, Math.min(due.size(), from + page)))));
         }
     }
 
     private void notifyObservers(Map<ConnectionId, MediaActivity> samples) {
         Map<ConnectionId, ConnectionActivity.Status> statuses = new LinkedHashMap<>();
         Set<ConnectionId> speaking = new LinkedHashSet<>();
+        Map<ConnectionId, Map<String, String>> attributes = new LinkedHashMap<>();
         visible().forEach(each -> {
             Report report = reports.get(each.id());
             if (report != null) {
                 statuses.put(each.id(), report.activity().status());
+                report.activity().attributes().ifPresent(set -> attributes.put(each.id(), set));
                 if (report.activity().speaking() && now() - report.nanos() < SPEECH_NANOS) {
                     speaking.add(each.id());
                 }
             }
         });
-        observers.update(statuses, speaking, samples);
+        observers.update(statuses, speaking, attributes, samples);
     }
 
     private long now() {

@@ -39,6 +39,7 @@ final class Observers {
         private boolean initial = true;
         private List<ConnectionId> speakers = List.of();
         private Map<ConnectionId, MediaActivity.Pause> paused = Map.of();
+        private long attributesPosition;
 
         private Observer(Participant.Local client) {
             this.client = client;
@@ -47,15 +48,16 @@ final class Observers {
 
     /** The content of an event; null for what has not changed. Most observers get the same, and share its text. */
     private record Event(boolean initial, @Nullable List<ConnectionId> speakers, List<ConnectionId> connections,
-            @Nullable Map<ConnectionId, MediaActivity.Pause> paused) {}
+            @Nullable Map<ConnectionId, MediaActivity.Pause> paused, List<AttributeLog.Entry> attributes) {}
 
-    private static final Event UNCHANGED = new Event(false, null, List.of(), null);
+    private static final Event UNCHANGED = new Event(false, null, List.of(), null, List.of());
 
     private final LocalChannel channel;
     private final Map<ConnectionId, Observer> observers = new HashMap<>();
     /** In the order in which they began. */
     private final Set<ConnectionId> speakers = new LinkedHashSet<>();
     private Map<ConnectionId, ConnectionActivity.Status> statuses = Map.of();
+    private final AttributeLog attributeLog = new AttributeLog();
     private long dueNanos;
 
     Observers(LocalChannel channel) {
@@ -85,11 +87,13 @@ final class Observers {
     }
 
     void update(Map<ConnectionId, ConnectionActivity.Status> next, Set<ConnectionId> speaking,
+            Map<ConnectionId, Map<String, String>> attributes,
             Map<ConnectionId, MediaActivity> samples) {
         dueNanos = channel.node().clocks().nanos() + NANOS_PER_OBSERVER * observers.size();
         List<ConnectionId> changed = Stream.concat(next.keySet().stream(), statuses.keySet().stream())
                 .filter(id -> !Objects.equals(next.get(id), statuses.get(id))).distinct().toList();
         statuses = next;
+        attributeLog.update(attributes);
         speakers.retainAll(speaking);
         speakers.addAll(speaking);
         Map<Event, String> texts = new HashMap<>();
@@ -113,9 +117,15 @@ final class Observers {
                 .filter(other -> other.id().equals(own) || !filters.blocksAudio(own, other)).map(Participant::id)
                 .limit(MAX_SPEAKERS).toList();
         Map<ConnectionId, MediaActivity.Pause> paused = sample == null ? observer.paused : sample.pausedVideo();
+        List<AttributeLog.Entry> page = attributeLog.after(observer.attributesPosition);
         Event event = new Event(initial, initial || !speaking.equals(observer.speakers) ? speaking : null,
                 knownTo(observer, initial ? statuses.keySet() : changed).map(Participant::id).toList(),
-                initial || !paused.equals(observer.paused) ? paused : null);
+                initial || !paused.equals(observer.paused) ? paused : null,
+                page.stream().filter(entry -> knownTo(observer, List.of(entry.connection())).findAny().isPresent())
+                        .toList());
+        if (!page.isEmpty()) {
+            observer.attributesPosition = page.get(page.size() - 1).position();
+        }
         observer.initial = false;
         observer.speakers = speaking;
         observer.paused = paused;
@@ -147,6 +157,9 @@ final class Observers {
             event.paused().forEach((id, reason) -> list.addObject().put("connection_id", id.value()).put("reason",
                     reason.name().toLowerCase(Locale.ROOT)));
         }
+        event.attributes().forEach(entry -> entry.json().putInto(
+                json.withArrayProperty("attributes").addObject().put("connection_id", entry.connection().value()),
+                "attributes"));
         return Json.write(json);
     }
 

@@ -292,7 +292,7 @@ class MovedConnectionTest extends TwoNodesAndACall {
         setPreferences();
         rpc(a, "SetMuted", "{'audio':'no'}");
         rpc(a, "LimitSubscription", "{'others':{'rid':'r3'}}");
-        assertEquals(3, a.sent(Label.RPC, "\"result\":{}").size());
+        assertEquals(4, a.sent(Label.RPC, "\"result\":{}").size());
         assertEquals(2, a.sent(Label.RPC, "-32602").size());
 
         b.delayed.add(MoveRequest.Step.HOLD);

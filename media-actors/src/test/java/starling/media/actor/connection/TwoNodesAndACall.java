@@ -189,6 +189,7 @@ abstract class TwoNodesAndACall {
 
     final void setPreferences() {
         rpc(a, "SetMuted", "{'audio':true}");
+        rpc(a, "SetAttributes", "{'attributes':{'hand':'up'}}");
         rpc(a, "Observe", "{}");
         rpc(a, "LimitSubscription", "{'others':{'video':false}}");
     }
@@ -196,6 +197,7 @@ abstract class TwoNodesAndACall {
     /** Those of {@link #setPreferences}. */
     static void assertPreferencesOn(MovingNode node) throws InterruptedException {
         assertEquals(1, node.sent(Label.NOTIFY, "\"audio_muted\":true").size());
+        assertEquals(1, node.sent(Label.NOTIFY, "\"attributes\":{\"hand\":\"up\"}").size());
         ConnectionId sender = enter(node, new TestSocket(), ",\"data_channel_signaling\":false");
         assertTrue(node.media.calls().contains("block [" + sender + "-video]"), node.media.calls()::toString);
     }

@@ -32,8 +32,13 @@ final class MessagingClient implements ClientChannels.Output {
     private final ClientChannels dataChannels;
 
     MessagingClient(SimulatedNode node, int port, String bundle, MessagingChannel... declared) {
+        this(node, port, shakeHands(node, port, bundle, declared));
+    }
+
+    /** Opens the data channels of a client whose transport is up. */
+    MessagingClient(SimulatedNode node, int port, SimulatedHandshake transport) {
         this.node = node;
-        transport = shakeHands(node, port, bundle, declared);
+        this.transport = transport;
         dtls = transport.association();
         dataChannels = new ClientChannels(DataChannels.LOCAL_PORT, DataChannels.LOCAL_PORT, new Random(port),
                 new SharedBudget(1 << 24).open("client", () -> {}), this);

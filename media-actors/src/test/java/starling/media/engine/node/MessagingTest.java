@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import starling.core.datachannel.ChannelOffer;
 import starling.core.messaging.MessagingChannel;
+import starling.core.messaging.Receipt;
 import starling.core.rights.Sending;
 import starling.core.settings.SenderLimits;
 import starling.media.engine.ConnectionCounter;
@@ -100,6 +102,61 @@ class MessagingTest {
                 + stats.receivers() + " " + stats.senders() + Arrays.stream(LabelCounter.values())
                         .map(counter -> " " + stats.count(counter)).collect(Collectors.joining()))
                 .sorted().collect(Collectors.joining(", "));
+    }
+
+    @Test
+    void shouldDeliverWhatWasSentBetweenAClientsAnnouncementAndItsDataChannels() {
+        MessagingClient anna = join(CHAT);
+        anna.say(0, "before");
+        MessagingClient.pass(10, anna);
+        SimulatedHandshake connected = MessagingClient.shakeHands(node, port, "ben", CHAT);
+        anna.say(0, "welcome");
+        MessagingClient.pass(10, anna);
+
+        MessagingClient ben = new MessagingClient(node, port, connected);
+        anna.say(0, "after");
+        MessagingClient.await("the last message", () -> ben.texts().contains("after"), anna, ben);
+
+        assertEquals(List.of("welcome", "after"), ben.texts());
+    }
+
+    @Test
+    void shouldLimitWhatWaitsForDataChannelsThatDoNotOpen() {
+        SimulatedTalker anna = new SimulatedTalker(node, "#chat");
+        SimulatedHandshake connected = MessagingClient.shakeHands(node, port, "ben", CHAT);
+        for (int i = 0; i < 20; i++) {
+            anna.say(new byte[LARGEST]);
+            node.run(1);
+        }
+
+        assertEquals(4, connected.client.session().stats().value(ConnectionCounter.DROPPED_MESSAGE));
+    }
+
+    @Test
+    void shouldAnswerEachMessageWithAReceiptIfTheLabelAsksForIt() {
+        ChannelOffer offer = new ChannelOffer("#chat", Receipt.PROTOCOL, true, -1, -1);
+        MessagingClient anna = join(new MessagingChannel(offer, true, true, false, true));
+        MessagingClient viewer = join(new MessagingChannel(offer, false, true, false, true));
+        MessagingClient lister = join(new MessagingChannel(offer, true, false, false, true, true));
+        MessagingClient plain = join(CHAT);
+
+        viewer.say(0, "123456789");
+        lister.say(0, "123456789");
+        MessagingClient.pass(10, anna, viewer, lister, plain);
+        anna.say(0, "123456789");
+        MessagingClient.pass(10, anna, viewer, lister, plain);
+
+        // The check value of CRC-32.
+        assertEquals(List.of("00000000000000", "01cbf439260000"), receipts(anna));
+        assertEquals(List.of("00000000000000", "02cbf439260000"), receipts(viewer));
+        assertEquals(List.of("00000000000000", "03cbf439260000"), receipts(lister));
+        assertEquals(List.of("123456789"), plain.texts());
+    }
+
+    private static List<String> receipts(MessagingClient client) {
+        String id = client.transport.client.session().id().value();
+        return client.heard.stream().filter(message -> new String(message, StandardCharsets.ISO_8859_1).startsWith(id))
+                .map(message -> HexFormat.of().formatHex(message, id.length(), message.length)).toList();
     }
 
     @Test
