@@ -3,6 +3,7 @@ package starling.cluster.formation;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -10,6 +11,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import starling.cluster.ledger.Ledger;
+import starling.cluster.ledger.LedgerStatus;
 import starling.cluster.node.ClusterError;
 import starling.cluster.node.NodeName;
 
@@ -36,6 +38,8 @@ final class Enrolment {
     private String startedBy = "";
     private List<String> firstNodes = List.of();
     private boolean begun;
+    /** Whether a registration has left its ledger running, which the leader may be filling. */
+    private boolean kept;
     private volatile boolean initializing;
     /** Starting a ledger may take longer than its operation waits; the next one begins when it is over. */
     private CompletionStage<Void> busy = CompletableFuture.completedFuture(null);
@@ -104,6 +108,11 @@ final class Enrolment {
         if (!reservedBy.equals(request.operation())) {
             return notReserved();
         }
+        // A new ledger has a new member id. The leader would finish registering the old one, which never answers again.
+        if (kept && ledger.clusterId().equals(Optional.of(request.clusterId()))
+                && !ledger.status().equals(LedgerStatus.NONE)) {
+            return RequestAnswer.done();
+        }
         return requests.poll(request.operation() + "/prepare", () -> {
             startedBy = request.operation();
             return start(() -> ledger.prepare(request.clusterId()));
@@ -122,6 +131,7 @@ final class Enrolment {
     void keep(String operation) {
         if (startedBy.equals(operation)) {
             startedBy = "";
+            kept = true;
         }
     }
 
@@ -151,6 +161,7 @@ final class Enrolment {
     void forget() {
         startedBy = "";
         begun = false;
+        kept = false;
         firstNodes = List.of();
     }
 
@@ -180,6 +191,7 @@ final class Enrolment {
 
     /** What an operation that failed has left behind is moved away first. */
     private CompletionStage<RequestAnswer> start(Supplier<CompletionStage<Void>> starting) {
+        kept = false;
         return next(() -> {
             if (ledger.clusterId().isPresent()) {
                 ledger.forget();
