@@ -49,9 +49,17 @@ final class RecordingParts implements Function<RecordingId, CompletionStage<Othe
         return CompletableFuture
                 .allOf(nodes.stream().map(node -> node.next(ATTEMPTS).toCompletableFuture())
                         .toArray(CompletableFuture[]::new))
-                .thenApply(done -> new OtherParts(
-                        nodes.stream().filter(FromNode::isComplete).map(FromNode::life).collect(Collectors.toSet()),
-                        nodes.stream().flatMap(node -> node.pages.stream()).toList()));
+                .thenCompose(done -> hasRejoined(calls.get())
+                        ? apply(recording)
+                        : CompletableFuture.completedStage(new OtherParts(
+                                nodes.stream().filter(FromNode::isComplete).map(FromNode::life)
+                                        .collect(Collectors.toSet()),
+                                nodes.stream().flatMap(node -> node.pages.stream()).toList())));
+    }
+
+    /** Calls of an earlier membership reach nobody, and the others may have written the report meanwhile. */
+    private boolean hasRejoined(MemberCalls since) {
+        return cluster.get().filter(now -> now != since).isPresent();
     }
 
     /** Tells all other nodes of files that are done here; completes when they have heard it or had their time. */
@@ -86,6 +94,9 @@ final class RecordingParts implements Function<RecordingId, CompletionStage<Othe
 
         /** Completes when it has, or is not going to. */
         private CompletionStage<Void> next(int attempts) {
+            if (hasRejoined(calls)) {
+                return DONE;
+            }
             return calls.ask(node, MembersActor.Recorded.class,
                     replyTo -> new MembersActor.AskRecorder(recording, entries, replyTo)).handle((answer, silent) -> {
                         if (silent != null && attempts > 1) {

@@ -195,6 +195,9 @@ final class RunningNode implements StarlingNode {
                 entities, reconnections, listeners.events());
         Recorder recorder = Recorder.start(platform.path(settings.recording().directory()), settings.webhooks().label(),
                 name.value(), media, events, clocks, journal.vanished().survivors(),
+                new LostRecordings(
+                        () -> supervisor.current().filter(life -> allServe(supervisor)).map(ClusterSystem::memberCalls),
+                        timers),
                 settings.recording().splitVideoWait());
         NodeContext context = new NodeContext(forActors(settings, name), clocks, random, media, supervisor,
                 limit, events, new Approval(reconnections, listeners.sessions()), rpc, recorder,

@@ -4,7 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
+import java.util.Optional;
 import starling.core.id.ChannelId;
+import starling.core.id.RecordingId;
 import starling.core.id.SessionId;
 
 /**
@@ -16,14 +18,26 @@ import starling.core.id.SessionId;
  * @param peak most of them at one time; of several nodes, the sum of each one's
  * @param metadata the application's own, JSON text; empty = nothing
  * @param spotlight whether its members have it
+ * @param recording the id of the recording that one node runs, or "" for none; empty if an older node does not say, and for several nodes
  */
 public record ListedSession(ChannelId channel, SessionId session, Instant created, int connections, int total,
-        int peak, String metadata, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean spotlight) {
+        int peak, String metadata, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean spotlight,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> recording) {
     public ListedSession {
         requireNonNull(channel, "channel");
         requireNonNull(session, "session");
         requireNonNull(created, "created");
         metadata = metadata == null ? "" : metadata;
+        recording = recording == null ? Optional.empty() : recording;
+    }
+
+    public ListedSession(ChannelId channel, SessionId session, Instant created, int connections, int total, int peak,
+            String metadata, boolean spotlight) {
+        this(channel, session, created, connections, total, peak, metadata, spotlight, Optional.empty());
+    }
+
+    public boolean mayRun(RecordingId id) {
+        return recording.map(id.value()::equals).orElse(true);
     }
 
     /** The same session with what another node has of it. */

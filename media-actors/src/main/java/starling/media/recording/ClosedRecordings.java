@@ -26,7 +26,7 @@ final class ClosedRecordings {
     /** Whoever was here before, and left, is in the part that follows, too. */
     void resume(NodeRecording following) {
         NodeRecording before = byId.remove(following.recording.order().id());
-        if (before != null) {
+        if (before != null && before != following) {
             following.resume(before);
         }
     }

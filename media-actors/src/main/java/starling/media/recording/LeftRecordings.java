@@ -11,6 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -32,6 +35,7 @@ final class LeftRecordings {
     private final Consumer<NodeRecording> finished;
     private final Queue<Work> work = new ArrayDeque<>();
     private final SurvivorSearch survivors;
+    private final LostRecordingCheck lost;
     /** Directories that stay locked until the cluster has answered. */
     private final AtomicInteger waiting = new AtomicInteger();
     private volatile boolean working;
@@ -42,7 +46,8 @@ final class LeftRecordings {
 
     /** @param finished told of each recording whose files are whole */
     LeftRecordings(WorkDirectory own, RecordingNews news, Executor files, Consumer<NodeRecording> finished,
-            SurvivorSearch survivors) {
+            SurvivorSearch survivors, LostRecordingCheck lost) {
+        this.lost = lost;
         this.survivors = survivors;
         this.own = own;
         this.news = news;
@@ -72,7 +77,7 @@ final class LeftRecordings {
         }
     }
 
-    /** Writes the reports of the recordings that no standby has continued. */
+    /** Writes the reports of the recordings that no standby and no other node has continued. */
     private void close(WorkDirectory left, List<NodeRecording> undecided) throws IOException {
         if (undecided.isEmpty()) {
             left.close();
@@ -81,14 +86,23 @@ final class LeftRecordings {
         Map<ConnectionId, Integer> epochs = new HashMap<>();
         undecided.forEach(recording -> epochs.putAll(recording.continuable()));
         waiting.incrementAndGet();
-        survivors.among(epochs).thenAcceptAsync(continued -> {
-            undecided.forEach(recording -> attempt(() -> recording.close(recording.lastStop(),
-                    recording.owesReport() && Collections.disjoint(continued, recording.continuable().keySet())
-                            ? news
-                            : null)));
-            attempt(left::close);
-            waiting.decrementAndGet();
-        }, files);
+        survivors.among(epochs)
+                .thenCompose(continued -> CompletableFuture.allOf(undecided.stream()
+                        .map(recording -> decide(recording, continued).toCompletableFuture())
+                        .toArray(CompletableFuture[]::new)))
+                .thenRunAsync(() -> {
+                    attempt(left::close);
+                    waiting.decrementAndGet();
+                }, files);
+    }
+
+    private CompletionStage<Void> decide(NodeRecording recording, Set<ConnectionId> continued) {
+        boolean ended = Collections.disjoint(continued, recording.continuable().keySet());
+        CompletionStage<Boolean> isLost = ended && recording.mayBeLost()
+                ? lost.isLost(recording.recording)
+                : CompletableFuture.completedStage(false);
+        return isLost.thenAcceptAsync(unknown -> attempt(() -> recording.close(recording.lastStop(),
+                ended && (unknown ? recording.mayBeLost() : recording.owesReport()) ? news : null)), files);
     }
 
     private void next() {
@@ -123,7 +137,7 @@ final class LeftRecordings {
         connections.forEach(stay -> work.add(() -> finish(recording, stay, names)));
         work.add(() -> {
             finished.accept(recording);
-            if (recording.owesReport() && !recording.continuable().isEmpty()) {
+            if (recording.mayBeLost() || (recording.owesReport() && !recording.continuable().isEmpty())) {
                 undecided.add(recording);
             } else {
                 recording.close(recording.lastStop(), recording.owesReport() ? news : null);

@@ -55,6 +55,8 @@ final class NodeRecording {
     /** Whether connections have left a node during this recording, as far as is known here. */
     private boolean moved;
     private boolean shared;
+    /** Whether it had only just begun here at the crash, so that the other nodes may not have heard of it. */
+    private boolean fresh;
     private boolean claimed;
     private boolean reported;
     /** Whether this process has written the report. */
@@ -74,7 +76,12 @@ final class NodeRecording {
     /** Notes that there is such a recording. */
     void open() {
         note(JsonNodeFactory.instance.objectNode().put("channel_id", recording.channel().value()).put("order",
-                recording.order().text()));
+                recording.order().text()).put("fresh", true));
+    }
+
+    /** The other nodes have had time to hear of it. */
+    void announced() {
+        note(JsonNodeFactory.instance.objectNode().put("fresh", false));
     }
 
     /** What an earlier process has noted; empty: this is no recording's place. */
@@ -117,6 +124,7 @@ final class NodeRecording {
         if (!line.path("shared").asBoolean(true)) {
             continuable.clear();
         }
+        fresh = line.path("fresh").asBoolean(fresh);
         reported |= line.has("reported");
     }
 
@@ -269,7 +277,16 @@ final class NodeRecording {
 
     /** Whether the report is for this node to write, if it died before anybody said so. */
     boolean owesReport() {
-        return !shared && !reported && !Files.exists(reportFile());
+        return !shared && lacksReport();
+    }
+
+    /** Whether a dead process has counted on other nodes for the report, although they may never have heard of the recording. */
+    boolean mayBeLost() {
+        return shared && fresh && lacksReport();
+    }
+
+    private boolean lacksReport() {
+        return !reported && !Files.exists(reportFile());
     }
 
     /**

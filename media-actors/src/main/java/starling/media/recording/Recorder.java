@@ -58,6 +58,8 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
     /** Loops wake nobody for a packet: the thread looks by itself. */
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long CLOSE_MILLIS = 10_000;
+    /** By then the channel's other nodes have heard of a recording. */
+    private static final Duration ANNOUNCED = Duration.ofSeconds(5);
 
     /** {@link MediaNode#tap}. */
     interface Taps {
@@ -99,6 +101,7 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
     private volatile Function<RecordingId, CompletionStage<OtherParts>> others = id -> CompletableFuture
             .completedStage(OtherParts.NONE);
     private volatile SurvivorSearch survivors = SurvivorSearch.NONE;
+    private volatile LostRecordingCheck lost = LostRecordingCheck.NONE;
     private Duration splitVideoWait = Duration.ZERO;
     private int taps;
 
@@ -112,7 +115,8 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
         this.memory = memory;
         this.finishing = finishing;
         this.work = WorkDirectory.of(directory, disk);
-        this.left = new LeftRecordings(work, news, finishing, closed::add, epochs -> survivors.among(epochs));
+        this.left = new LeftRecordings(work, news, finishing, closed::add, epochs -> survivors.among(epochs),
+                recording -> lost.isLost(recording));
         this.thread = clocks.timers().thread(Threads.daemon("recorder"));
         thread.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
     }
@@ -124,11 +128,12 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
      * @param label the node's, for people
      */
     public static Recorder start(Path directory, String label, String nodeName, MediaNode media, NodeEvents events,
-            Clocks clocks, SurvivorSearch survivors, Duration splitVideoWait) {
+            Clocks clocks, SurvivorSearch survivors, LostRecordingCheck lost, Duration splitVideoWait) {
         Recorder recorder = new Recorder(directory, new ArchiveMetadata.NodeLabel(label, nodeName), media::tap,
                 new RecordingNews(events, clocks), RecordingMemory.ofHeap(Runtime.getRuntime().maxMemory()),
                 WorkFile::new, finishingThread(clocks));
         recorder.findSurvivorsBy(survivors);
+        recorder.lost = lost;
         recorder.waitForPausedVideo(splitVideoWait);
         recorder.launch();
         return recorder;
@@ -375,6 +380,9 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
         }
         NodeRecording files = new NodeRecording(recording, work.place(recording.order().id()));
         files.open();
+        RecordingId id = recording.order().id();
+        clocks.timers().after(ANNOUNCED, () -> order(() -> Optional.ofNullable(recordings.get(id))
+                .ifPresent(part -> finishing.execute(part.files()::announced))));
         owesReport(recording, true);
         finishLeft();
         return new Here(files, RecordingClock.of(files.begin(), clocks.instant(), clocks.nanos()));
@@ -421,6 +429,8 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
             });
             return;
         }
+        // A node that was cut off from this one may write a report meanwhile, and ask for these files.
+        finishing.execute(() -> closed.add(part.files()));
         others.apply(recording.order().id()).whenComplete((parts, failure) -> {
             finishing.execute(() -> {
                 closed.resume(part.files());

@@ -115,7 +115,7 @@ class LocalMembersTest {
         assertEquals(Optional.empty(), table.ended(id, inboxes.get(0).getRef()));
 
         assertEquals(NOW, registry.connection(id).orElseThrow().created());
-        assertEquals(List.of(new ListedSession(ROOM, session, NOW, 1, 1, 1, "", false)),
+        assertEquals(List.of(new ListedSession(ROOM, session, NOW, 1, 1, 1, "", false, Optional.of(""))),
                 registry.sessions(Optional.empty(), Optional.empty(), 1));
         registry.push(MemberSelection.all(ROOM), "1");
         next.expectMessage(new ConnectionCommand.Pushed("1"));
@@ -242,7 +242,7 @@ class LocalMembersTest {
         Member failed = join("room", Role.SENDRECV);
         end(failed);
 
-        assertEquals(List.of(new ListedSession(ROOM, session, NOW, 1, 3, 2, "", false)),
+        assertEquals(List.of(new ListedSession(ROOM, session, NOW, 1, 3, 2, "", false, Optional.of(""))),
                 registry.sessions(Optional.empty(), Optional.empty(), 10));
         assertEquals(List.of(), registry.sessions(Optional.empty(), Optional.of(ROOM), 10));
         assertFalse(table.occupants(ROOM).isEmpty());

@@ -81,7 +81,7 @@ public final class SessionTally {
     public synchronized ListedSession of(Branch branch) {
         return new ListedSession(branch.channel(), branch.session(), created, connections, total, peak,
                 terms.metadata(),
-                terms.spotlight().isPresent());
+                terms.spotlight().isPresent(), Optional.of(recording.map(order -> order.id().value()).orElse("")));
     }
 
     synchronized void merged(SessionId ended, long nowNanos) {
