@@ -73,7 +73,8 @@ final class MovingMembers implements MovePort {
             case "disconnect" -> 0;
             case "hasTakeoverBacklog" -> false;
             case "afterMove" -> handedOver;
-            case "afterRestore" -> CompletableFuture.completedStage(true);
+            case "expediteRestore" -> null;
+            case "restore" -> CompletableFuture.completedStage(true);
             case "hasBranch" -> !here.isEmpty();
             case "channelOf" -> {
                 looks.incrementAndGet();

@@ -67,8 +67,10 @@ public final class BranchesActor extends AbstractBehavior<BranchesActor.Command>
     }
 
     private Behavior<Command> onFindBranch(FindBranch message) {
-        // Without an answer, the coordinator keeps waiting and asks again.
-        if (!branches.awaitsRestore(message.channel(), message.memberships()) && !branches.attach(message.channel())) {
+        if (branches.awaitsRestore(message.channel(), message.memberships())) {
+            // Without an answer, the coordinator keeps waiting and asks again.
+            branches.expediteRestore(message.channel());
+        } else if (!branches.attach(message.channel())) {
             message.replyTo().tell(new ChannelActor.NoBranch(self));
         }
         return this;

@@ -95,6 +95,7 @@ public final class AllMembers {
         MemberSelection selection = own.selection();
         if (selection.connection().isPresent()) {
             boolean branch = here.hasBranch(selection.channel());
+            here.expediteRestore(selection.channel());
             return ask(MembersActor.Reached.class, selection.connection().get(), question,
                     answer -> answer.members() == 0)
                     .thenApply(there -> there.plus(new MembersActor.Reached(branch, 0)));
@@ -254,7 +255,7 @@ public final class AllMembers {
     /** The other node that has most members of a channel; empty: this one has some, or is the only one. */
     public CompletionStage<Optional<MemberNode>> owner(ChannelId channel) {
         if (here.hasBranch(channel)) {
-            return here.afterRestore(channel).thenApply(restored -> {
+            return here.restore(channel).thenApply(restored -> {
                 if (!restored) {
                     throw new TakeoverPendingException(channel);
                 }

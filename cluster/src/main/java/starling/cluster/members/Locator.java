@@ -157,7 +157,7 @@ public final class Locator {
     private CompletionStage<Located> ask(MemberNode node, ConnectionId connection) {
         CompletionStage<MembersActor.Epoch> answer;
         if (node.ref().equals(view.self())) {
-            answer = CompletableFuture.completedStage(MembersActor.Epoch.of(here, connection));
+            answer = CompletableFuture.completedStage(MembersActor.Epoch.readAndExpedite(here, connection));
         } else if (view.speaks(node, ProtocolLevel.EPOCHS)) {
             answer = calls.ask(node, MembersActor.Epoch.class, to -> new MembersActor.AskEpoch(connection, to));
         } else {

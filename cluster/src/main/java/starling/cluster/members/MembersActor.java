@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import starling.cluster.node.ClusterMessage;
 import starling.cluster.node.ProtocolLevel;
 import starling.cluster.node.TaggedMessage;
@@ -116,7 +117,7 @@ public final class MembersActor {
     public record Count(MemberSelection selection, ActorRef<Reached> replyTo) implements ToSelected {
         @Override
         public CompletionStage<Reached> answer(MemberPort here) {
-            return done(new Reached(here.hasBranch(selection.channel()), here.count(selection)));
+            return done(reach(here, selection, here::count));
         }
     }
 
@@ -138,7 +139,7 @@ public final class MembersActor {
     public record AskEpoch(ConnectionId connection, ActorRef<Epoch> replyTo) implements Question<Epoch>, TaggedMessage {
         @Override
         public CompletionStage<Epoch> answer(MemberPort here) {
-            return done(Epoch.of(here, connection));
+            return done(Epoch.readAndExpedite(here, connection));
         }
     }
 
@@ -148,7 +149,8 @@ public final class MembersActor {
      */
     public record Epoch(Optional<Integer> epoch,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean pending) implements TaggedMessage {
-        static Epoch of(MemberPort here, ConnectionId connection) {
+        /** The caller waits for the connection, so a queued takeover starts now. */
+        static Epoch readAndExpedite(MemberPort here, ConnectionId connection) {
             // In this order, so that no takeover falls between both.
             boolean orphaned = here.standbys().filter(standbys -> standbys.isOrphaned(connection))
                     .isPresent();
@@ -191,7 +193,7 @@ public final class MembersActor {
         public CompletionStage<Reached> answer(MemberPort here) {
             Reached pending = recorded(here, new EndOrder(selection, Optional.empty(), reason, false));
             return done(
-                    pending.plus(new Reached(here.hasBranch(selection.channel()), here.disconnect(selection, reason))));
+                    pending.plus(reach(here, selection, selected -> here.disconnect(selected, reason))));
         }
     }
 
@@ -199,7 +201,7 @@ public final class MembersActor {
     public record Push(MemberSelection selection, String json, ActorRef<Reached> replyTo) implements ToSelected {
         @Override
         public CompletionStage<Reached> answer(MemberPort here) {
-            return done(new Reached(here.hasBranch(selection.channel()), here.push(selection, json)));
+            return done(reach(here, selection, selected -> here.push(selected, json)));
         }
     }
 
@@ -553,6 +555,13 @@ public final class MembersActor {
             question.answerBy(members);
             return Behaviors.same();
         })).onFailure(SupervisorStrategy.resume());
+    }
+
+    /** @param action returns how many members it has reached */
+    private static Reached reach(MemberPort here, MemberSelection selection, ToIntFunction<MemberSelection> action) {
+        boolean found = here.hasBranch(selection.channel());
+        here.expediteRestore(selection.channel());
+        return new Reached(found, action.applyAsInt(selection));
     }
 
     private static Reached recorded(MemberPort here, EndOrder order) {

@@ -125,6 +125,7 @@ public final class ClusterMoves {
     private boolean mayBePending(MemberSelection selection, List<MemberCalls.Answer<MembersActor.Reached>> counts) {
         boolean open = here.hasBranch(selection.channel())
                 || counts.stream().flatMap(count -> count.value().stream()).anyMatch(MembersActor.Reached::found);
+        here.expediteRestore(selection.channel());
         return here.standbys().isPresent()
                 && (view.isRemoving() || (open && view.removedWithin(TAKEOVER_LIMIT.toNanos())));
     }

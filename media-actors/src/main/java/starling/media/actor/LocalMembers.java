@@ -111,17 +111,23 @@ public final class LocalMembers implements MemberPort {
 
     @Override
     public boolean hasBranch(ChannelId channel) {
-        return tables.channels.row(channel).isPresent() || tables.standbys.expedite(channel);
+        return tables.channels.row(channel).isPresent() || tables.standbys.hasPending(channel);
     }
 
     @Override
-    public CompletionStage<Boolean> afterRestore(ChannelId channel) {
+    public void expediteRestore(ChannelId channel) {
+        tables.expediteRestore(channel);
+    }
+
+    @Override
+    public CompletionStage<Boolean> restore(ChannelId channel) {
         if (tables.channels.row(channel).isPresent()) {
             return CompletableFuture.completedStage(true);
         }
         // Not on the thread that completes a takeover, which holds the lock of the standbys.
         return timers
-                .completeOnTimeout(tables.standbys.afterTakeovers(channel).thenApply(done -> true), false, RESTORED)
+                .completeOnTimeout(tables.standbys.expedite(channel).thenApply(done -> true).toCompletableFuture(),
+                        false, RESTORED)
                 .thenApplyAsync(done -> done || tables.channels.row(channel).isPresent(), timers.background());
     }
 

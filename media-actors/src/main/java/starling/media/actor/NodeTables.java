@@ -142,6 +142,13 @@ public final class NodeTables implements BranchPort {
     @Override
     public boolean awaitsRestore(ChannelId channel, Set<Long> memberships) {
         return standbys.awaitsRemoval(channel, memberships)
-                || (channels.row(channel).isEmpty() && standbys.expedite(channel));
+                || (channels.row(channel).isEmpty() && standbys.hasPending(channel));
+    }
+
+    @Override
+    public void expediteRestore(ChannelId channel) {
+        if (channels.row(channel).isEmpty()) {
+            standbys.expedite(channel);
+        }
     }
 }

@@ -21,8 +21,11 @@ public interface MemberPort {
     /** Whether the channel is on this node, or about to be restored here. */
     boolean hasBranch(ChannelId channel);
 
-    /** Waits a moment for a channel that is about to be restored here. Completes with false if it still is not. */
-    default CompletionStage<Boolean> afterRestore(ChannelId channel) {
+    /** Somebody needs the channel. If its restore waits in the queue of takeovers, that starts now. */
+    default void expediteRestore(ChannelId channel) {}
+
+    /** As {@link #expediteRestore}, and waits a moment for it. Completes with false if the channel is not restored by then. */
+    default CompletionStage<Boolean> restore(ChannelId channel) {
         return CompletableFuture.completedStage(true);
     }
 

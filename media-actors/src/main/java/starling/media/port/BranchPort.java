@@ -44,6 +44,9 @@ public interface BranchPort {
         return false;
     }
 
+    /** Somebody needs the channel. If its restore waits in the queue of takeovers, that starts now. */
+    default void expediteRestore(ChannelId channel) {}
+
     /** Another node has started or stopped blocking new connections. */
     default void drainChanged() {}
 }

@@ -868,6 +868,8 @@ class StandbyConnectionTest extends TwoNodesAndACall {
         crashAmongMany();
 
         assertTrue(b.tables.awaitsRestore(MovingNode.ROOM, Set.of()));
+        assertEquals(List.of(), b.registry.joined());
+        b.tables.expediteRestore(MovingNode.ROOM);
         assertEquals(List.of(id), b.registry.joined());
         assertEquals(List.of(), List.copyOf(b.fixture.cluster.news), "the first summary waits for its turn");
         b.tables.attach(MovingNode.ROOM);
@@ -944,12 +946,10 @@ class StandbyConnectionTest extends TwoNodesAndACall {
     @Test
     void shouldRestoreTheChannelBeforeAnApiCallLooksAtIt() throws InterruptedException {
         crashAmongMany();
-        CompletableFuture<Boolean> restored = b.registry.afterRestore(MovingNode.ROOM).toCompletableFuture();
-        assertFalse(restored.isDone());
-
         assertTrue(b.registry.hasBranch(MovingNode.ROOM));
+        assertEquals(List.of(), b.registry.joined());
 
-        assertTrue(restored.join());
+        assertTrue(b.registry.restore(MovingNode.ROOM).toCompletableFuture().join());
         assertEquals(List.of(id), b.registry.joined());
     }
 

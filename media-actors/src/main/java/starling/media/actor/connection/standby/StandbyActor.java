@@ -113,7 +113,13 @@ public final class StandbyActor extends Receive<ConnectionCommand> {
 
     /** Media ahead of the takeover (ADR 77). Once it has begun, the client has left the owner for good. */
     private enum Early {
-        NO, ALLOWED, BEGUN
+        /** Until the owner's removal. Newer rules can decide it before {@link Orphaned}, which is sent outside the table's lock. */
+        UNDECIDED, NO, ALLOWED, BEGUN
+    }
+
+    /** The local channel that the connection is to arrive in. */
+    private enum Channel {
+        UNASKED, ASKED, READY
     }
 
     private final ActorContext<ConnectionCommand> context;
@@ -125,25 +131,20 @@ public final class StandbyActor extends Receive<ConnectionCommand> {
     private final ConnectionInput input;
     private final ConnectionMedia media;
     private final CompletableFuture<MoveAnswer> reached = new CompletableFuture<>();
+    private final TakeoverTurn turn = new TakeoverTurn();
     private Cancellable expiry;
     private long turnedSinceNanos;
     private long turnedUntilNanos = Long.MIN_VALUE;
     private Optional<LocalTransport> transport = Optional.empty();
     private Optional<Orphaned> orphaned = Optional.empty();
     private Optional<FairPlaces.Place> place = Optional.empty();
-    private ControlQueue.@Nullable Job job;
     private ControlQueue.@Nullable Job earlyJob;
-    private Early early = Early.NO;
+    private Early early = Early.UNDECIDED;
+    private Channel channel = Channel.UNASKED;
     private int deferred;
     private boolean keepsSsrcs;
-    /** May be learned before {@link Orphaned}, which is sent outside the table's lock. */
-    private boolean rulesChanged;
+    /** The owner was removed, and its process has exited or the client sends here. */
     private boolean broken;
-    private boolean hasTurn;
-    /** Somebody waits, so that no job of this takeover queues. */
-    private boolean needed;
-    private boolean channelAsked;
-    private boolean channelReady;
 
     private StandbyActor(ActorContext<ConnectionCommand> context, ConnectionHost host, ConnectionId id,
             StandbyRequest.Opening opening, Promoted promoted) {
@@ -217,10 +218,11 @@ public final class StandbyActor extends Receive<ConnectionCommand> {
         expireIn(WINDOW);
         // A node without its lease may have been replaced as the standby, and then its SRTP indices are the owner's again.
         keepsSsrcs = node.cluster().serves();
-        if (earlyJob != null && keepsSsrcs && !rulesChanged) {
+        if (early == Early.UNDECIDED && earlyJob != null && keepsSsrcs) {
             early = Early.ALLOWED;
             enqueue();
         } else {
+            early = Early.NO;
             endEarlyJob();
         }
         context.pipeToSelf(node.cluster().hasExited(opening.owner()),
@@ -246,17 +248,15 @@ public final class StandbyActor extends Receive<ConnectionCommand> {
     }
 
     private Behavior<ConnectionCommand> onExpected(MemberMove.Expected message) {
-        channelReady = true;
-        if (!broken && job != null) { // the owner may keep its call
-            job.end();
-            job = null;
-            hasTurn = false;
+        channel = Channel.READY;
+        if (!broken) { // the owner may keep its call
+            turn.end();
         }
         return advance();
     }
 
     private Behavior<ConnectionCommand> onTurn(Turn message) {
-        hasTurn = job != null;
+        turn.onStarted();
         return advance();
     }
 
@@ -269,14 +269,14 @@ public final class StandbyActor extends Receive<ConnectionCommand> {
             early = Early.BEGUN;
             media.moves().resumeEarly(id);
         }
-        if (!channelAsked && (hasTurn || early == Early.NO)) {
-            channelAsked = true;
+        if (channel == Channel.UNASKED && (turn.hasStarted() || early == Early.NO)) {
+            channel = Channel.ASKED;
             MemberMove.Takeover takeover = orphaned.orElseThrow().channel().get();
             host.nodeActor().tell(new MemberMove.Expect(opening.connection().channel(), id,
                     takeover.channel().session(), context.getSelf(), Optional.of(takeover)));
         }
-        if (broken && channelReady) {
-            if (hasTurn) {
+        if (broken && channel == Channel.READY) {
+            if (turn.hasStarted()) {
                 return takeOver();
             }
             enqueue();
@@ -286,19 +286,11 @@ public final class StandbyActor extends Receive<ConnectionCommand> {
 
     private void enqueue() {
         ActorRef<ConnectionCommand> self = context.getSelf();
-        if (job == null) {
-            job = host.queue().add(early == Early.NO ? Kind.TAKEOVER : Kind.COMPLETION, () -> self.tell(new Turn()));
-        }
-        if (needed) {
-            job.expedite();
-        }
+        turn.request(host.queue(), early == Early.NO ? Kind.TAKEOVER : Kind.COMPLETION, () -> self.tell(new Turn()));
     }
 
     private Behavior<ConnectionCommand> expedite() {
-        needed = true;
-        if (job != null) {
-            job.expedite();
-        }
+        turn.expedite();
         return this;
     }
 
@@ -310,7 +302,6 @@ public final class StandbyActor extends Receive<ConnectionCommand> {
     }
 
     private Behavior<ConnectionCommand> onRulesChanged(RulesChanged message) {
-        rulesChanged = true;
         if (early == Early.BEGUN) {
             media.moves().suspend(id);
         } else {
@@ -360,7 +351,7 @@ public final class StandbyActor extends Receive<ConnectionCommand> {
     }
 
     private Behavior<ConnectionCommand> onExpired() {
-        if (early == Early.BEGUN && !hasTurn) { // its media flows, so it only lacks its turn
+        if (early == Early.BEGUN && !turn.hasStarted()) { // its media flows, so it only lacks its turn
             expireIn(WINDOW);
             return expedite();
         }
@@ -401,7 +392,7 @@ public final class StandbyActor extends Receive<ConnectionCommand> {
         expiry.cancel();
         return ConnectionActor.resume(host, protocol,
                 new ArrivalPlace(0, opening.connection().client(), place.orElseThrow(), input, media,
-                        TransportKind.DIRECT_UDP, Optional.ofNullable(job)),
+                        TransportKind.DIRECT_UDP, turn.job()),
                 handover, new Late(List.of(), Optional.empty()));
     }
 
@@ -417,9 +408,7 @@ public final class StandbyActor extends Receive<ConnectionCommand> {
             media.dismiss();
             place.ifPresent(FairPlaces.Place::release);
             endEarlyJob();
-            if (job != null) {
-                job.end();
-            }
+            turn.end();
             if (orphaned.isPresent()) {
                 host.nodeActor().tell(new MemberMove.Forget(opening.connection().channel(), id));
             }

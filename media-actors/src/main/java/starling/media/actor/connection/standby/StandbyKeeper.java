@@ -1,13 +1,12 @@
 package starling.media.actor.connection.standby;
 
+import static java.util.Objects.requireNonNull;
+
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +16,6 @@ import starling.core.ice.IceCredentials;
 import starling.core.id.ChannelId;
 import starling.core.media.LocalTransport;
 import starling.core.media.RemoteTransport;
-import starling.core.member.CloseReason;
 import starling.core.signaling.Effect;
 import starling.core.signaling.OfferPlan;
 import starling.core.signaling.Renegotiation;
@@ -25,11 +23,9 @@ import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.ConnectionCommand;
 import starling.media.actor.command.ConnectionState;
 import starling.media.actor.command.ControlQueue;
-import starling.media.actor.command.NodeCommand;
 import starling.media.actor.command.StreamChange;
 import starling.media.actor.connection.ArrivalPlace;
 import starling.media.actor.connection.Connection;
-import starling.media.actor.connection.ConnectionEffects;
 import starling.media.actor.connection.ConnectionPart;
 import starling.media.actor.connection.Continuations;
 import starling.media.channel.NodeLife;
@@ -39,12 +35,11 @@ import starling.media.move.Late;
 import starling.media.move.MoveForm;
 import starling.media.move.StandbyNodes;
 import starling.media.move.StandbyRequest;
-import starling.media.port.ClusterPort;
 import starling.media.port.MovedConnection;
 
 /**
  * Keeps one standby for a connection of this node (ADR 63). The next one is appointed, and the connection migrates, only when the previous one can no longer
- * take over. The call itself never waits for that.
+ * take over. The call itself never waits for that, but its end may: see {@link StandbyRelease}.
  */
 @NullMarked
 public final class StandbyKeeper implements ConnectionPart {
@@ -55,20 +50,6 @@ public final class StandbyKeeper implements ConnectionPart {
     /** Between two looks for a candidate, for each connection of the node, up to {@link #MAX_SPREAD} of them. */
     private static final Duration SPREAD = Duration.ofMillis(20);
     private static final int MAX_SPREAD = 1000;
-    /** An unreachable standby has expired by then, and a takeover has succeeded or failed. */
-    private static final Duration HARMLESS = Appointment.EXPIRY.plusSeconds(30);
-    /** How a takeover looks to an owner that is cut off. Such an end is reported only when it is known to be one, or after {@link #DOUBT_LIMIT}. */
-    private static final Set<CloseReason> DOUBTFUL = Set.of(CloseReason.ICE_CONNECTION_STATE_FAILED,
-            CloseReason.SIGNALING_TIMEOUT, CloseReason.DATA_CHANNEL_FAILED, CloseReason.DATA_CHANNEL_UNREAD);
-
-    /** If this node is cut off, the client may miss these ends and continue on its standby. So they wait for the release, too. */
-    private static final Set<CloseReason> DECIDED_HERE = Set.of(CloseReason.DISCONNECTED_API,
-            CloseReason.LIFETIME_EXPIRED, CloseReason.CHANNEL_LOCKED);
-    /** After the connection has ended. A standby that none of them reaches expires. */
-    private static final int LAST_RELEASES = 10;
-    private static final Duration DOUBT_LIMIT = Duration.ofHours(1);
-    /** Once this node is back in the cluster, the others have so long to name a successor. */
-    private static final Duration REJOINED = Duration.ofSeconds(30);
 
     /**
      * What a migration to the standby needs.
@@ -83,6 +64,7 @@ public final class StandbyKeeper implements ConnectionPart {
 
     private final Connection connection;
     private final Continuations steps;
+    private final StandbyRelease standbyRelease;
     private final ControlQueue queue;
     private final Function<ChannelId, List<String>> channelStandbys;
     /** Of the takeover until the client's answer, or of an appointment until the client has reached the standby. */
@@ -91,12 +73,8 @@ public final class StandbyKeeper implements ConnectionPart {
     private Phase phase = Phase.IDLE;
     private @Nullable Appointment appointment;
     private @Nullable Checkpoints checkpoints;
-    private Effect.@Nullable Close doubted;
     private @Nullable Runnable afterRelease;
-    /** The latest attempt to release a standby that has keys. */
-    private CompletionStage<?> releasing = CompletableFuture.completedStage(true);
     private int failures;
-    private long doubtUntilNanos = Long.MIN_VALUE;
 
     /** @param channelStandbys the nodes that are standbys for a channel's other connections */
     public StandbyKeeper(Connection connection, ControlQueue queue, Function<ChannelId, List<String>> channelStandbys) {
@@ -104,6 +82,7 @@ public final class StandbyKeeper implements ConnectionPart {
         this.channelStandbys = channelStandbys;
         this.connection = connection;
         this.steps = new Continuations(connection.context());
+        this.standbyRelease = new StandbyRelease(connection, steps);
     }
 
     @Override
@@ -111,7 +90,7 @@ public final class StandbyKeeper implements ConnectionPart {
         if (message instanceof ConnectionCommand.MembershipChanged) {
             onMembershipChanged();
         } else if (message instanceof ConnectionCommand.ShutDown) {
-            endIfDoubted();
+            standbyRelease.reportHeldEnd();
         } else if (checkpoints != null && (message instanceof ConnectionCommand.CheckpointDue
                 || message instanceof StreamChange.Wished || message instanceof StreamChange.Chosen
                 || message instanceof StreamChange.Blocked || message instanceof StreamChange.Restricted)) {
@@ -147,13 +126,9 @@ public final class StandbyKeeper implements ConnectionPart {
             steps.after(DELAY.multipliedBy(1L << Math.min(failures, MAX_DOUBLINGS)), this::enqueue);
         }
         List<Effect> now = checkpoints == null ? wanted : checkpoints.filter(wanted);
-        if (phase == Phase.RELEASING && close.filter(this::isDoubtful).isPresent()) {
-            doubted = close.get();
-            if (DECIDED_HERE.contains(doubted.cause())) {
-                connection.effects().tellNode(new NodeCommand.EndHeld(connection.effects().id()));
-            }
-            connection.effects().execute(now.stream().filter(effect -> !(effect instanceof Effect.Close)).toList());
-            connection.media().close();
+        if (phase == Phase.RELEASING && close.isPresent()
+                && standbyRelease.isDoubtful(close.get(), requireNonNull(appointment))) {
+            standbyRelease.holdEnd(close.get(), now);
             return List.of();
         }
         return now;
@@ -165,20 +140,6 @@ public final class StandbyKeeper implements ConnectionPart {
         } else if (checkpoints != null) {
             checkpoints.changed(); // new tracks need SRTP indices on the standby
         }
-    }
-
-    /** Whether the cluster may have removed this node since the appointment. */
-    private boolean mayBeReplaced() {
-        ClusterPort cluster = connection.node().cluster();
-        return appointment != null && (!cluster.serves()
-                || !cluster.standbys().map(StandbyNodes::self).equals(Optional.of(appointment.nodes().self())));
-    }
-
-    private boolean isDoubtful(Effect.Close how) {
-        // The goodbye that a client sent to a hung node does not reach a standby that has taken over.
-        return (connection.node().cluster().hasHung() && mayBeReplaced()) || DOUBTFUL.contains(how.cause())
-                || DECIDED_HERE.contains(how.cause())
-                || (how.cause() == CloseReason.CLUSTER_NO_MAJORITY && !connection.media().ice().isConnected());
     }
 
     private Renegotiation offers() {
@@ -340,7 +301,7 @@ public final class StandbyKeeper implements ConnectionPart {
         phase = Phase.RELEASING;
         Optional<MovedConnection> copied = withdraw();
         if (copied.isPresent()) {
-            askForRelease(over, copied.get(), connection.now() + HARMLESS.toNanos());
+            standbyRelease.start(over, copied.get(), this::runAfterRelease, this::onReleased);
         } else { // it has no keys
             steps.await(over.ask(StandbyRequest.Step.RELEASE, new byte[0]), done -> onReleased(true),
                     why -> onReleased(true));
@@ -361,44 +322,6 @@ public final class StandbyKeeper implements ConnectionPart {
         return last.copied();
     }
 
-    private void askForRelease(Appointment over, MovedConnection copied, long harmlessNanos) {
-        Consumer<String> unknown = why -> {
-            if (doubted != null
-                    && connection.node().cluster().standbys().filter(any -> connection.node().cluster().serves())
-                            .isEmpty()) {
-                doubtUntilNanos = Math.min(connection.now() + REJOINED.toNanos(),
-                        harmlessNanos + DOUBT_LIMIT.toNanos());
-            }
-            if (connection.now() >= Math.max(harmlessNanos, doubtUntilNanos)) {
-                onReleased(false);
-            } else {
-                steps.after(DELAY, () -> askForRelease(over, copied, harmlessNanos));
-                runAfterRelease();
-            }
-        };
-        CompletionStage<Optional<StandbyNodes.Successor>> released = connection.node().cluster().standbys()
-                .map(nodes -> over.release(nodes, copied.belonging().moves(),
-                        connection.node().cluster()::serves))
-                .orElseGet(() -> CompletableFuture
-                        .failedStage(new IllegalStateException("this node is no member")));
-        releasing = released;
-        steps.await(released, successor -> {
-            successor.ifPresent(found -> leaveTo(found.node(), copied));
-            // A standby that has restarted may have forgotten its takeover.
-            onReleased(successor.isEmpty() && !mayBeReplaced());
-        }, unknown);
-    }
-
-    private void leaveTo(String successor, MovedConnection copied) {
-        ConnectionEffects effects = connection.effects();
-        if (doubted != null && doubted.cause() == CloseReason.DISCONNECTED_API) {
-            connection.node().cluster().standbys().ifPresent(nodes -> nodes.disconnect(effects.channel(), effects.id(),
-                    effects.apiReason().toString()));
-        }
-        effects.depart(new MovedConnection(copied.member(), copied.belonging(), successor, copied.transport()));
-        effects.enter(ConnectionState.CLOSING); // there is nothing to forward
-    }
-
     /** @param unused whether it is certain that the standby has not taken over */
     private void onReleased(boolean unused) {
         if (unused) {
@@ -410,7 +333,7 @@ public final class StandbyKeeper implements ConnectionPart {
         connection.effects().tellChannel(new BranchCommand.StandbyReleased(connection.effects().id()));
         appointment = null;
         phase = Phase.IDLE;
-        endIfDoubted();
+        standbyRelease.reportHeldEnd();
         runAfterRelease();
     }
 
@@ -422,21 +345,14 @@ public final class StandbyKeeper implements ConnectionPart {
         }
     }
 
-    /** Reports an end that was held back; does nothing if a standby has continued the connection. */
-    private void endIfDoubted() {
-        if (doubted != null) {
-            connection.effects().end(doubted);
-        }
-    }
-
     @Override
     public void stop() {
-        endIfDoubted();
+        standbyRelease.reportHeldEnd();
         release();
         steps.cancel();
         endJob();
         if (appointment != null) {
-            appointment.repeatRelease(releasing, connection.node().clocks().timers(), LAST_RELEASES);
+            standbyRelease.continueWithoutActor(appointment);
             connection.effects().tellChannel(new BranchCommand.StandbyReleased(connection.effects().id()));
         }
     }

@@ -218,11 +218,15 @@ public final class Standbys implements StandbyPort, Takeovers {
         }
     }
 
-    /** Somebody needs the channel, so its takeovers leave the queue. Returns whether any is pending. */
-    public boolean expedite(ChannelId channel) {
-        List<Entry> pending = pendingEntries(channel);
-        pending.stream().limit(ControlQueue.WINDOW).forEach(entry -> entry.actor.tell(new StandbyActor.Needed()));
-        return !pending.isEmpty();
+    public boolean hasPending(ChannelId channel) {
+        return !pendingEntries(channel).isEmpty();
+    }
+
+    /** Somebody needs the channel, so its first takeovers leave the queue. Completes when those have succeeded or failed. */
+    public CompletionStage<Void> expedite(ChannelId channel) {
+        List<Entry> first = pendingEntries(channel).stream().limit(ControlQueue.WINDOW).toList();
+        first.forEach(entry -> entry.actor.tell(new StandbyActor.Needed()));
+        return CompletableFuture.allOf(first.stream().map(entry -> entry.released).toArray(CompletableFuture[]::new));
     }
 
     @Override
@@ -231,12 +235,6 @@ public final class Standbys implements StandbyPort, Takeovers {
         if (entry != null && entry.pending) {
             entry.actor.tell(new StandbyActor.Needed());
         }
-    }
-
-    /** Completes when the takeovers that {@link #expedite(ChannelId)} starts have succeeded or failed. */
-    public CompletableFuture<Void> afterTakeovers(ChannelId channel) {
-        return CompletableFuture.allOf(pendingEntries(channel).stream().limit(ControlQueue.WINDOW)
-                .map(entry -> entry.released).toArray(CompletableFuture[]::new));
     }
 
     /** Gives up the standby whose appointment has the number of this migration, and returns its actor, which is to receive the connection. */
