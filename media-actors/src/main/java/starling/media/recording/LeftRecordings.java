@@ -87,9 +87,9 @@ final class LeftRecordings {
         undecided.forEach(recording -> epochs.putAll(recording.continuable()));
         waiting.incrementAndGet();
         survivors.among(epochs)
-                .thenCompose(continued -> CompletableFuture.allOf(undecided.stream()
+                .thenComposeAsync(continued -> CompletableFuture.allOf(undecided.stream()
                         .map(recording -> decide(recording, continued).toCompletableFuture())
-                        .toArray(CompletableFuture[]::new)))
+                        .toArray(CompletableFuture[]::new)), files)
                 .thenRunAsync(() -> {
                     attempt(left::close);
                     waiting.decrementAndGet();

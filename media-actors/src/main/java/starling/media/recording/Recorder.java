@@ -116,7 +116,7 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
         this.finishing = finishing;
         this.work = WorkDirectory.of(directory, disk);
         this.left = new LeftRecordings(work, news, finishing, closed::add, epochs -> survivors.among(epochs),
-                recording -> lost.isLost(recording));
+                this::isLost);
         this.thread = clocks.timers().thread(Threads.daemon("recorder"));
         thread.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
     }
@@ -133,7 +133,7 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
                 new RecordingNews(events, clocks), RecordingMemory.ofHeap(Runtime.getRuntime().maxMemory()),
                 WorkFile::new, finishingThread(clocks));
         recorder.findSurvivorsBy(survivors);
-        recorder.lost = lost;
+        recorder.findLostRecordingsBy(lost);
         recorder.waitForPausedVideo(splitVideoWait);
         recorder.launch();
         return recorder;
@@ -150,6 +150,17 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
 
     void findSurvivorsBy(SurvivorSearch search) {
         survivors = search;
+    }
+
+    void findLostRecordingsBy(LostRecordingCheck check) {
+        lost = check;
+    }
+
+    /** The check asks only other nodes. This one may run it too, if it shares its disk with the node that crashed. */
+    private CompletionStage<Boolean> isLost(Recording recording) {
+        return lost.isLost(recording).thenCompose(unknown -> unknown
+                ? CompletableFuture.supplyAsync(() -> !recordings.containsKey(recording.order().id()), this::order)
+                : CompletableFuture.completedStage(false));
     }
 
     /** Call it before {@link #launch}. */

@@ -143,6 +143,28 @@ class LeftRecordingsTest {
         assertEquals(List.of(), TestRecorder.files(next.directory.resolve(".unfinished")));
     }
 
+    /** Nodes may share a disk. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldReportWhatNoOtherNodeKnowsUnlessItRunsHere(boolean runsHere) throws IOException {
+        Recording fresh = killed.recording(0, false, format);
+        killed.recorder.close(recording, false);
+        killed.recorder.begin(fresh, killed.sender(Codec.OPUS).member, 0);
+        killed.recorder.shared(fresh, true);
+        killed.turn();
+        TestRecorder next = new TestRecorder(copy("fresh"));
+        next.recorder.findLostRecordingsBy(any -> CompletableFuture.completedStage(true));
+        if (runsHere) {
+            next.recorder.begin(fresh, next.sender(Codec.OPUS).member, 0);
+        }
+
+        next.recorder.finishLeft();
+        next.turn();
+        next.turn();
+
+        assertEquals(!runsHere, next.types().contains("recording.report"));
+    }
+
     @Test
     void shouldWriteASecondReportIfTheFirstLacksTheFileOfAThirdNode() throws IOException {
         RecordingPart first = new RecordingPart(List.of(), List.of("{\"connection_id\":\"" + sender.id() + "\"}"), true,
