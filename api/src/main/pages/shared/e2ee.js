@@ -27,15 +27,38 @@ function check(secrets) {
   }
 }
 
-function startWorker() {
-  const url = new URL('e2ee-worker.js', import.meta.url);
-  // A worker must have the page's origin, but may import from another one.
-  const script = url.origin === location.origin ? url : URL.createObjectURL(new Blob([`import ${JSON.stringify(url)};`], { type: 'text/javascript' }));
+/** @param script a URL of the page's origin, or a Blob */
+function run(script) {
+  const url = script instanceof Blob ? URL.createObjectURL(script) : script;
   return new Promise((resolve, reject) => {
-    const worker = new Worker(script, { type: 'module' });
+    const worker = new Worker(url, { type: 'module' });
     worker.onmessage = () => resolve(worker);
-    worker.onerror = () => reject(new Error(`cannot load ${url} (check the proxy, and worker-src in the page's Content-Security-Policy)`));
-  }).finally(() => URL.revokeObjectURL(script));
+    worker.onerror = reject;
+  }).finally(() => script === url || URL.revokeObjectURL(url));
+}
+
+/** A worker's error event gives no reason, so this looks at the file. */
+async function whyNotStarted(url) {
+  const response = await fetch(url).catch(() => {});
+  const type = response?.headers.get('content-type');
+  if (!response) {
+    return "cannot be fetched: check the network, CORS and the page's Content-Security-Policy";
+  }
+  return response.ok && /script/.test(type)
+    ? `is served, but did not run: check the files that it imports, and allow ${url.origin === location.origin ? "'self'" : 'blob: and its origin'} in worker-src of the page's Content-Security-Policy`
+    : `is answered with ${response.status} ${type}: serve the file there`;
+}
+
+async function startWorker(workerSource) {
+  // Bundlers look for the inner expression. Next.js replaces it with a path.
+  const url = new URL(`${new URL('./e2ee-worker.js', import.meta.url)}`, location.href);
+  const blobOf = (text) => new Blob([text], { type: 'text/javascript' });
+  // A worker must have the page's origin, but may import from another one. The file comes first, because a strict policy forbids blob:.
+  return run(url.origin === location.origin ? url : blobOf(`import ${JSON.stringify(url)};`))
+    .catch(async (error) => (workerSource ? run(blobOf(await workerSource())) : Promise.reject(error)))
+    .catch(async () => {
+      throw new Error(`${url} ${await whyNotStarted(url)}${workerSource ? ' (the built-in copy, which needs worker-src blob:, did not run either)' : ''}`);
+    });
 }
 
 /** Encrypts the media and messages of any number of connections with shared secrets. */
@@ -47,14 +70,17 @@ export class Encryption {
   #nextId = 0;
   #messages;
 
-  /** @param options `onStatus({ connectionId, kind, sending, error })`, called when a track begins to work or to fail */
-  static async create(secret, { onStatus } = {}) {
+  /**
+   * @param options `onStatus({ connectionId, kind, sending, error })`, called when a track begins to work or to fail;
+   *   `workerSource()`, which returns the bundled worker's text if its file does not load
+   */
+  static async create(secret, { onStatus, workerSource } = {}) {
     if (!isSupported) {
       throw new Error('this page cannot encrypt (expected: https, and a current Chrome or Edge, Firefox 151 or later, or Safari 26 or later)');
     }
     check([secret]);
     const encryption = new Encryption();
-    encryption.#worker = await startWorker();
+    encryption.#worker = await startWorker(workerSource);
     encryption.#worker.onmessage = ({ data }) => onStatus?.(data);
     encryption.setSecrets(secret);
     return encryption;
