@@ -1,6 +1,8 @@
-import { deviceError, StarlingError, viewerError } from './errors.js';
-import type { Room } from './room.js';
+import { Capture } from './capture.js';
+import { deviceError, StarlingError, viewerError, wrap } from './errors.js';
+import type { TrackHost } from './host.js';
 import { Track } from './track.js';
+import type { Processor } from './types.js';
 import { isSame, update } from './update.js';
 
 const DEFAULTS = {
@@ -14,17 +16,23 @@ export class DeviceTrack extends Track {
   readonly enabled: boolean;
   /** Why the device is off. */
   readonly error: StarlingError | undefined;
-  readonly #room: Room;
+  /** The system has muted the device, as for a phone call or another tab. `setEnabled(true)` opens it again. */
+  readonly interrupted: boolean = false;
+  readonly #room: TrackHost;
   /** What the room's option last said. Only a change of it overrides the user. */
   #option: { enabled: boolean; constraints: MediaTrackConstraints };
   #deviceId: ConstrainDOMString | undefined;
+  /** The application's track, which is used in place of a device. */
+  #original: MediaStreamTrack | undefined;
+  #processor: Processor | undefined;
+  #capture: Capture | undefined;
   /** The browser's pending answer. An earlier request that is answered late is discarded. */
   #request: Promise<void> | undefined;
   /** Lets a later call or the room's end override a call that still waits for the server. */
   #calls = 0;
 
   /** @internal */
-  constructor(room: Room, source: 'camera' | 'microphone', option: boolean | MediaTrackConstraints = true) {
+  constructor(room: TrackHost, source: 'camera' | 'microphone', option: boolean | MediaTrackConstraints = true) {
     super(source, false);
     this.#room = room;
     this.enabled = option !== false;
@@ -32,8 +40,18 @@ export class DeviceTrack extends Track {
     this.#deviceId = this.#option.constraints.deviceId;
   }
 
+  /** What is sent, after the processor. */
   get mediaStreamTrack(): MediaStreamTrack | undefined {
     return this.media;
+  }
+
+  /** The id of the open device, or else of the selected one. Empty if there is neither. */
+  get deviceId(): string {
+    return this.#capture?.source.getSettings().deviceId ?? (typeof this.#deviceId === 'string' ? this.#deviceId : '');
+  }
+
+  get processor(): Processor | undefined {
+    return this.#processor;
   }
 
   /** Mutes or unmutes. A camera that is off is released. A microphone stays open, so that unmuting loses no word. */
@@ -42,8 +60,8 @@ export class DeviceTrack extends Track {
       this.#checkCanSend();
     }
     const call = ++this.#calls;
-    if (enabled && this.#room.session?.isRestricted(this.kind)) {
-      await this.#room.session.unmute(this.kind);
+    if (enabled && this.#room.session?.rights.isRestricted(this.kind)) {
+      await this.#room.session.rights.unmute(this.kind);
       if (call !== this.#calls) {
         return;
       }
@@ -54,7 +72,8 @@ export class DeviceTrack extends Track {
     }
     this.#changed();
     if (enabled) {
-      await this.#throwFailure(DeviceTrack.start([this]));
+      void DeviceTrack.start([this]);
+      await this.#throwFailure();
     }
   }
 
@@ -62,8 +81,38 @@ export class DeviceTrack extends Track {
   async setDevice(deviceId: string): Promise<void> {
     this.#checkCanSend();
     this.#deviceId = deviceId;
-    if (this.enabled || this.media) {
-      await this.#throwFailure(DeviceTrack.#open([this]));
+    this.#original = undefined;
+    this.#room.changed();
+    if (this.enabled || this.#capture) {
+      void DeviceTrack.#open([this]);
+      await this.#throwFailure();
+    }
+  }
+
+  /** Uses a clone of this track in place of the device, and the device again for `undefined`. It turns nothing on. */
+  async setTrack(track: MediaStreamTrack | undefined): Promise<void> {
+    if (track && (track.kind !== this.kind || track.readyState === 'ended')) {
+      throw new StarlingError('invalid-call', `setTrack() with ${track.readyState} ${track.kind} (expected: a live ${this.kind} track)`);
+    }
+    this.#original = track;
+    if (this.#capture || this.#request) {
+      void DeviceTrack.#open([this]);
+      await this.#throwFailure();
+    }
+  }
+
+  /** From this call on, only the processor's output is shown and sent. It stays set for every later device and call, also after it has failed. */
+  async setProcessor(processor: Processor | undefined): Promise<void> {
+    if (processor !== this.#processor) {
+      this.#processor = processor;
+      if (this.#capture) {
+        // This stops the earlier track, which a connection can hold for a while longer.
+        this.#use(this.#capture.source.clone());
+      }
+      this.#room.changed();
+    }
+    if (this.#capture || this.#request) {
+      await this.#throwFailure();
     }
   }
 
@@ -72,6 +121,8 @@ export class DeviceTrack extends Track {
     update<DeviceTrack>(this, { enabled: previous.enabled && this.#option.enabled, error: previous.error });
     this.#option = previous.#option;
     this.#deviceId = previous.#deviceId;
+    this.#original = previous.#original;
+    this.#processor = previous.#processor;
   }
 
   /** @internal Applies what has changed in the room's option. New constraints never turn the device on. */
@@ -83,7 +134,7 @@ export class DeviceTrack extends Track {
     if (!isSame(constraints.deviceId, before.constraints.deviceId)) {
       this.#deviceId = constraints.deviceId;
     }
-    if (!isSame(constraints, before.constraints) && (this.media || this.#request)) {
+    if (!isSame(constraints, before.constraints) && (this.#capture || this.#request)) {
       void DeviceTrack.#open([this]);
     }
     if (enabled === before.enabled) {
@@ -106,15 +157,22 @@ export class DeviceTrack extends Track {
 
   /** @internal Opens those that are enabled, with one prompt. Never rejects. */
   static async start(tracks: DeviceTrack[]): Promise<void> {
-    const closed = tracks.filter((track) => track.enabled && !track.media && !track.#request);
-    if (closed.length > 0) {
-      void DeviceTrack.#open(closed);
-    }
-    await Promise.all(tracks.map((track) => track.#request));
+    const closed = tracks.filter((track) => track.enabled && !track.#request && (!track.#capture || track.#capture.isInterrupted));
+    void DeviceTrack.#open(closed);
+    await Promise.all(tracks.map((track) => track.#ready()));
   }
 
   /** @param exact false once the selected device is known to be gone. Browsers may ignore an id that is not exact. */
-  static #open(tracks: DeviceTrack[], exact = true): Promise<void> {
+  static #open(all: DeviceTrack[], exact = true): Promise<void> | undefined {
+    for (const track of all) {
+      if (track.#original) {
+        track.#original.readyState === 'ended' ? track.#onEnded() : track.#use(track.#original.clone());
+      }
+    }
+    const tracks = all.filter((track) => !track.#original);
+    if (tracks.length === 0) {
+      return undefined;
+    }
     const constraints: MediaStreamConstraints = {};
     for (const track of tracks) {
       const id = track.#deviceId;
@@ -147,32 +205,47 @@ export class DeviceTrack extends Track {
     if (this.#room.local.role === 'recvonly') {
       throw viewerError(`the ${this.source}`);
     }
-    if (this.#room.session?.isOffered(this.kind) === false) {
+    if (this.#room.session?.rights.isOffered(this.kind) === false) {
       throw new StarlingError('not-permitted', `the auth webhook answered ${this.kind}: false, so the ${this.source} cannot be sent`);
     }
   }
 
-  async #throwFailure(request: Promise<void>): Promise<void> {
-    await request;
+  /** Waits for the device and its processor. */
+  async #ready(): Promise<void> {
+    await this.#request;
+    await this.#capture?.ready;
+  }
+
+  async #throwFailure(): Promise<void> {
+    await this.#ready();
     if (this.error) {
       throw this.error;
     }
   }
 
-  #use(media: MediaStreamTrack | undefined): void {
+  #use(source: MediaStreamTrack | undefined): void {
     this.#request = undefined;
-    if (this.media) {
-      this.media.onended = null;
-      this.media.stop();
-    }
-    if (media) {
-      // The next microphone replaces an unplugged one, but another camera would show what the user did not choose to show.
-      media.onended = () => (this.kind === 'audio'
-        ? DeviceTrack.#open([this])
-        : this.#fail(new StarlingError('device-lost', 'the camera was disconnected: enable it again to use another one')));
-    }
-    this.setMedia(media);
+    this.#capture?.close();
+    this.#capture = source && new Capture(source, {
+      original: this.#original,
+      processor: this.#processor,
+      onChanged: () => this.#changed(),
+      onEnded: () => this.#onEnded(),
+      onProcessorFailed: (cause) => this.#fail(wrap('processor', `the ${this.source} is off, because its processor failed`, cause)),
+      reopen: () => void DeviceTrack.start([this]),
+    });
     this.#changed();
+  }
+
+  #onEnded(): void {
+    if (this.#original) {
+      this.#fail(new StarlingError('device-lost', `the track that replaces the ${this.source} has ended: call setTrack() or setDevice()`));
+    } else if (this.kind === 'audio') {
+      // The next microphone replaces an unplugged one, but another camera would show what the user did not choose to show.
+      void DeviceTrack.#open([this]);
+    } else {
+      this.#fail(new StarlingError('device-lost', 'the camera was disconnected: enable it again to use another one'));
+    }
   }
 
   #fail(error: StarlingError): void {
@@ -182,11 +255,11 @@ export class DeviceTrack extends Track {
   }
 
   #changed(): void {
-    if (this.media) {
-      this.media.enabled = this.enabled;
-    }
-    update<DeviceTrack>(this, { available: !!this.media, muted: !this.media || !this.enabled });
-    this.#room.session?.link.refresh();
+    const interrupted = this.enabled && !!this.#capture?.isInterrupted;
+    this.#capture?.setEnabled(this.enabled);
+    this.setMedia(this.#capture?.output);
+    update<DeviceTrack>(this, { available: !!this.media, interrupted, muted: !this.media || !this.enabled || interrupted });
+    this.#room.session?.onDeviceChanged();
     this.#room.changed();
   }
 }

@@ -1,6 +1,8 @@
 // The simulcast encodings that this client sends.
 
-const SCREEN_BITS_PER_SECOND = 1_500_000;
+import type { ScreenOptions } from './types.js';
+
+const SCREEN_KBPS = 1500;
 /** Browsers omit the third encoding of smaller video. */
 const PIXELS_FOR_THREE = 960 * 540;
 
@@ -13,13 +15,13 @@ export interface Audience {
   camerasInFull: number;
 }
 
-type Use = Audience & { screen: boolean; spotlight: boolean };
+type Use = Audience & { screen: ScreenOptions | undefined; spotlight: boolean; codec: string | undefined };
 
 /** From r0 upwards. */
 function activeEncodings({ width = 640, height = 360 }: MediaTrackSettings, { screen, spotlight, participants, camerasInFull }: Use): RTCRtpEncodingParameters[] {
   if (screen) {
     // Text must stay readable whichever rid a receiver gets.
-    return [{ maxBitrate: SCREEN_BITS_PER_SECOND }];
+    return [{ maxBitrate: 1000 * (screen.bitRate ?? SCREEN_KBPS) }];
   }
   if (spotlight) {
     const [lines, maxFramerate] = participants > 25 ? [90, 8] : participants > 6 ? [180, 15] : [360, 30];
@@ -36,8 +38,8 @@ export async function applyEncodings(sender: RTCRtpSender, offered: RTCRtpEncodi
     return;
   }
   const active = activeEncodings(sender.track.getSettings(), use);
-  // Temporal layers turn freezes into a lower frame rate. Only Chromium is certain to support the mode.
-  const layers = !use.screen && 'userAgentData' in navigator && { scalabilityMode: 'L1T3' };
+  // Temporal layers turn freezes into a lower frame rate. Only Chromium is certain to support the mode, and not for hardware codecs.
+  const layers = !use.screen && !use.codec?.startsWith('H26') && 'userAgentData' in navigator && { scalabilityMode: 'L1T3' };
   const before = JSON.stringify(parameters.encodings);
   parameters.encodings.forEach((encoding, i) => {
     const change = { scaleResolutionDownBy: 1, ...layers, ...active[i], active: i < active.length };

@@ -1,7 +1,7 @@
 export type ErrorCode =
   | 'aborted' | 'invalid-call' | 'unsupported' | 'timeout' | 'not-connected' | 'not-permitted' | 'request-failed'
   | 'token' | 'unreachable' | 'refused' | 'removed' | 'disconnected' | 'offline' | 'encryption'
-  | 'device-denied' | 'device-missing' | 'device-lost' | 'device-failed';
+  | 'device-denied' | 'device-missing' | 'device-lost' | 'device-failed' | 'processor';
 
 /** Every error of this package. */
 export class StarlingError extends Error {

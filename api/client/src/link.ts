@@ -4,13 +4,18 @@ import { publicMetadata } from './credentials.js';
 import { type Audience, applyEncodings, canSimulcast } from './encodings.js';
 import { type ErrorCode, ignore, notConnected, StarlingError, wrap } from './errors.js';
 import { adapt } from './sdk.js';
-import type { RoomOptions } from './types.js';
+import type { RoomOptions, ScreenOptions } from './types.js';
 
 const VIDEO_KBPS = 2500;
 export const MAX_OFFLINE_MS = 120_000;
 const REQUEST_TIMEOUT_MS = 10_000;
 const MAX_SPOTLIGHT_SWITCHES = 2;
 const RPC_ERRORS: Record<number, ErrorCode> = { [-32000]: 'not-permitted', [-32601]: 'unsupported' };
+
+export interface LinkOptions extends RoomOptions {
+  /** Random, and the same for all connections of one `Room`. */
+  instance: string;
+}
 
 export interface Offer {
   connection_id: string;
@@ -21,7 +26,8 @@ export interface Offer {
 }
 
 export interface LinkOwner {
-  screen: boolean;
+  /** Set for a screen share. */
+  screen?: ScreenOptions;
   sdkOptions?: ConnectionOptions;
   on?: Record<string, (event: never) => void>;
   tracks(): MediaStreamTrack[];
@@ -55,7 +61,7 @@ export class Link {
   /** That of the last attempt. */
   token: string | undefined;
   /** Shared with the session's other link. */
-  readonly #options: RoomOptions;
+  readonly #options: LinkOptions;
   readonly #owner: LinkOwner;
   readonly #reconnector: Reconnector<ConnectionBase>;
   #role: NonNullable<RoomOptions['role']>;
@@ -65,7 +71,7 @@ export class Link {
   #onSwitched = ignore;
   #refreshing = Promise.resolve();
 
-  constructor(options: RoomOptions, owner: LinkOwner) {
+  constructor(options: LinkOptions, owner: LinkOwner) {
     this.#options = options;
     this.#owner = owner;
     this.#role = owner.screen ? 'sendonly' : options.role ?? 'sendrecv';
@@ -147,7 +153,8 @@ export class Link {
       this.#onSwitched = resolve;
     });
     const { signal } = this.#attempt;
-    const { channel, token, authMetadata, clientId, name, metadata, spotlight } = this.#options;
+    const { channel, token, authMetadata, instance, name, metadata, spotlight, videoCodec = 'VP8', videoBitRate, audioBitRate } = this.#options;
+    const clientId = this.#options.clientId ?? instance;
     const { screen, sdkOptions } = this.#owner;
     const accessToken = await (async () => (typeof token === 'function' ? token() : token))().catch((cause) => {
       throw wrap('token', 'the token function failed', cause);
@@ -157,12 +164,24 @@ export class Link {
     const credentials = accessToken ? { ...authMetadata, access_token: accessToken } : authMetadata ?? null;
     const connection = Sora.connection(urls)[this.#role](channel, credentials as JSONType, {
       clientId,
-      bundleId: clientId,
-      signalingNotifyMetadata: { ...publicMetadata(metadata), person: clientId, name: name || undefined, screen: screen || undefined },
+      // Connections of one bundle do not receive each other, which is right for a screen share but not for a second device.
+      bundleId: instance,
+      signalingNotifyMetadata: {
+        ...publicMetadata(metadata),
+        person: clientId,
+        starling_instance: clientId === instance ? undefined : instance,
+        name: name || undefined,
+        screen: screen && true,
+      },
       // Migration needs both.
       dataChannelSignaling: true,
       ignoreDisconnectWebSocket: true,
-      ...(this.#role !== 'recvonly' && { videoCodecType: 'VP8', videoBitRate: VIDEO_KBPS, simulcast: canSimulcast() }),
+      ...(this.#role !== 'recvonly' && {
+        videoCodecType: videoCodec,
+        videoBitRate: (screen ? screen.bitRate : videoBitRate) ?? VIDEO_KBPS,
+        simulcast: canSimulcast(),
+        ...(audioBitRate && { audioBitRate }),
+      }),
       ...(spotlight && { spotlight, spotlightFocusRid: 'r1', spotlightUnfocusRid: 'r0' }),
       ...sdkOptions,
     });
@@ -205,7 +224,7 @@ export class Link {
       }
       // The SDK sets the parameters while it answers a re-offer, and two calls at once fail.
       if (sender && track.kind === 'video' && pc.signalingState === 'stable') {
-        await applyEncodings(sender, encodings, { ...this.#owner.audience, screen: this.#owner.screen, spotlight });
+        await applyEncodings(sender, encodings, { ...this.#owner.audience, screen: this.#owner.screen, spotlight, codec: this.#options.videoCodec });
       }
     }
   }

@@ -4,7 +4,7 @@ import type { Permissions, Role } from './participant.js';
 import type { Kind } from './track.js';
 
 /** Other clients can put any JSON here. */
-type Metadata = { person?: unknown; screen?: unknown; starling_e2ee?: unknown } | null;
+type Metadata = { person?: unknown; screen?: unknown; starling_instance?: unknown; starling_e2ee?: unknown } | null;
 
 export interface Description {
   connection_id: string;

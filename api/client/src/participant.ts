@@ -1,5 +1,3 @@
-import type { DeviceTrack } from './devices.js';
-import type { ScreenTrack } from './screen.js';
 import { Track } from './track.js';
 
 /** `lost`: nothing arrives from the participant. */
@@ -37,6 +35,8 @@ export class Participant {
   readonly permissions: Readonly<Permissions> = DEFAULT_PERMISSIONS;
   /** The participant has another encryption secret, or only one side encrypts. */
   readonly keyMismatch: boolean = false;
+  /** @internal When `speaking` last changed. */
+  speakingChangedMs = 0;
   readonly camera = new Track('camera', true);
   readonly microphone = new Track('microphone', true);
   readonly screen = new Track('screen', true);
@@ -50,10 +50,4 @@ export class Participant {
   get tracks(): Track[] {
     return [this.camera, this.microphone, this.screen, this.screenAudio];
   }
-}
-
-export interface LocalParticipant extends Participant {
-  readonly camera: DeviceTrack;
-  readonly microphone: DeviceTrack;
-  readonly screen: ScreenTrack;
 }

@@ -54,7 +54,7 @@ export class Peer {
     this.id = id;
   }
 
-  /** The same for all connections of one `Room`, so it tells apart two devices with one client id. Other SDKs have none. */
+  /** The client id that the `Room` asked for, which is random by default. Other SDKs have none. */
   get person(): string | undefined {
     const person = this.description?.metadata?.person;
     return typeof person === 'string' ? person : undefined;
@@ -64,7 +64,8 @@ export class Peer {
   get clientKey(): string {
     const { client_id: clientId = this.id, metadata, authz_metadata: authz } = this.description ?? {};
     const name = authz && typeof authz === 'object' ? nameOf({ authz_metadata: authz }) : '';
-    const key = JSON.stringify([clientId, this.person, ...(name ? [name] : [])]);
+    const instance = typeof metadata?.starling_instance === 'string' ? [[metadata.starling_instance]] : [];
+    const key = JSON.stringify([clientId, this.person, ...instance, ...(name ? [name] : [])]);
     return this.#outlivesReplacement || (metadata?.screen === true && !this.isScreen) ? `${key}#${this.id}` : key;
   }
 

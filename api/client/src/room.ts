@@ -1,68 +1,33 @@
 import type { ConnectionBase } from 'sora-js-sdk';
-import { DeviceTrack } from './devices.js';
-import { Emitter } from './emitter.js';
-import { notConnected, StarlingError, viewerError } from './errors.js';
-import { DEFAULT_PERMISSIONS, type LocalParticipant, Participant, type Permissions } from './participant.js';
-import { ScreenTrack } from './screen.js';
+import { notConnected, StarlingError } from './errors.js';
+import { LocalParticipant } from './local.js';
+import { RoomModel } from './model.js';
+import { checkOptions } from './options.js';
+import { DEFAULT_PERMISSIONS, type Participant, type Permissions } from './participant.js';
 import { Session } from './session.js';
 import type { Kind } from './track.js';
-import type { RoomEvents, RoomOptions, RoomState } from './types.js';
+import type { RoomOptions } from './types.js';
 import { update } from './update.js';
 
 type Client = Pick<Participant, 'clientId'>;
 
-function check({ url, channel, role = 'sendrecv' }: RoomOptions): void {
-  const invalid = (name: string, value: unknown, expected: string) => new StarlingError('invalid-call', `${name}: ${JSON.stringify(value)} (expected: ${expected})`);
-  if (!url?.length || ![url].flat().every((each) => /^wss?:\/\//.test(each))) {
-    throw invalid('url', url, 'wss://HOST/signaling');
-  }
-  if (typeof channel !== 'string' || channel === '') {
-    throw invalid('channel', channel, 'a name');
-  }
-  if (!['sendrecv', 'sendonly', 'recvonly'].includes(role)) {
-    throw invalid('role', role, 'sendrecv, sendonly or recvonly');
-  }
-  if (!globalThis.RTCPeerConnection) {
-    throw new StarlingError('unsupported', 'WebRTC is not available (expected: a browser)');
-  }
-}
-
 /** A call in one channel. Creating it has no side effects, and it can be joined again after it has ended. */
-export class Room extends Emitter<RoomEvents> {
-  readonly state: RoomState = 'idle';
-  /** Why the last join failed or the call ended. */
-  readonly error: StarlingError | undefined;
+export class Room extends RoomModel {
   readonly local: LocalParticipant;
-  /** The remote participants. It is a new array whenever one of them has changed. */
-  readonly participants: readonly Participant[] = [];
-  readonly channelState: Readonly<Record<string, unknown>> = {};
-  readonly locked: boolean = false;
-  readonly recording: boolean = false;
-  /** Whether the node carries messages. */
-  readonly canSend: boolean = false;
-  readonly audioBlocked: boolean = false;
-  /** The id of the output device; empty for the default one. */
-  readonly speaker: string = '';
   /** @internal */
   session: Session | undefined;
   /** @internal How often `leave()` was called. */
   leaves = 0;
   #options: RoomOptions;
+  /** Tells this room's connections from those of the same user's other devices and tabs. */
   #randomId: string | undefined;
   /** The latest for each channel. They outlast every end of a call, because a guest's mute, ban and place in a locked channel depend on them. */
   #tickets = new Map<string, string>();
-  #devicesStarted = false;
-  #changePending = false;
 
   constructor(options: RoomOptions) {
     super();
     this.#options = options;
-    this.local = Object.assign(new Participant('local'), {
-      role: options.role ?? 'sendrecv',
-      camera: new DeviceTrack(this, 'camera', options.camera),
-      microphone: new DeviceTrack(this, 'microphone', options.microphone),
-      screen: new ScreenTrack(this),
-    });
+    this.local = new LocalParticipant(this, options);
   }
 
   /** For statistics. Undefined unless the room is connected. */
@@ -77,15 +42,7 @@ export class Room extends Emitter<RoomEvents> {
 
   /** Opens the enabled devices before `join()`, for a preview. Failures are `error` events. */
   startDevices(): Promise<void> {
-    const { role, microphone, camera } = this.local;
-    if (role !== 'recvonly') {
-      this.#devicesStarted = true;
-      return DeviceTrack.start([microphone, camera]);
-    }
-    if (microphone.enabled || camera.enabled) {
-      this.emit('error', viewerError('a camera or microphone'));
-    }
-    return Promise.resolve();
+    return this.local.startDevices();
   }
 
   /** Resolves when the client is connected. A device that fails does not prevent that. */
@@ -100,14 +57,14 @@ export class Room extends Emitter<RoomEvents> {
       }
     }
     try {
-      check(this.#options);
+      checkOptions(this.#options);
     } catch (error) {
       this.set({ error: error as StarlingError });
       throw error;
     }
     this.#randomId ??= crypto.getRandomValues(new BigUint64Array(2)).reduce((id, part) => id + part.toString(36), '');
-    const { channel, clientId, ticket } = this.#options;
-    this.session = new Session(this, { ...this.#options, clientId: clientId ?? this.#randomId, ticket: this.#tickets.get(channel) ?? ticket });
+    const { channel, ticket } = this.#options;
+    this.session = new Session(this, { ...this.#options, instance: this.#randomId, ticket: this.#tickets.get(channel) ?? ticket });
     this.set({ state: 'joining', error: undefined });
     await this.session.joined;
   }
@@ -170,21 +127,12 @@ export class Room extends Emitter<RoomEvents> {
 
   /** @internal Only `join()` may change those that make a new room in `useRoom`. */
   setOptions(changes: Partial<RoomOptions>): void {
-    const { local, session } = this;
     if (changes.ticket && changes.ticket !== this.#options.ticket) {
       this.#tickets.delete(changes.channel ?? this.#options.channel);
     }
     this.#options = { ...this.#options, ...changes };
-    if (update(local, { role: this.#options.role ?? 'sendrecv' })) {
-      this.changed();
-      if (local.role === 'recvonly') {
-        this.#stopDevices();
-      }
-    }
-    for (const source of ['microphone', 'camera'] as const) {
-      local[source].setOption(this.#options[source], !!session || this.#devicesStarted);
-    }
-    session?.setOptions(changes);
+    this.local.setOptions(this.#options);
+    this.session?.setOptions(changes);
   }
 
   /** @internal Continues with the user's devices and identity from the room that this one replaces. */
@@ -210,44 +158,13 @@ export class Room extends Emitter<RoomEvents> {
     const { session, local, state } = this;
     this.session = undefined;
     const closed = session?.close(error ?? new StarlingError('aborted', 'leave() was called during join()'));
-    this.#stopDevices();
+    local.stopDevices();
     update(local, { speaking: false, focused: false, quality: 'unknown', permissions: DEFAULT_PERMISSIONS });
     this.set({ state: 'idle', error: error ?? this.error, channelState: {}, locked: false, recording: false, canSend: false, audioBlocked: false });
     if (error && state !== 'joining') {
       this.emit('ended', error);
     }
     await closed;
-  }
-
-  /** @internal */
-  set(fields: Partial<Room>): boolean {
-    if (fields.state && fields.state !== this.state) {
-      this.emit('stateChanged', fields.state);
-    }
-    const changed = update<Room>(this, fields);
-    if (changed) {
-      this.changed();
-    }
-    return changed;
-  }
-
-  /** @internal */
-  changed(): void {
-    if (!this.#changePending) {
-      this.#changePending = true;
-      queueMicrotask(() => {
-        this.#changePending = false;
-        this.emit('change', undefined);
-      });
-    }
-  }
-
-  #stopDevices(): void {
-    this.#devicesStarted = false;
-    for (const track of [this.local.camera, this.local.microphone, this.local.screen]) {
-      track.stop();
-      track.removeCreatedElements();
-    }
   }
 
   async #moderate(operation: string, parameters: object): Promise<void> {

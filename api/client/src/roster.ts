@@ -1,7 +1,7 @@
 import { nameOf } from '../../src/main/pages/shared/names.js';
+import type { RoomModel } from './model.js';
 import { Participant } from './participant.js';
 import type { Peer } from './peers.js';
-import type { Room } from './room.js';
 import type { Track } from './track.js';
 import { update } from './update.js';
 
@@ -31,11 +31,11 @@ export function displayName({ description, person }: Peer): string {
 
 /** Groups connections into participants, and emits the differences. */
 export class Roster {
-  readonly #room: Room;
+  readonly #room: Pick<RoomModel, 'emit' | 'set'>;
   readonly #encrypts: boolean;
   #participants = new Map<string, Participant>();
 
-  constructor(room: Room, encrypts: boolean) {
+  constructor(room: Pick<RoomModel, 'emit' | 'set'>, encrypts: boolean) {
     this.#room = room;
     this.#encrypts = encrypts;
   }
@@ -85,8 +85,10 @@ export class Roster {
 
   #describe(participant: Participant, peer: Peer, connectionCount: number, nowMs: number): boolean {
     const { audio, video, message } = peer.undecryptable;
+    const status = peer.status(nowMs);
     return update(participant, {
-      ...peer.status(nowMs),
+      ...status,
+      speakingChangedMs: status.speaking === participant.speaking ? participant.speakingChangedMs : nowMs,
       clientId: peer.description?.client_id ?? '',
       connectionId: peer.id,
       connectionCount,

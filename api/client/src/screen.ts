@@ -1,7 +1,8 @@
+import { watchEnd } from './capture.js';
 import { admitsOnlyViewers } from './credentials.js';
 import { deviceError, notConnected, StarlingError, viewerError } from './errors.js';
-import type { Link } from './link.js';
-import type { Room } from './room.js';
+import type { TrackHost } from './host.js';
+import { checkBitRate } from './options.js';
 import { Track } from './track.js';
 import { update } from './update.js';
 
@@ -11,12 +12,12 @@ const CAPTURE = {
 
 /** The local screen share. It needs a second connection, because a connection sends only one video. */
 export class ScreenTrack extends Track {
-  readonly #room: Room;
-  /** Empty while the user selects a screen. */
-  #share: { stream?: MediaStream; link?: Link } | undefined;
+  readonly #room: TrackHost;
+  /** Ends the share, also while the user still selects a screen. */
+  #share: AbortController | undefined;
 
   /** @internal */
-  constructor(room: Room) {
+  constructor(room: TrackHost) {
     super('screen', false);
     this.#room = room;
   }
@@ -36,18 +37,22 @@ export class ScreenTrack extends Track {
     }
   }
 
+  /** Shares clones of this stream's tracks in place of a screen, until its video ends or `setEnabled(false)`. */
+  async share(stream: MediaStream): Promise<void> {
+    if (stream?.getVideoTracks?.()[0]?.readyState !== 'live') {
+      throw new StarlingError('invalid-call', 'share() without video (expected: a MediaStream with a live video track)');
+    }
+    this.stop();
+    await this.#start(stream);
+  }
+
   /** @internal */
   stop(): void {
-    for (const media of this.#share?.stream?.getTracks() ?? []) {
-      media.onended = null;
-      media.stop();
-    }
-    void this.#share?.link?.close();
-    this.#share = undefined;
+    this.#share?.abort();
     this.#use(undefined);
   }
 
-  async #start(): Promise<void> {
+  async #start(original?: MediaStream): Promise<void> {
     const { session } = this.#room;
     if (!session) {
       throw notConnected();
@@ -56,29 +61,39 @@ export class ScreenTrack extends Track {
     if (this.#room.local.role === 'recvonly' && admitsOnlyViewers(session.link.token)) {
       throw viewerError('a screen');
     }
-    if (!navigator.mediaDevices?.getDisplayMedia) {
+    if (!original && !navigator.mediaDevices?.getDisplayMedia) {
       throw new StarlingError('unsupported', 'this page cannot share a screen (expected: a desktop browser and https)');
     }
-    const selecting = {};
-    this.#share = selecting;
-    if (session.isRestricted('video')) {
-      await session.unmute('video');
+    const { capture, contentHint, bitRate } = session.screenOptions;
+    checkBitRate('screen.bitRate', bitRate);
+    this.#share = new AbortController();
+    const { signal } = this.#share;
+    if (session.rights.isRestricted('video')) {
+      await session.rights.unmute('video');
     }
-    const stream = await navigator.mediaDevices.getDisplayMedia(CAPTURE).catch((cause) => {
+    const stream = original?.clone() ?? await navigator.mediaDevices.getDisplayMedia({ ...CAPTURE, ...capture }).catch((cause) => {
       throw deviceError('screen', cause);
     });
     const [video] = stream.getVideoTracks();
-    if (this.#share !== selecting || !video) {
-      stream.getTracks().forEach((media) => media.stop());
+    const release = () => stream.getTracks().forEach((media) => Object.assign(media, { onended: null }).stop());
+    if (signal.aborted || !video) {
+      release();
       return;
     }
-    video.contentHint = 'detail';
+    video.contentHint = contentHint ?? (video.contentHint || 'detail');
     video.onended = () => this.stop();
+    if (original) {
+      const videos = original.getVideoTracks();
+      watchEnd(() => videos, () => this.stop(), signal);
+    }
     const link = session.share(stream, (error) => {
       this.stop();
       this.#room.emit('error', error);
     });
-    this.#share = { stream, link };
+    signal.addEventListener('abort', () => {
+      release();
+      void link.close();
+    });
     this.#use(video);
   }
 

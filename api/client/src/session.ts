@@ -1,40 +1,50 @@
 import type { ConnectionBase } from 'sora-js-sdk';
 import { Encryption, type Status } from '../../src/main/pages/shared/e2ee.js';
 import { Blanks } from './blanks.js';
+import { Channel } from './channel.js';
 import { Declarations } from './declarations.js';
 import { ignore, StarlingError, wrap } from './errors.js';
-import { Link, type Offer } from './link.js';
+import type { Uplink } from './host.js';
+import { Link, type LinkOptions, type Offer } from './link.js';
+import type { LocalParticipant } from './local.js';
 import { Messages } from './messages.js';
+import type { RoomModel } from './model.js';
 import type { Notify } from './notify.js';
-import type { LocalParticipant } from './participant.js';
+import { JOIN_OPTIONS, LIVE_OPTIONS } from './options.js';
 import { ANNOUNCE_MS, Peer, Peers } from './peers.js';
 import { Playback } from './playback.js';
-import type { Room } from './room.js';
+import { Rights } from './rights.js';
 import { displayName, Roster } from './roster.js';
 import { subscriptionOf } from './subscription.js';
 import type { Kind } from './track.js';
-import type { RoomOptions } from './types.js';
+import type { RoomOptions, ScreenOptions } from './types.js';
 import { update } from './update.js';
 
 /** This also keeps subscription changes to half of the ten RPC calls that a client has each second. */
 const TICK_MS = 200;
 /** Browsers offer more ICE candidates once a device is open, but an unanswered prompt must not block the join. */
 const DEVICE_WAIT_MS = 3000;
-/** Options that are read whenever they are needed. */
-const LIVE_OPTIONS = ['token', 'authMetadata', 'adaptive', 'maxOfflineMs'];
-/** Options that need a new join. Starting one unasked would never end for a value that differs in each render, such as a time. */
-const JOIN_OPTIONS = ['name', 'metadata', 'label', 'spotlight', 'nodesPath'];
+
+/** What a session needs of its room. */
+interface Host extends RoomModel {
+  readonly local: LocalParticipant;
+  readonly session: Uplink | undefined;
+  setTicket(channel: string, ticket: string): void;
+  end(error: StarlingError): Promise<void>;
+}
 
 /** Owns everything that exists from one `join()` to its end, and applies the connection's events to the room. */
-export class Session {
+export class Session implements Uplink {
   readonly joined: Promise<void>;
   readonly link: Link;
   readonly playback: Playback;
-  readonly #room: Room;
-  readonly #options: RoomOptions;
+  readonly rights = new Rights(() => this.#self, (method, parameters) => this.link.rpc(method, parameters));
+  readonly #room: Host;
+  readonly #options: LinkOptions;
   readonly #peers = new Peers();
   readonly #blanks = new Blanks();
   readonly #audience = { participants: 1, camerasInFull: 0 };
+  readonly #channel: Channel;
   readonly #roster: Roster;
   readonly #messages: Messages;
   readonly #declarations: Declarations;
@@ -42,7 +52,7 @@ export class Session {
   readonly #devicesReady: Promise<void>;
   readonly #ticker = setInterval(() => this.#tick(), TICK_MS);
   readonly #refusedOptions = new Set<string>();
-  #offer: Offer | undefined;
+  #cameraWidth: number | undefined;
   #isLimited = false;
   #deviceTimer: number | undefined;
   #trackTimer: number | undefined;
@@ -50,9 +60,8 @@ export class Session {
   #self = new Peer('');
   /** The participants stay as they are until a new connection has its list. */
   #frozenUntilMs = Infinity;
-  #stateVersion = 0;
 
-  constructor(room: Room, options: RoomOptions) {
+  constructor(room: Host, options: LinkOptions) {
     this.#room = room;
     this.#options = options;
     this.joined = new Promise((resolve, reject) => {
@@ -60,17 +69,20 @@ export class Session {
     });
     this.#devicesReady = new Promise((resolve) => {
       this.#deviceTimer = setTimeout(resolve, DEVICE_WAIT_MS);
-      void (options.role === 'recvonly' ? Promise.resolve() : room.startDevices()).then(resolve);
+      void (options.role === 'recvonly' ? Promise.resolve() : room.local.startDevices()).then(resolve);
     });
-    this.#encryption = options.encryption ? Encryption.create(options.encryption.secret, { onStatus: (status) => this.#onEncryption(status) }) : undefined;
+    this.#encryption = options.encryption ? Encryption.create(options.encryption.secret, {
+      onStatus: (status) => this.#onEncryption(status),
+      workerSource: async () => (await import('./e2ee-source.js')).default,
+    }) : undefined;
     this.#encryption?.catch(ignore);
+    this.#channel = new Channel(room);
     this.#roster = new Roster(room, !!options.encryption);
     this.#messages = new Messages(options.label);
-    this.playback = new Playback(room);
+    this.playback = new Playback(room, options.role === 'sendonly' ? undefined : () => this.#blanks.audio());
     const { microphone, camera } = room.local;
     this.link = new Link(options, {
       ...this.#commonToLinks(),
-      screen: false,
       sdkOptions: { dataChannels: [{ label: this.#messages.label, direction: 'sendrecv', header: [{ type: 'sender_connection_id' }] }] },
       tracks: () => (options.role === 'recvonly' ? [] : [microphone.media ?? this.#blanks.audio(), camera.media ?? this.#blanks.video()]),
       on: {
@@ -85,6 +97,10 @@ export class Session {
       onEnded: (error) => void room.end(error),
     });
     this.#declarations = new Declarations(this.link, () => this.#peers.clearActivity());
+  }
+
+  get screenOptions(): ScreenOptions {
+    return this.#options.screen ?? {};
   }
 
   /** @param error rejects a pending join */
@@ -114,10 +130,16 @@ export class Session {
     }
   }
 
+  onDeviceChanged(): void {
+    this.link.refresh();
+    // WebKit lets a page play while it captures, and the end of an interruption shows at the microphone.
+    this.playback.resume();
+  }
+
   share(stream: MediaStream, onEnded: (error: StarlingError) => void): Link {
     return new Link(this.#options, {
       ...this.#commonToLinks(),
-      screen: true,
+      screen: this.screenOptions,
       sdkOptions: { audio: stream.getAudioTracks().length > 0 },
       tracks: () => stream.getTracks(),
       onOffer: (offer) => this.#peers.addOwn(offer.connection_id),
@@ -130,25 +152,6 @@ export class Session {
       throw new StarlingError('not-permitted', 'this client lacks the permission send_messages: ask a moderator');
     }
     await this.link.request('send', (connection) => this.#messages.send(connection, content));
-  }
-
-  /** False if the auth webhook has removed this kind from the main connection. */
-  isOffered(kind: Kind): boolean {
-    return this.#offer?.[kind] !== false;
-  }
-
-  isRestricted(kind: Kind): boolean {
-    return this.#self.isRestricted(kind);
-  }
-
-  /** Lifts a moderator's mute, if that is allowed. */
-  async unmute(kind: Kind): Promise<void> {
-    if (!this.#self.permissions[`send_${kind}`]) {
-      throw new StarlingError('not-permitted', `this client lacks the permission send_${kind}: ask a moderator`);
-    }
-    await this.link.rpc('starling/Unmute', { client_id: this.#room.local.clientId, kind }).catch((error: StarlingError) => {
-      throw error.code === 'request-failed' ? new StarlingError('not-permitted', error.message, error.cause) : error;
-    });
   }
 
   setSecrets(secrets: string[]): void {
@@ -183,12 +186,12 @@ export class Session {
   #onOffer(offer: Offer): void {
     const { connection_id: connectionId, client_id: clientId, data_channels: channels } = offer;
     const { role, camera, microphone } = this.#room.local;
-    this.#offer = offer;
-    this.#turnOff([camera, microphone].filter(({ kind }) => role !== 'recvonly' && !this.isOffered(kind)));
+    this.rights.offer = offer;
+    this.#turnOff([camera, microphone].filter(({ kind }) => role !== 'recvonly' && !this.rights.isOffered(kind)));
     this.#self = this.#peers.addOwn(connectionId);
     update(this.#room.local, { connectionId, clientId });
-    // Events follow for whatever differs from these defaults.
-    this.#room.set({ locked: false, recording: false, channelState: {}, canSend: channels?.some(({ label }) => label === this.#messages.label) ?? false });
+    this.#channel.reset();
+    this.#room.set({ canSend: channels?.some(({ label }) => label === this.#messages.label) ?? false });
   }
 
   #onConnected(): void {
@@ -200,7 +203,6 @@ export class Session {
 
   #onLost(): void {
     this.#frozenUntilMs = Infinity;
-    this.#stateVersion = 0;
     this.#peers.clear();
     this.#declarations.forget();
     if (this.#room.state === 'connected') {
@@ -210,9 +212,10 @@ export class Session {
 
   #onNotify(event: Notify): void {
     const room = this.#room;
-    const allowed = [room.local.screen, room.local.camera, room.local.microphone].filter(({ kind }) => !this.isRestricted(kind));
+    const allowed = [room.local.screen, room.local.camera, room.local.microphone].filter(({ kind }) => !this.rights.isRestricted(kind));
     this.#peers.onNotify(event);
-    this.#turnOff(allowed.filter(({ kind }) => this.isRestricted(kind)));
+    this.#channel.onNotify(event);
+    this.#turnOff(allowed.filter(({ kind }) => this.rights.isRestricted(kind)));
     switch (event.event_type) {
       case 'connection.created':
         if (event.connection_id === this.#self.id) {
@@ -228,21 +231,6 @@ export class Session {
         break;
       case 'network.status':
         this.#self.activity.unstable_level = event.unstable_level;
-        break;
-      case 'lock.changed':
-        room.set({ locked: event.locked });
-        break;
-      case 'recording.started':
-      case 'recording.stopped':
-        room.set({ recording: event.event_type === 'recording.started' });
-        break;
-      case 'channel_state.changed':
-        // A migration can repeat or reorder these.
-        if (event.version > this.#stateVersion) {
-          this.#stateVersion = event.version;
-          room.set({ channelState: event.state });
-          room.emit('channelStateChanged', event.state);
-        }
         break;
     }
     this.#sync();
@@ -297,6 +285,12 @@ export class Session {
     const { role, adaptive = true } = this.#options;
     this.#peers.poll(pc, nowMs);
     this.#sync();
+    // A processor's track has a size only after its first frame, and a canvas can be resized.
+    const width = camera.media?.getSettings().width;
+    if (width !== this.#cameraWidth) {
+      this.#cameraWidth = width;
+      this.link.refresh();
+    }
     this.#declarations.declare('Observe', {}, nowMs);
     if (role !== 'recvonly') {
       this.#declarations.declare('SetMuted', { audio: microphone.muted, video: camera.muted }, nowMs);

@@ -41,7 +41,7 @@ declare module '*/shared/e2ee.js' {
   export function randomSecret(): string;
 
   export class Encryption {
-    static create(secret: string, options: { onStatus(status: Status): void }): Promise<Encryption>;
+    static create(secret: string, options: { onStatus(status: Status): void; workerSource(): Promise<string> }): Promise<Encryption>;
     setSecrets(...secrets: string[]): void;
     protect(connection: object): void;
     encryptMessage(connectionId: string, data: Uint8Array): Promise<Uint8Array>;

@@ -6,6 +6,14 @@ export type Source = 'camera' | 'microphone' | 'screen' | 'screenAudio';
 
 const owners = new WeakMap<HTMLMediaElement, Track>();
 
+/** Browsers pause an element that leaves the page, and do not start it when it returns. */
+function playIfRemoved({ target }: Event): void {
+  const element = target as HTMLMediaElement;
+  if (!element.isConnected && element.srcObject && !element.ended) {
+    element.play().catch(ignore);
+  }
+}
+
 /** One source of a participant. It outlives connections and devices, so its elements stay attached when those change. */
 export class Track {
   readonly source: Source;
@@ -38,6 +46,9 @@ export class Track {
   /** Plays the track in the element. Without one it creates an element, which is removed from the page when the track is. */
   attach(element?: HTMLMediaElement): HTMLMediaElement {
     if (element && this.#attached.has(element)) {
+      if (element.paused || !element.srcObject) {
+        this.#show(element);
+      }
       return element;
     }
     const target = element ?? document.createElement(this.kind);
@@ -48,6 +59,9 @@ export class Track {
     owners.set(target, this);
     this.#attached.set(target, { view: this.#isRemote && this.kind === 'video' ? new View(target) : undefined, created: !element });
     Object.assign(target, { autoplay: true, playsInline: true, muted: this.kind === 'video' || !this.#isRemote });
+    if (this.kind === 'video') {
+      target.addEventListener('pause', playIfRemoved);
+    }
     this.#show(target);
     return target;
   }
@@ -106,6 +120,7 @@ export class Track {
   #forget(element: HTMLMediaElement): void {
     this.#attached.get(element)?.view?.close();
     this.#attached.delete(element);
+    element.removeEventListener('pause', playIfRemoved);
     owners.delete(element);
   }
 

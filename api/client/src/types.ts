@@ -2,6 +2,21 @@ import type { StarlingError } from './errors.js';
 import type { Participant, Role } from './participant.js';
 import type { Track } from './track.js';
 
+/**
+ * Returns the track to show and send in place of `track`. It is called again for each device that is opened.
+ * `signal` is aborted when this run must stop, but never before the function has returned. `fail` reports a later failure, which turns the track off.
+ */
+export type Processor = (track: MediaStreamTrack, run: { signal: AbortSignal; fail(cause: unknown): void }) => MediaStreamTrack | Promise<MediaStreamTrack>;
+
+export interface ScreenOptions {
+  /** For `getDisplayMedia`. Each field replaces its default. */
+  capture?: DisplayMediaStreamOptions & Record<string, unknown>;
+  /** Default: `detail`, which keeps text sharp. `motion` keeps the frame rate. */
+  contentHint?: 'detail' | 'text' | 'motion';
+  /** In kbit/s. */
+  bitRate?: number;
+}
+
 export interface RoomOptions {
   /** Signaling URLs. The client discovers the cluster's other nodes by itself. */
   url: string | string[];
@@ -14,13 +29,21 @@ export interface RoomOptions {
   name?: string;
   /** Random by default. The token's `sub` overrides it. */
   clientId?: string;
-  /** For the other participants. `name`, `person` and `screen` are reserved, and `access_token` and `signaling_key` are removed. */
+  /** For the other participants. `name`, `person`, `screen` and `starling_instance` are reserved, and `access_token` and `signaling_key` are removed. */
   metadata?: Record<string, unknown>;
   /** Default: `sendrecv`. */
   role?: Role;
   /** `false` starts with the device off. */
   camera?: boolean | MediaTrackConstraints;
   microphone?: boolean | MediaTrackConstraints;
+  /** Of the camera and the screen. Default: `VP8`. */
+  videoCodec?: 'VP8' | 'VP9' | 'AV1' | 'H264' | 'H265';
+  /** In kbit/s, for all encodings of the camera together. Default: 2500. */
+  videoBitRate?: number;
+  /** In kbit/s. */
+  audioBitRate?: number;
+  /** Applies to the next screen share. */
+  screen?: ScreenOptions;
   /** `false` receives all video in full. */
   adaptive?: boolean;
   /** The first participant decides for the channel. */
@@ -53,7 +76,7 @@ export interface RoomEvents {
   stateChanged: RoomState;
   /** The call has ended after a successful `join()`, and not by `leave()`. */
   ended: StarlingError;
-  /** A device, the screen share or encryption has failed, or a changed option was refused. The call continues. */
+  /** A device, a processor, the screen share or encryption has failed, or a changed option was refused. The call continues. */
   error: StarlingError;
   /** Also for those who were there first. */
   participantJoined: Participant;
@@ -65,7 +88,7 @@ export interface RoomEvents {
   channelStateChanged: Readonly<Record<string, unknown>>;
   /** A moderator has turned off this local track. */
   moderated: Track;
-  /** The browser needs a click or `startAudio()` before it plays audio. */
+  /** The browser needs a click or `startAudio()` before it plays audio or video. */
   audioBlocked: undefined;
   ticket: string;
   /** Each notify event of the server, including those that this version does not know. */

@@ -3,6 +3,10 @@
 import './room.test.mjs';
 import './participants.test.mjs';
 import './devices.test.mjs';
+import './sources.test.mjs';
+import './playback.test.mjs';
+import './encryption.test.mjs';
 import './subscription.test.mjs';
 import './react.test.mjs';
+import './hooks.test.mjs';
 import './package.test.mjs';

@@ -1,6 +1,7 @@
 // A fake browser in virtual time. `world.open` holds every resource that the page has not released.
 
 import { webcrypto } from 'node:crypto';
+import { WebKit } from './webkit.mjs';
 
 export const world = { nowMs: 0, open: new Set() };
 const timers = new Set();
@@ -44,10 +45,28 @@ export class Resource extends EventTarget {
   }
 }
 
-class CapturedTrack extends Resource {
-  constructor(kind, label) {
+export class CapturedTrack extends Resource {
+  readyState = 'live';
+  enabled = true;
+  muted = false;
+
+  constructor(kind, label, isDevice = false) {
     super();
-    Object.assign(this, { kind, label, stop: this.close, getSettings: () => ({ width: 1280, height: 720 }) });
+    Object.assign(this, { kind, label, isDevice });
+  }
+
+  getSettings = () => ({ width: 1280, height: 720, deviceId: this.isDevice ? this.label : undefined });
+  clone = () => Object.assign(new CapturedTrack(this.kind, this.label, this.isDevice), { enabled: this.enabled, muted: this.muted });
+
+  stop() {
+    this.readyState = 'ended';
+    this.close();
+  }
+
+  /** Unlike `stop()`, this fires the event. */
+  end() {
+    this.stop();
+    this.onended?.();
   }
 }
 
@@ -58,6 +77,7 @@ class MediaStream {
 
   addTrack = (track) => this.tracks.add(track);
   removeTrack = (track) => this.tracks.delete(track);
+  clone = () => new MediaStream(this.getTracks().map((track) => track.clone()));
   getTracks = () => [...this.tracks];
   getAudioTracks = () => this.getTracks().filter(({ kind }) => kind === 'audio');
   getVideoTracks = () => this.getTracks().filter(({ kind }) => kind === 'video');
@@ -69,6 +89,10 @@ class Element extends EventTarget {
   children = [];
   height = 0;
   onScreen = true;
+  paused = true;
+  muted = false;
+  sinkId = '';
+  style = {};
   #source = null;
 
   get srcObject() {
@@ -77,20 +101,52 @@ class Element extends EventTarget {
 
   set srcObject(source) {
     this.#source = source;
+    this.paused = true;
     world.open[source ? 'add' : 'delete'](this);
   }
 
-  async play() {
-    if (world.blocksAutoplay && !this.muted) {
-      throw failure('NotAllowedError');
-    }
-    this.plays = true;
+  get options() {
+    return this.children;
   }
 
-  setSinkId = async (sinkId) => Object.assign(this, { sinkId });
+  get isConnected() {
+    return !!this.parent;
+  }
+
+  async play() {
+    if (world.webKit?.mayPlay(this) === false || (world.blocksAutoplay && !this.muted)) {
+      throw failure('NotAllowedError');
+    }
+    this.paused = !!world.webKit?.holdsPlayback;
+  }
+
+  pause() {
+    if (!this.paused) {
+      this.paused = true;
+      setTimeout(() => this.dispatchEvent(new Event('pause')));
+    }
+  }
+
+  async setSinkId(sinkId) {
+    world.sinkCalls++;
+    if (world.webKit?.maySelectSpeaker === false) {
+      throw failure('NotAllowedError');
+    }
+    this.sinkId = sinkId;
+  }
+
+  /** HTML, "media element removing steps": it is paused unless it has returned by the next stable state. */
+  removeChild(child) {
+    this.children.splice(this.children.indexOf(child), 1);
+    child.parent = undefined;
+    queueMicrotask(() => child.parent || child.pause());
+  }
+
   appendChild = (child) => this.children.push(Object.assign(child, { parent: this }));
-  removeChild = (child) => this.children.splice(this.children.indexOf(child), 1);
+  insertBefore = (child, next) => this.children.splice(this.children.indexOf(next), 0, Object.assign(child, { parent: this }));
   remove = () => this.parent?.removeChild(this);
+  setAttribute = (name, value) => Object.assign(this, { [name]: value });
+  removeAttribute = (name) => delete this[name];
   getRootNode = () => this.ownerDocument;
   getBoundingClientRect = () => ({ width: this.height * 16 / 9, height: this.height });
   getContext = () => null;
@@ -98,12 +154,27 @@ class Element extends EventTarget {
 }
 
 const listeners = {
-  // React keeps its listener for selectionchange.
-  addEventListener: (type, listener) => type !== 'selectionchange' && world.open.add(Object.assign(listener, { type })),
+  addEventListener(type, listener, { signal } = {}) {
+    // React keeps its listener for selectionchange.
+    if (type !== 'selectionchange') {
+      world.open.add(Object.assign(listener, { type }));
+      signal?.addEventListener('abort', () => world.open.delete(listener));
+    }
+  },
   removeEventListener: (_, listener) => world.open.delete(listener),
 };
 
-export const click = () => world.open.forEach((listener) => listener.type === 'click' && listener());
+export const fire = (type) => [...world.open].forEach((listener) => listener.type === type && listener());
+
+export function click() {
+  world.clickMs = world.nowMs;
+  fire('click');
+}
+
+export function setHidden(hidden) {
+  document.hidden = hidden;
+  fire('visibilitychange');
+}
 
 export function newDocument() {
   class IntersectionObserver {
@@ -124,13 +195,35 @@ export function newDocument() {
 
 async function getUserMedia(constraints) {
   await world.prompt?.(constraints);
-  return new MediaStream(Object.entries(constraints).map(([kind, { deviceId }]) => new CapturedTrack(kind, deviceId?.exact ?? 'default')));
+  const stream = new MediaStream(Object.entries(constraints).map(([kind, { deviceId }]) => new CapturedTrack(kind, deviceId?.exact ?? 'default', true)));
+  world.webKit?.onCapture();
+  return stream;
 }
 
-export function reset() {
+async function getDisplayMedia(options) {
+  if (world.webKit?.mayShareScreen === false) {
+    throw failure('InvalidStateError');
+  }
+  await world.prompt?.(options);
+  return new MediaStream([new CapturedTrack('video', 'screen')]);
+}
+
+class AudioContext extends Resource {
+  state = 'running';
+  createMediaStreamDestination = () => ({ stream: new MediaStream([new CapturedTrack('audio', 'blank')]) });
+  createMediaStreamSource = (stream) => ({ connect: (analyser) => Object.assign(analyser, { stream }), disconnect: () => {} });
+  createAnalyser = () => ({
+    getFloatTimeDomainData(samples) {
+      samples.fill(this.stream?.getTracks()[0].level ?? 0);
+    },
+  });
+}
+
+/** Each test begins just after a click. */
+export function reset(isWebKit) {
   timers.clear();
   Object.keys(world).forEach((key) => delete world[key]);
-  Object.assign(world, { nowMs: 0, open: new Set() });
+  Object.assign(world, { nowMs: 0, clickMs: 0, sinkCalls: 0, open: new Set(), webKit: isWebKit ? new WebKit(world) : undefined });
   Object.defineProperty(performance, 'now', { value: () => world.nowMs, configurable: true });
   Object.entries({
     ...listeners,
@@ -138,10 +231,17 @@ export function reset() {
     window: globalThis,
     crypto: webcrypto,
     document: newDocument(),
-    navigator: { userAgent: '', mediaDevices: { getUserMedia, getDisplayMedia: () => getUserMedia({ video: {} }) } },
-    AudioContext: class extends Resource {
-      createMediaStreamDestination = () => ({ stream: new MediaStream([new CapturedTrack('audio', 'blank')]) });
+    navigator: {
+      userAgent: world.webKit?.userAgent ?? '',
+      get maxTouchPoints() {
+        return world.webKit?.maxTouchPoints ?? 0;
+      },
+      get userActivation() {
+        return { isActive: world.webKit?.hasGesture ?? true };
+      },
+      mediaDevices: { ...listeners, getUserMedia, getDisplayMedia, enumerateDevices: async () => world.devices?.() ?? [] },
     },
+    AudioContext,
     fetch: async () => ({ json: () => [] }),
     setTimeout: (callback, ms = 0) => schedule(callback, ms, 0),
     setInterval: (callback, ms) => schedule(callback, ms, ms),

@@ -81,7 +81,7 @@ class RTCPeerConnection extends Resource {
     const sender = {
       track,
       encodings: [],
-      replaceTrack: (next) => Object.assign(sender, { track: next }),
+      replaceTrack: (next) => delay(world.replaceMs ?? 0).then(() => Object.assign(sender, { track: next })),
       getParameters: () => structuredClone({ encodings: sender.encodings }),
       setParameters: (parameters) => Object.assign(sender, structuredClone(parameters)),
     };
@@ -128,7 +128,7 @@ class RTCPeerConnection extends Resource {
   addTracks(id) {
     const sender = { id };
     for (const kind of ['audio', 'video']) {
-      const track = { kind, label: id };
+      const track = { kind, label: id, readyState: 'live' };
       this.receivers.push({ track, getSynchronizationSources: () => (sender.isSilent ? [] : [{ rtpTimestamp: world.nowMs, audioLevel: sender.level }]) });
       this.ontrack({ track, streams: [sender] });
     }
@@ -176,15 +176,24 @@ export const sent = () => world.node.senders.map(({ track }) => track.label);
 export const shown = (element) => element.srcObject?.getTracks()[0].label;
 
 /** Each test also checks that leaving releases everything. */
-export function test(name, body) {
+function register(name, body, isWebKit) {
   nodeTest(name, async () => {
-    reset();
+    reset(isWebKit);
     Object.assign(world, { rooms: [], connects: [], sockets: {} });
     const headerExtensions = ['mid', 'rtp-stream-id', 'repaired-rtp-stream-id'].map((each) => ({ uri: `urn:ietf:params:rtp-hdrext:sdes:${each}` }));
-    Object.assign(globalThis, { WebSocket, RTCPeerConnection, RTCSessionDescription: Object, RTCRtpSender: { getCapabilities: () => ({ headerExtensions }) } });
+    const codecs = ['video/VP8', 'video/H264'].map((mimeType) => ({ mimeType }));
+    Object.assign(globalThis, { WebSocket, RTCPeerConnection, RTCSessionDescription: Object, RTCRtpSender: { getCapabilities: () => ({ headerExtensions, codecs }) } });
     await body();
     // The SDK lets its 3 s disconnect timer run out.
     assert.ifError(await outcome(Promise.all(world.rooms.map((room) => room.leave())), 3000));
     assert.deepEqual(leaks(), []);
   });
+}
+
+export const testWebKit = (name, body) => register(`${name} (WebKit)`, body, true);
+
+/** Runs in a permissive browser, and under WebKit's rules. */
+export function test(name, body) {
+  register(name, body, false);
+  testWebKit(name, body);
 }

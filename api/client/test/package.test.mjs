@@ -1,6 +1,9 @@
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
+import nodeTest from 'node:test';
+import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
+import { buildSync } from 'esbuild';
 import { createElement, StrictMode } from 'react';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
@@ -38,7 +41,40 @@ test('joins once under StrictMode, with the latest token, and follows the channe
   root.unmount();
 });
 
-test('takes at most 25 KB gzipped, with the hooks and the worker', () => {
-  const bytes = ['index', 'react', 'e2ee-worker'].reduce((sum, name) => sum + gzipSync(readFileSync(new URL(`../dist/${name}.js`, import.meta.url))).length, 0);
-  assert.ok(bytes <= 25_000, `${bytes} bytes`);
+/** What a bundler makes of these imports, without the SDK, React and the chunk that is loaded only if the worker's file is missing. */
+function bundle(imports) {
+  const contents = Object.entries(imports).map(([entry, names]) => `export ${names} from './${entry}.js';`).join('');
+  const resolveDir = fileURLToPath(new URL('../dist', import.meta.url));
+  const external = ['sora-js-sdk', 'react', './e2ee-source.js'];
+  return buildSync({ stdin: { contents, resolveDir }, bundle: true, minify: true, format: 'esm', external, write: false }).outputFiles[0].text;
+}
+
+// Before the fake browser replaces the timers.
+const bundles = { core: bundle({ index: '{ Room }' }), meeting: bundle({ react: '{ useRoom, useParticipants, Video }' }), all: bundle({ index: '*', react: '*' }) };
+
+nodeTest('takes at most 25 KB gzipped, with all hooks', (t) => {
+  const bytes = Object.fromEntries(Object.entries(bundles).map(([name, text]) => [name, gzipSync(text).length]));
+  t.diagnostic(JSON.stringify(bytes));
+  assert.ok(bytes.all <= 25_000, JSON.stringify(bytes));
+});
+
+nodeTest('bundles only what an application imports', () => {
+  const parts = { hooks: 'useSyncExternalStore', level: 'createAnalyser', devices: 'devicechange', worker: 'onrtctransform' };
+  const found = (text) => Object.keys(parts).filter((name) => text.includes(parts[name]));
+  assert.deepEqual(Object.values(bundles).map(found), [[], ['hooks'], ['hooks', 'level', 'devices']]);
+});
+
+nodeTest('has no import cycle, not even of types', () => {
+  const directory = new URL('../src/', import.meta.url);
+  const importsOf = (name) => [...readFileSync(new URL(name, directory), 'utf8').matchAll(/(?:from |import[ (])'\.\/([\w-]+)\.js'/g)].map((match) => `${match[1]}.ts`);
+  const acyclic = new Set();
+  const visit = (name, path) => {
+    assert.ok(!path.includes(name), [...path, name].join(' > '));
+    if (!acyclic.has(name)) {
+      importsOf(name).forEach((next) => visit(next, [...path, name]));
+      acyclic.add(name);
+    }
+  };
+  readdirSync(directory).forEach((name) => visit(name, []));
+  assert.ok(importsOf('room.ts').includes('session.ts'));
 });

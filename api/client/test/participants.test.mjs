@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { advance, click, world } from './browser.mjs';
-import { describe, joined, record, shown, test } from './node.mjs';
+import { describe, joined, outcome, record, shown, test } from './node.mjs';
 
 test('waits for connection.created when tracks and events come first', async () => {
   const room = await joined();
@@ -110,7 +110,7 @@ test('reports blocked autoplay, and plays each track once after a click', async 
   assert.deepEqual([events.length, room.audioBlocked], [1, true]);
   world.blocksAutoplay = false;
   click();
-  assert.deepEqual([room.audioBlocked, microphone.elements.length, own.plays, own.sinkId], [false, 1, true, 'headset']);
+  assert.deepEqual([room.audioBlocked, microphone.elements.length, own.paused, own.sinkId], [false, 1, false, 'headset']);
 });
 
 test('sends smaller spotlight video when it joins a large meeting', async () => {
@@ -204,3 +204,25 @@ test('takes no text from the auth webhook for a name', async () => {
   await advance(4000);
   assert.equal(room.participants.length, 1);
 });
+
+for (const [name, options, server] of [
+  ['the same option clientId', { clientId: 'ada' }, {}],
+  ['tokens with the same sub', {}, { client_id: 'ada' }],
+  ['the same option and sub', { clientId: 'tab' }, { client_id: 'ada' }],
+  ['one bundle_id from the auth webhook', { clientId: 'ada' }, { bundle_id: 'ada' }],
+]) {
+  test(`tells two devices apart that have ${name}`, async () => {
+    const [, phone] = [await joined(options), await joined(options)];
+    assert.ifError(await outcome(phone.local.screen.setEnabled(true)));
+    const [first, second, screen] = world.connects;
+    // With signaling_bundle_id = true, the node keeps the connections of one bundle from each other.
+    assert.deepEqual([first.bundle_id === second.bundle_id, second.bundle_id === screen.bundle_id], [false, true]);
+    const room = await joined();
+    for (const [id, connect] of Object.entries({ first, second, screen })) {
+      world.node.addTracks(id);
+      world.node.notify('connection.created', { ...connect, ...server, type: 'notify', connection_id: id, metadata: connect.signaling_notify_metadata });
+    }
+    await advance(200);
+    assert.deepEqual(room.participants.map((each) => [shown(each.camera.attach()), shown(each.screen.attach())]), [['first', undefined], ['second', 'screen']]);
+  });
+}

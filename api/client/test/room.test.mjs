@@ -13,6 +13,10 @@ for (const [name, code, options, conditions] of [
   ['a node that is down', 'unreachable', {}, { isDown: true }],
   ['an HTTP URL', 'invalid-call', { url: 'http://127.0.0.1/' }],
   ['a missing channel', 'invalid-call', { channel: undefined }],
+  ['an unknown codec', 'invalid-call', { videoCodec: 'vp8' }],
+  ['a codec that the browser lacks', 'unsupported', { videoCodec: 'AV1' }],
+  ['a video bit rate in bit/s', 'invalid-call', { videoBitRate: 1_500_000 }],
+  ['an audio bit rate in bit/s', 'invalid-call', { audioBitRate: 64_000 }],
   ['a browser that cannot encrypt', 'encryption', { encryption: { secret: 'x'.repeat(32) } }],
 ]) {
   test(`rejects join() for ${name}`, async () => {

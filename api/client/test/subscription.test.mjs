@@ -106,7 +106,7 @@ test('keeps hidden video until it decrypts again', async () => {
       setTimeout(world.report);
     }
   }
-  Object.assign(globalThis, { Worker, location: { origin: 'null' }, RTCEncodedVideoFrame: Object, RTCRtpScriptTransform: Object });
+  Object.assign(globalThis, { Worker, location: { origin: 'null', href: import.meta.url }, RTCEncodedVideoFrame: Object, RTCRtpScriptTransform: Object });
   // Support for encryption is detected when the module loads.
   const { Room } = await import('../dist/index.js?encrypting');
   const room = new Room({ ...OPTIONS, role: 'recvonly', encryption: { secret: 'x'.repeat(32) } });
