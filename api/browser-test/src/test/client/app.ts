@@ -3,21 +3,29 @@
 import { type Participant, Room, type RoomOptions } from 'starling-client';
 import type { useParticipants } from 'starling-client/react';
 import './hooks.js';
+import { countFrames, mark } from './mark.js';
 
-async function start(options: RoomOptions): Promise<ReturnType<typeof useParticipants>> {
+async function start({ processed, ...options }: RoomOptions & { processed?: boolean }): Promise<ReturnType<typeof useParticipants>> {
   const room = new Room({ ...options, token: async () => options.token as string });
   const events: string[] = [];
-  room.on('participantJoined', ({ camera }: Participant) => document.body.append(camera.attach()));
+  const counts = { marked: 0, raw: 0 };
+  room.on('participantJoined', ({ camera }: Participant) => {
+    const video = document.body.appendChild(camera.attach() as HTMLVideoElement);
+    if (processed) {
+      countFrames(video, counts);
+    }
+  });
   room.on('stateChanged', (state) => events.push(state));
   room.on('message', ({ from, text }) => events.push(`${from?.clientId}: ${text}`));
   // A failing test prints the page's text.
   const status = document.body.appendChild(document.createElement('p'));
   room.on('change', () => {
-    status.textContent = JSON.stringify([events, room.local.connectionId, room.participants]);
+    status.textContent = JSON.stringify([events, counts, room.local.connectionId, room.participants]);
   });
   // @ts-expect-error: the types must be more than `any`
   room.on('unknown', () => {});
-  Object.assign(window, { room, events });
+  Object.assign(window, { room, events, counts });
+  await room.local.camera.setProcessor(processed ? mark : undefined);
   await room.join();
   return room.participants;
 }

@@ -84,7 +84,10 @@ async function leftovers(options) {
   ['RTCPeerConnection', 'WebSocket', 'AudioContext', 'IntersectionObserver'].forEach((name) => spy(window, name, note));
   spy(IntersectionObserver.prototype, 'disconnect', (_, __, observer) => open.delete(observer));
   for (const target of [window, document]) {
-    spy(target, 'addEventListener', (_, [type, listener]) => note(listener, type));
+    spy(target, 'addEventListener', (_, [type, listener, { signal } = {}]) => {
+      signal?.addEventListener('abort', () => open.delete(listener));
+      note(listener, type);
+    });
     spy(target, 'removeEventListener', (_, [, listener]) => open.delete(listener));
   }
   spy(navigator.mediaDevices, 'getUserMedia', (stream) => stream.then(noteTracks));

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -44,10 +45,7 @@ class ClientTest {
     void shouldHoldACallOfThePackedClientThroughADrainAndACrash(Stage stage) throws Exception {
         assumeTrue(Files.isExecutable(Browser.Kind.FIREFOX.executable()), "Firefox is not installed");
         String url = install(stage.pages());
-        Path keys = Files.writeString(dir.resolve("keys"), "test HS256 ABCDEFGHIJKLMNOPQRSTUVWXYZ012345");
-        Cluster cluster = stage.closeAfterTest(
-                Cluster.start("packed", "127.0.184.", "cluster_affinity = false\noverload_protection = false\n"
-                        + "e2ee_allowed = true\ndata_channel_messaging = true\ninvitation_keys_file = " + keys + "\n"));
+        Cluster cluster = cluster(stage, "packed");
         Reader ada = start(Guest.browser(stage, dir, DIRECT).open(url), cluster.node(1), "ada");
         ada.page().call("() => room.local.microphone.setEnabled(false)");
         Reader fox = start(stage.launch(Browser.Kind.FIREFOX, "firefox", DIRECT).open(url), cluster.node(1), "fox");
@@ -83,6 +81,36 @@ class ClientTest {
                 + " && room.local.microphone.muted && room.local.camera.muted");
         ada.page().call("() => room.remove(room.participants[0])");
         fox.until("room.error?.code === 'removed'");
+    }
+
+    @Test
+    void shouldHoldAMeetingWithAProcessorThroughADrain(Stage stage) throws Exception {
+        assumeTrue(Files.isExecutable(Browser.Kind.FIREFOX.executable()), "Firefox is not installed");
+        String url = install(stage.pages());
+        Cluster cluster = cluster(stage, "meeting");
+        Consumer<ObjectNode> processed = options -> options.put("processed", true).putObject("camera").put("width", 320)
+                .put("height", 180).put("frameRate", 10);
+        Reader ada = start(Guest.browser(stage, dir, DIRECT).open(url), cluster.node(1), "ada", processed);
+        Reader fox = start(stage.launch(Browser.Kind.FIREFOX, "firefox", DIRECT).open(url), cluster.node(1), "fox",
+                processed);
+        List<Reader> both = List.of(ada, fox);
+        both.forEach(ClientTest::seesOnlyProcessedVideo);
+
+        for (Reader each : both) {
+            each.page().call("() => room.local.camera.setDevice(room.local.camera.deviceId)");
+            each.page().call("() => { window.video = document.querySelector('video'); video.remove(); }");
+            each.page().call("() => { room.participants[0].camera.attach(document.body.appendChild(video)); }");
+        }
+        both.forEach(ClientTest::seesOnlyProcessedVideo);
+
+        assertEquals(0, cluster.node(1).drain("--move", 30));
+
+        both.forEach(ClientTest::seesOnlyProcessedVideo);
+        both.forEach(each -> assertTrue(each.is("events.join() === 'joining,connected' && !room.audioBlocked")));
+        assertEquals("processor", ada.page()
+                .call("() => room.local.camera.setProcessor(() => JSON.parse('')).catch(({ code }) => code)")
+                .textValue());
+        assertTrue(fox.until("room.participants[0].camera.muted").is("counts.raw === 0"));
     }
 
     @Test
@@ -211,10 +239,28 @@ class ClientTest {
         return pages.add("app.html", "<body><script type=module src=bundle.js></script>");
     }
 
+    private Cluster cluster(Stage stage, String name) throws Exception {
+        Path keys = Files.writeString(dir.resolve("keys"), "test HS256 ABCDEFGHIJKLMNOPQRSTUVWXYZ012345");
+        return stage.closeAfterTest(
+                Cluster.start(name, "127.0.184.", "cluster_affinity = false\noverload_protection = false\n"
+                        + "e2ee_allowed = true\ndata_channel_messaging = true\ninvitation_keys_file = " + keys + "\n"));
+    }
+
+    private static void seesOnlyProcessedVideo(Reader reader) {
+        plays(reader).page().call("() => { counts.marked = 0; }");
+        assertEquals(0, reader.until("counts.marked >= 15").page().call("() => counts.raw").asInt());
+    }
+
     private static Reader start(Page page, NodeProcess node, String clientId) throws Exception {
+        return start(page, node, clientId, options -> {});
+    }
+
+    private static Reader start(Page page, NodeProcess node, String clientId, Consumer<ObjectNode> change)
+            throws Exception {
         ObjectNode options = options(node).put("channel", "room").put("token",
                 token(node, "--client-id", clientId, "--rights", "moderate"));
         options.putObject("encryption").put("secret", "0123456789abcdef0123456789abcdef");
+        change.accept(options);
         page.call("async (options) => { await start(options); }", options);
         return new Reader(page);
     }
