@@ -4,11 +4,13 @@ export { type ErrorCode, StarlingError } from './errors.js';
 export type { DeviceTrack } from './devices.js';
 export { watchLevel } from './level.js';
 export type { LocalParticipant } from './local.js';
-export type { Participant, Permissions, Quality, Role } from './participant.js';
+export type { Attributes, Participant, Permissions, Quality, Role } from './participant.js';
 export { Room } from './room.js';
 export type { ScreenTrack } from './screen.js';
+export { type IncomingStream, receiveStreams } from './stream-receiver.js';
+export { type StreamOptions, type StreamResult, sendStream } from './stream-sender.js';
 export type { Kind, Source, Track } from './track.js';
-export type { Message, Processor, RoomEvents, RoomOptions, RoomState, ScreenOptions } from './types.js';
+export type { Message, Processor, RoomEvents, RoomOptions, RoomState, ScreenOptions, SendOptions } from './types.js';
 
 /** Whether this browser and page support end-to-end encryption. */
 export const canEncrypt: boolean = e2ee.isSupported;

@@ -22,7 +22,7 @@ export interface Offer {
   client_id: string;
   audio?: boolean;
   video?: boolean;
-  data_channels?: { label: string }[];
+  data_channels?: { label: string; header?: { type: string }[] }[];
 }
 
 export interface LinkOwner {

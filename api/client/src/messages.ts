@@ -1,49 +1,120 @@
-import type { ConnectionBase } from 'sora-js-sdk';
+import type { ConnectionBase, DataChannelConfiguration } from 'sora-js-sdk';
 import type { Encryption } from '../../src/main/pages/shared/e2ee.js';
-import { ignore, StarlingError } from './errors.js';
+import { CONNECTION_ID_BYTES, declareLabels, join, open, RECEIVER_LIST, seal } from './envelope.js';
+import { ignore, notConnected, StarlingError } from './errors.js';
+import type { Link, Offer } from './link.js';
+import { Outbox } from './outbox.js';
+import { bufferedBytes } from './sdk.js';
+import type { Message, SendOptions } from './types.js';
 
-const CONNECTION_ID_BYTES = 26;
-/** The node ends a connection that sends more than 262,144 bytes. This leaves room for the header and the encryption. */
+/** The node ends a connection that sends more than 262,144 bytes. These leave room for the header and the encryption. */
 const MAX_BYTES = 256_000;
-const MAX_QUEUED = 10_000;
+const MAX_PRIVATE_BYTES = 250_000;
+const ENCRYPTION_BYTES = 100;
+/** The loss of one packet loses the whole message. */
+const MAX_LOSSY_BYTES = 16_000;
+const MAX_LOSSY_BUFFER_BYTES = 64_000;
+const MAX_UNREAD = 10_000;
+const BUFFER_POLL_MS = 20;
 
-/** Encodes and encrypts the messages of one label. They keep their order, although WebCrypto may finish out of order. */
+/** `message` is undefined if no secret fits. */
+type Listener = (connectionId: string, message: Pick<Message, 'data' | 'topic' | 'isPrivate'> | undefined) => void;
+
+/** Encrypts, sends and receives the messages of a session. They keep their order, although WebCrypto may finish out of order. */
 export class Messages {
-  readonly label: string;
+  readonly labels: DataChannelConfiguration[];
   encryption: Encryption | undefined;
-  #latest: Promise<unknown> = Promise.resolve();
-  #queued = 0;
+  readonly #base: string;
+  readonly #link: () => Link;
+  readonly #listener: Listener;
+  #offer: Offer | undefined;
+  #connection: ConnectionBase | undefined;
+  #outbox: Outbox | undefined;
+  #reading: Promise<unknown> = Promise.resolve();
+  #unread = 0;
+  #release = ignore;
 
-  constructor(label = '#messages') {
-    this.label = label;
+  constructor(link: () => Link, listener: Listener, label = '#messages') {
+    this.#base = label;
+    this.#link = link;
+    this.#listener = listener;
+    this.labels = declareLabels(label);
   }
 
-  async send(connection: ConnectionBase, content: string | Uint8Array): Promise<void> {
-    const data = typeof content === 'string' ? new TextEncoder().encode(content) : content;
-    if (!connection.datachannels.some(({ label }) => label === this.label)) {
-      throw new StarlingError('unsupported', `the node offers no label ${this.label} (expected: data_channel_messaging = true)`);
-    }
-    if (!(data?.byteLength <= MAX_BYTES)) {
-      throw new StarlingError('invalid-call', `a message of ${data?.byteLength} bytes (expected: a string or Uint8Array of at most ${MAX_BYTES})`);
-    }
-    const id = connection.connectionId as string;
-    await this.#inOrder(async () => connection.sendMessage(this.label, this.encryption ? await this.encryption.encryptMessage(id, data) : data));
+  get canSend(): boolean {
+    return this.#offer?.data_channels?.some(({ label }) => label === this.#base) ?? false;
   }
 
-  /** `data` is undefined if no secret fits. */
-  read(packet: ArrayBuffer): Promise<{ connectionId: string; data: Uint8Array | undefined }> {
+  /** Received messages wait for `release()`, so that the first ones find their sender among the participants. */
+  onOffer(offer: Offer): void {
+    this.close();
+    this.#offer = offer;
+    this.#outbox = new Outbox({ send: (label, packet) => (this.#connection as ConnectionBase).sendMessage(label, packet), roundTrip: () => this.#roundTrip(offer) });
+    this.#reading = Promise.all([this.#reading, new Promise<void>((resolve) => {
+      this.#release = resolve;
+    })]);
+  }
+
+  release(): void {
+    this.#release();
+  }
+
+  /** The connection has ended. */
+  close(): void {
+    this.#outbox?.close();
+    this.#outbox = undefined;
+    this.#offer = undefined;
+    this.release();
+  }
+
+  async send(content: string | Uint8Array, options: SendOptions, isLossy: boolean): Promise<void> {
+    const { suffix, receivers, body } = seal(content, options, isLossy, isLossy ? MAX_LOSSY_BYTES : options.to ? MAX_PRIVATE_BYTES : MAX_BYTES);
+    const connection = await this.#link().request('send', async (opened) => opened);
+    const [label, offer, outbox] = [this.#base + suffix, this.#offer, this.#outbox];
+    if (!offer || !outbox) {
+      throw notConnected();
+    }
+    // An auth webhook can replace the labels. Without the header, all would get a private message.
+    const offered = offer.data_channels?.find((channel) => channel.label === label);
+    if (!offered || !!offered.header?.some(({ type }) => type === RECEIVER_LIST) !== receivers.length > 0) {
+      throw new StarlingError('unsupported', `the node does not offer the label ${label} as declared (expected: data_channel_messaging = true, and an auth webhook that keeps it)`);
+    }
+    const encode = async () => join(receivers, this.encryption ? await this.encryption.encryptMessage(offer.connection_id, body) : body);
+    if (!isLossy) {
+      this.#connection = connection;
+      await outbox.send(label, receivers.length + body.length + ENCRYPTION_BYTES, encode);
+    } else if (bufferedBytes(connection, label) < MAX_LOSSY_BUFFER_BYTES) {
+      await connection.sendMessage(label, await encode()).catch(ignore);
+    }
+  }
+
+  receive(label: string, packet: ArrayBuffer): void {
     const connectionId = new TextDecoder().decode(packet.slice(0, CONNECTION_ID_BYTES));
-    const data = new Uint8Array(packet.slice(CONNECTION_ID_BYTES));
-    return this.#inOrder(async () => ({ connectionId, data: this.encryption ? await this.encryption.decryptMessage(connectionId, data).catch(() => undefined) : data }));
+    const body = new Uint8Array(packet.slice(CONNECTION_ID_BYTES));
+    if (connectionId === this.#offer?.connection_id) {
+      this.#outbox?.onReceipt(label, new DataView(body.buffer));
+    } else if (this.labels.some((own) => own.label === label) && this.#unread < MAX_UNREAD) {
+      this.#unread++;
+      this.#reading = this.#reading.then(async () => {
+        this.#unread--;
+        const plain = this.encryption ? await this.encryption.decryptMessage(connectionId, body).catch(ignore) : body;
+        const message = plain ? open(label.slice(this.#base.length), plain) : undefined;
+        if (message || !plain) {
+          this.#listener(connectionId, message);
+        }
+      }).catch(ignore);
+    }
   }
 
-  async #inOrder<T>(task: () => Promise<T>): Promise<T> {
-    if (this.#queued >= MAX_QUEUED) {
-      throw new StarlingError('request-failed', `${MAX_QUEUED} messages are waiting: await send() before the next one`);
+  async #roundTrip(offer: Offer): Promise<void> {
+    while (this.#offer === offer && this.labels.some(({ label }) => bufferedBytes(this.#connection as ConnectionBase, label) > 0)) {
+      await new Promise((resolve) => setTimeout(resolve, BUFFER_POLL_MS));
     }
-    this.#queued++;
-    const result = this.#latest.then(task).finally(() => this.#queued--);
-    this.#latest = result.catch(ignore);
-    return result;
+    // An error from the node is an answer too.
+    await this.#link().rpc('starling/Observe', {}).catch((error: StarlingError) => {
+      if (typeof (error.cause as { code?: unknown } | undefined)?.code !== 'number') {
+        throw error;
+      }
+    });
   }
 }

@@ -1,6 +1,6 @@
 // The notify events that this client reads (docs/signaling.md).
 
-import type { Permissions, Role } from './participant.js';
+import type { Attributes, Permissions, Role } from './participant.js';
 import type { Kind } from './track.js';
 
 /** Other clients can put any JSON here. */
@@ -31,7 +31,7 @@ export type Notify =
   | { event_type: 'mute.changed'; kind: Kind; muted: boolean } & About
   | { event_type: 'rights.changed'; rights: Permissions } & About
   | { event_type: 'track.refused'; source_connection_id: string; kind: Kind }
-  | { event_type: 'activity.changed'; initial?: boolean; speakers?: string[]; connections?: (Activity & About)[]; paused_video?: About[] }
+  | { event_type: 'activity.changed'; initial?: boolean; speakers?: string[]; connections?: (Activity & About)[]; paused_video?: About[]; attributes?: ({ attributes: Attributes } & About)[] }
   | { event_type: 'network.status'; unstable_level: number }
   | { event_type: 'lock.changed'; locked: boolean }
   | { event_type: 'recording.started' | 'recording.stopped' }

@@ -12,6 +12,10 @@ export interface Permissions {
   moderate?: boolean;
 }
 
+export type Attributes = Readonly<Record<string, string>>;
+
+export const NO_ATTRIBUTES: Attributes = Object.freeze({});
+
 export const DEFAULT_PERMISSIONS: Permissions = Object.freeze({ send_audio: true, send_video: true, send_messages: true, moderate: false });
 
 /** One client in the channel, with all its connections. */
@@ -28,6 +32,8 @@ export class Participant {
   /** Empty if there is none. Never use it as HTML. */
   readonly name: string = '';
   readonly metadata: unknown;
+  /** What it has set by `setAttributes`. Never use them as HTML. */
+  readonly attributes: Attributes = NO_ATTRIBUTES;
   readonly speaking: boolean = false;
   readonly quality: Quality = 'unknown';
   /** Has the spotlight's focus. */

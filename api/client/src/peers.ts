@@ -1,7 +1,8 @@
 import { nameOf } from '../../src/main/pages/shared/names.js';
 import type { Activity, Description, Notify } from './notify.js';
-import { DEFAULT_PERMISSIONS, type Participant } from './participant.js';
+import { DEFAULT_PERMISSIONS, NO_ATTRIBUTES, type Participant } from './participant.js';
 import type { Kind, Track } from './track.js';
+import { isSame } from './update.js';
 
 /** In a large audience the server omits some departures. */
 const MAX_PEERS = 5000;
@@ -32,6 +33,7 @@ export class Peer {
   description: Description | undefined;
   announcedMs = performance.now();
   activity: Activity = {};
+  attributes = NO_ATTRIBUTES;
   permissions = DEFAULT_PERMISSIONS;
   isFocused = false;
   isSpeaker = false;
@@ -215,6 +217,11 @@ export class Peers {
       case 'activity.changed':
         for (const activity of event.connections ?? []) {
           this.get(activity.connection_id).activity = activity;
+        }
+        for (const { connection_id: id, attributes } of event.attributes ?? []) {
+          const peer = this.get(id);
+          // A node sends them again after a migration.
+          peer.attributes = isSame(peer.attributes, attributes) ? peer.attributes : attributes;
         }
         this.#markOnly('isSpeaker', event.speakers);
         this.#markOnly('isPaused', event.paused_video?.map((paused) => paused.connection_id));

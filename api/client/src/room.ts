@@ -1,12 +1,13 @@
 import type { ConnectionBase } from 'sora-js-sdk';
+import type { AttributeChanges } from './attributes.js';
 import { notConnected, StarlingError } from './errors.js';
 import { LocalParticipant } from './local.js';
 import { RoomModel } from './model.js';
 import { checkOptions } from './options.js';
-import { DEFAULT_PERMISSIONS, type Participant, type Permissions } from './participant.js';
+import { DEFAULT_PERMISSIONS, NO_ATTRIBUTES, type Participant, type Permissions } from './participant.js';
 import { Session } from './session.js';
 import type { Kind } from './track.js';
-import type { RoomOptions } from './types.js';
+import type { RoomOptions, SendOptions } from './types.js';
 import { update } from './update.js';
 
 type Client = Pick<Participant, 'clientId'>;
@@ -75,9 +76,19 @@ export class Room extends RoomModel {
     return this.end(undefined);
   }
 
-  /** Sends a message to all current participants, reliably and in order. */
-  async send(content: string | Uint8Array): Promise<void> {
-    await this.#session().send(content);
+  /** Sends a message reliably and in order. Resolves when the node has accepted it. */
+  async send(content: string | Uint8Array, options: SendOptions = {}): Promise<void> {
+    await this.#session().send(content, options, false);
+  }
+
+  /** For data that the next message outdates, such as a pointer's position. It is never repeated or confirmed, and can overtake others. */
+  async sendLossy(content: string | Uint8Array, options: SendOptions = {}): Promise<void> {
+    await this.#session().send(content, options, true);
+  }
+
+  /** Changes the local participant's attributes until it leaves. `null` removes one. Resolves when the node has them. */
+  async setAttributes(changes: AttributeChanges): Promise<void> {
+    await this.#session().setAttributes(changes);
   }
 
   /** Call it from a user gesture while `audioBlocked` is set. */
@@ -159,7 +170,7 @@ export class Room extends RoomModel {
     this.session = undefined;
     const closed = session?.close(error ?? new StarlingError('aborted', 'leave() was called during join()'));
     local.stopDevices();
-    update(local, { speaking: false, focused: false, quality: 'unknown', permissions: DEFAULT_PERMISSIONS });
+    update(local, { speaking: false, focused: false, quality: 'unknown', permissions: DEFAULT_PERMISSIONS, attributes: NO_ATTRIBUTES });
     this.set({ state: 'idle', error: error ?? this.error, channelState: {}, locked: false, recording: false, canSend: false, audioBlocked: false });
     if (error && state !== 'joining') {
       this.emit('ended', error);

@@ -1,6 +1,6 @@
 import { nameOf } from '../../src/main/pages/shared/names.js';
 import type { RoomModel } from './model.js';
-import { Participant } from './participant.js';
+import { type Attributes, Participant } from './participant.js';
 import type { Peer } from './peers.js';
 import type { Track } from './track.js';
 import { update } from './update.js';
@@ -23,10 +23,11 @@ function withoutReplaced(all: Peer[], nowMs: number): Peer[] {
   });
 }
 
-export function displayName({ description, person }: Peer): string {
+export function displayName({ description, person }: Peer, attributes: Attributes): string {
   // A random client id is no name, nor is a guest's first connection id, which a ticket keeps as its client id.
   const id = description?.client_id ?? '';
-  return nameOf({ ...description, client_id: person && (id === person || /^[0-9A-Z]{26}$/.test(id)) ? '' : id });
+  // The node refuses this attribute if it has assigned a name.
+  return nameOf({ metadata: { name: attributes.name } }) || nameOf({ ...description, client_id: person && (id === person || /^[0-9A-Z]{26}$/.test(id)) ? '' : id });
 }
 
 /** Groups connections into participants, and emits the differences. */
@@ -93,7 +94,8 @@ export class Roster {
       connectionId: peer.id,
       connectionCount,
       role: peer.description?.role ?? 'sendrecv',
-      name: participant.connectionId === peer.id ? participant.name : displayName(peer),
+      name: participant.connectionId === peer.id && participant.attributes === peer.attributes ? participant.name : displayName(peer, peer.attributes),
+      attributes: peer.attributes,
       metadata: peer.description?.metadata,
       // Media that decrypts proves the key, whatever one message says.
       keyMismatch: this.#encrypts ? video ?? audio ?? message ?? false : peer.isEncrypted && !peer.hasMedia,

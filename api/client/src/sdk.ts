@@ -3,12 +3,18 @@
 import type { ConnectionBase } from 'sora-js-sdk';
 
 interface Internals {
+  soraDataChannels: Record<string, RTCDataChannel | undefined>;
   signaling(socket: WebSocket, redirect?: boolean): Promise<unknown>;
   connectPeerConnection(offer: unknown): Promise<void>;
   handleRPCResponse(response: { error?: { code: number; message: string } }): void;
   clearMonitorSignalingWebSocketEvent(): void;
   signalingTerminate(): void;
   abendPeerConnectionState(title: string): void;
+}
+
+/** What the browser has not sent yet on a label. */
+export function bufferedBytes(connection: ConnectionBase, label: string): number {
+  return (connection as unknown as Internals).soraDataChannels[label]?.bufferedAmount ?? 0;
 }
 
 /**

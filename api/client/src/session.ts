@@ -1,9 +1,10 @@
 import type { ConnectionBase } from 'sora-js-sdk';
 import { Encryption, type Status } from '../../src/main/pages/shared/e2ee.js';
+import { type AttributeChanges, OwnAttributes } from './attributes.js';
 import { Blanks } from './blanks.js';
 import { Channel } from './channel.js';
 import { Declarations } from './declarations.js';
-import { ignore, StarlingError, wrap } from './errors.js';
+import { ignore, notConnected, StarlingError, wrap } from './errors.js';
 import type { Uplink } from './host.js';
 import { Link, type LinkOptions, type Offer } from './link.js';
 import type { LocalParticipant } from './local.js';
@@ -11,13 +12,14 @@ import { Messages } from './messages.js';
 import type { RoomModel } from './model.js';
 import type { Notify } from './notify.js';
 import { JOIN_OPTIONS, LIVE_OPTIONS } from './options.js';
+import type { Attributes } from './participant.js';
 import { ANNOUNCE_MS, Peer, Peers } from './peers.js';
 import { Playback } from './playback.js';
 import { Rights } from './rights.js';
 import { displayName, Roster } from './roster.js';
 import { subscriptionOf } from './subscription.js';
 import type { Kind } from './track.js';
-import type { RoomOptions, ScreenOptions } from './types.js';
+import type { Message, RoomOptions, ScreenOptions, SendOptions } from './types.js';
 import { update } from './update.js';
 
 /** This also keeps subscription changes to half of the ten RPC calls that a client has each second. */
@@ -48,6 +50,7 @@ export class Session implements Uplink {
   readonly #roster: Roster;
   readonly #messages: Messages;
   readonly #declarations: Declarations;
+  readonly #attributes = new OwnAttributes((attributes) => this.link.rpc('starling/SetAttributes', { attributes }), (attributes) => this.#describeSelf(attributes));
   readonly #encryption: Promise<Encryption> | undefined;
   readonly #devicesReady: Promise<void>;
   readonly #ticker = setInterval(() => this.#tick(), TICK_MS);
@@ -78,18 +81,18 @@ export class Session implements Uplink {
     this.#encryption?.catch(ignore);
     this.#channel = new Channel(room);
     this.#roster = new Roster(room, !!options.encryption);
-    this.#messages = new Messages(options.label);
+    this.#messages = new Messages(() => this.link, (connectionId, message) => this.#onMessage(connectionId, message), options.label);
     this.playback = new Playback(room, options.role === 'sendonly' ? undefined : () => this.#blanks.audio());
     const { microphone, camera } = room.local;
     this.link = new Link(options, {
       ...this.#commonToLinks(),
-      sdkOptions: { dataChannels: [{ label: this.#messages.label, direction: 'sendrecv', header: [{ type: 'sender_connection_id' }] }] },
+      sdkOptions: { dataChannels: this.#messages.labels },
       tracks: () => (options.role === 'recvonly' ? [] : [microphone.media ?? this.#blanks.audio(), camera.media ?? this.#blanks.video()]),
       on: {
         notify: (event: Notify) => this.#onNotify(event),
         track: ({ track, streams }: RTCTrackEvent) => this.#onTrack(streams[0] as MediaStream, track, true),
         removetrack: ({ track, target }: MediaStreamTrackEvent) => this.#onTrack(target as MediaStream, track, false),
-        message: ({ label, data }: { label: string; data: ArrayBuffer }) => label === this.#messages.label && this.#onMessage(data).catch(ignore),
+        message: ({ label, data }: { label: string; data: ArrayBuffer }) => this.#messages.receive(label, data),
       },
       onOffer: (offer) => this.#onOffer(offer),
       onConnected: () => this.#onConnected(),
@@ -109,6 +112,8 @@ export class Session implements Uplink {
     clearInterval(this.#ticker);
     clearTimeout(this.#deviceTimer);
     clearTimeout(this.#trackTimer);
+    this.#messages.close();
+    this.#attributes.reject(notConnected());
     this.#roster.update([], 0);
     this.playback.close();
     this.#blanks.close();
@@ -147,11 +152,15 @@ export class Session implements Uplink {
     });
   }
 
-  async send(content: string | Uint8Array): Promise<void> {
+  async send(content: string | Uint8Array, options: SendOptions, isLossy: boolean): Promise<void> {
     if (!this.#self.permissions.send_messages) {
       throw new StarlingError('not-permitted', 'this client lacks the permission send_messages: ask a moderator');
     }
-    await this.link.request('send', (connection) => this.#messages.send(connection, content));
+    await this.#messages.send(content, options, isLossy);
+  }
+
+  setAttributes(changes: AttributeChanges): Promise<void> {
+    return this.#attributes.set(changes);
   }
 
   setSecrets(secrets: string[]): void {
@@ -184,14 +193,15 @@ export class Session implements Uplink {
   }
 
   #onOffer(offer: Offer): void {
-    const { connection_id: connectionId, client_id: clientId, data_channels: channels } = offer;
+    const { connection_id: connectionId, client_id: clientId } = offer;
     const { role, camera, microphone } = this.#room.local;
     this.rights.offer = offer;
     this.#turnOff([camera, microphone].filter(({ kind }) => role !== 'recvonly' && !this.rights.isOffered(kind)));
     this.#self = this.#peers.addOwn(connectionId);
     update(this.#room.local, { connectionId, clientId });
     this.#channel.reset();
-    this.#room.set({ canSend: channels?.some(({ label }) => label === this.#messages.label) ?? false });
+    this.#messages.onOffer(offer);
+    this.#room.set({ canSend: this.#messages.canSend });
   }
 
   #onConnected(): void {
@@ -205,6 +215,7 @@ export class Session implements Uplink {
     this.#frozenUntilMs = Infinity;
     this.#peers.clear();
     this.#declarations.forget();
+    this.#messages.close();
     if (this.#room.state === 'connected') {
       this.#room.set({ state: 'reconnecting' });
     }
@@ -219,14 +230,14 @@ export class Session implements Uplink {
     switch (event.event_type) {
       case 'connection.created':
         if (event.connection_id === this.#self.id) {
-          update(room.local, { name: displayName(this.#self), metadata: event.metadata });
-          room.changed();
+          update(room.local, { metadata: event.metadata });
+          this.#describeSelf(room.local.attributes);
           this.#frozenUntilMs = 0;
         }
         break;
       case 'activity.changed':
         if (event.initial) {
-          this.#declarations.forget(['SetMuted', 'LimitSubscription']);
+          this.#declarations.forget(['SetMuted', 'SetAttributes', 'LimitSubscription']);
         }
         break;
       case 'network.status':
@@ -258,12 +269,22 @@ export class Session implements Uplink {
     }
   }
 
-  async #onMessage(packet: ArrayBuffer): Promise<void> {
-    const { connectionId, data } = await this.#messages.read(packet);
-    this.#peers.get(connectionId).undecryptable.message = !data;
-    if (data && this.#room.session === this) {
-      const from = this.#room.participants.find((participant) => participant.connectionId === connectionId);
-      this.#room.emit('message', { from, connectionId, data, text: new TextDecoder().decode(data) });
+  #describeSelf(attributes: Attributes): void {
+    update(this.#room.local, { attributes, name: displayName(this.#self, attributes) });
+    this.#room.changed();
+  }
+
+  #onMessage(connectionId: string, message: Pick<Message, 'data' | 'topic' | 'isPrivate'> | undefined): void {
+    const room = this.#room;
+    this.#peers.get(connectionId).undecryptable.message = !message;
+    if (!message || room.session !== this) {
+      return;
+    }
+    if (message.topic.startsWith('starling:')) {
+      room.emit('reserved', { ...message, connectionId });
+    } else {
+      const from = room.participants.find((participant) => participant.connectionId === connectionId);
+      room.emit('message', { ...message, from, connectionId, text: new TextDecoder().decode(message.data) });
     }
   }
 
@@ -292,6 +313,7 @@ export class Session implements Uplink {
       this.link.refresh();
     }
     this.#declarations.declare('Observe', {}, nowMs);
+    this.#attributes.tick(this.#declarations, nowMs);
     if (role !== 'recvonly') {
       this.#declarations.declare('SetMuted', { audio: microphone.muted, video: camera.muted }, nowMs);
     }
@@ -308,6 +330,7 @@ export class Session implements Uplink {
     }
     const peers = this.#peers.present(nowMs);
     this.#roster.update(peers, nowMs);
+    this.#messages.release();
     const cameras = peers.filter(({ media, isScreen }) => media.video && !isScreen);
     const camerasInFull = cameras.some((peer) => peer.isOnOlderNode(nowMs)) ? cameras.length + 1 : 0;
     if (update(this.#audience, { participants: this.#room.participants.length + 1, camerasInFull })) {

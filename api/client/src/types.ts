@@ -61,6 +61,13 @@ export interface RoomOptions {
 
 export type RoomState = 'idle' | 'joining' | 'connected' | 'reconnecting';
 
+export interface SendOptions {
+  /** Only these participants get the message. Default: all. */
+  to?: readonly Pick<Participant, 'connectionId'>[];
+  /** Up to 100 bytes. Those that begin with `starling:` are reserved. */
+  topic?: string;
+}
+
 export interface Message {
   /** Undefined if the sender is hidden, has left or has not been announced yet. */
   from: Participant | undefined;
@@ -68,6 +75,10 @@ export interface Message {
   data: Uint8Array;
   /** `data` as UTF-8. Never use it as HTML. */
   text: string;
+  /** Empty if it has none. */
+  topic: string;
+  /** It was sent with the option `to`. */
+  isPrivate: boolean;
 }
 
 export interface RoomEvents {
@@ -85,6 +96,8 @@ export interface RoomEvents {
   trackAdded: { track: Track; participant: Participant };
   trackRemoved: { track: Track; participant: Participant };
   message: Message;
+  /** @internal A message with a reserved topic. */
+  reserved: Omit<Message, 'text' | 'from'>;
   channelStateChanged: Readonly<Record<string, unknown>>;
   /** A moderator has turned off this local track. */
   moderated: Track;

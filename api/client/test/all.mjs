@@ -2,6 +2,8 @@
 
 import './room.test.mjs';
 import './participants.test.mjs';
+import './messages.test.mjs';
+import './streams.test.mjs';
 import './devices.test.mjs';
 import './sources.test.mjs';
 import './playback.test.mjs';

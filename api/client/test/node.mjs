@@ -32,7 +32,8 @@ class WebSocket extends Resource {
   async send(text) {
     const message = JSON.parse(text);
     if (message.type === 'connect') {
-      const id = `own${world.connects.push(message)}`;
+      const count = world.connects.push(message);
+      const id = world.hasLongIds ? String(count).padStart(26, 'A') : `own${count}`;
       const refusal = world.refuse?.(message);
       const channels = [{ label: 'signaling' }, { label: 'notify' }, { label: 'push' }, { label: 'rpc' }, ...(!world.noMessaging && message.data_channels) || []];
       world.sockets[id] = this;
@@ -110,6 +111,7 @@ class RTCPeerConnection extends Resource {
       this.push(label, { id, ...await world.answer?.(method) });
     } else if (label !== 'signaling') {
       this.sent.push(new TextDecoder().decode(data));
+      world.onMessage?.(this, label, data);
     } else if (JSON.parse(data).type === 'disconnect') {
       Object.values(this.channels).forEach((channel) => channel.onclose({ currentTarget: channel }));
     }

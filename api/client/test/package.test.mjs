@@ -59,9 +59,9 @@ nodeTest('takes at most 25 KB gzipped, with all hooks', (t) => {
 });
 
 nodeTest('bundles only what an application imports', () => {
-  const parts = { hooks: 'useSyncExternalStore', level: 'createAnalyser', devices: 'devicechange', worker: 'onrtctransform' };
+  const parts = { hooks: 'useSyncExternalStore', level: 'createAnalyser', devices: 'devicechange', worker: 'onrtctransform', streams: 'starling:stream' };
   const found = (text) => Object.keys(parts).filter((name) => text.includes(parts[name]));
-  assert.deepEqual(Object.values(bundles).map(found), [[], ['hooks'], ['hooks', 'level', 'devices']]);
+  assert.deepEqual(Object.values(bundles).map(found), [[], ['hooks'], ['hooks', 'level', 'devices', 'streams']]);
 });
 
 nodeTest('has no import cycle, not even of types', () => {

@@ -84,13 +84,19 @@ class ClientTest {
     }
 
     @Test
-    void shouldHoldAMeetingWithAProcessorThroughADrain(Stage stage) throws Exception {
+    void shouldHoldAMeetingWithAProcessorMessagesAndFilesThroughADrain(Stage stage) throws Exception {
         assumeTrue(Files.isExecutable(Browser.Kind.FIREFOX.executable()), "Firefox is not installed");
         String url = install(stage.pages());
         Cluster cluster = cluster(stage, "meeting");
+        String viewerToken = token(cluster.node(2), "--client-id", "guest", "--name", "Guest");
         Consumer<ObjectNode> processed = options -> options.put("processed", true).putObject("camera").put("width", 320)
                 .put("height", 180).put("frameRate", 10);
         Reader ada = start(Guest.browser(stage, dir, DIRECT).open(url), cluster.node(1), "ada", processed);
+        ada.page().call("""
+                () => {
+                  room.on('participantJoined', () => [1, 2, 3, 4, 5, 6].forEach((n) => room.send(`welcome ${n}`)));
+                  return room.setAttributes({ hand: 'up' });
+                }""");
         Reader fox = start(stage.launch(Browser.Kind.FIREFOX, "firefox", DIRECT).open(url), cluster.node(1), "fox",
                 processed);
         List<Reader> both = List.of(ada, fox);
@@ -103,10 +109,50 @@ class ClientTest {
         }
         both.forEach(ClientTest::seesOnlyProcessedVideo);
 
+        Reader guest = start(stage.launch(Browser.Kind.CHROMIUM, "viewer", DIRECT).open(url), cluster.node(2), "guest",
+                options -> options.put("role", "recvonly").put("token", viewerToken));
+        for (Reader late : List.of(fox, guest)) {
+            late.until("room.participants.find(({ clientId }) => clientId === 'ada')?.attributes.hand === 'up'")
+                    .until("[1, 2, 3, 4, 5, 6].every((n) => events.includes(`ada: welcome ${n}`))");
+        }
+        assertTrue(guest.page().call("() => room.setAttributes({ name: 'Ada' }).catch(({ message }) => message)").asText()
+                .contains("name is fixed by the token"));
+
+        both.forEach(each -> each.page().call("""
+                async () => {
+                  const file = new File(Array.from({ length: 320 }, () => crypto.getRandomValues(new Uint8Array(62_500))), 'large.bin');
+                  const to = room.participants.filter(({ role }) => role === 'sendrecv');
+                  Object.assign(window, { expected: `large.bin ${await digest(file)}`, drained: false, sent: 0 });
+                  window.sending = async () => {
+                    do {
+                      await sendStream(room, file, { to, onProgress: (bytes) => { window.progress = bytes; } });
+                      sent++;
+                    } while (!drained);
+                  };
+                  await room.send('private', { to });
+                }"""));
+        // It sends until the node is drained, so that the migration falls into a file.
+        ada.page().call("() => { window.done = sending(); }");
+        ada.until("window.progress > 0");
         assertEquals(0, cluster.node(1).drain("--move", 30));
+        both.forEach(each -> each.page().call("() => { drained = true; }"));
+        ada.page().call("() => done");
+        fox.page().call("() => sending()");
+        for (Reader each : both) {
+            String expected = both.get(1 - both.indexOf(each)).page().call("() => expected").asText();
+            each.until("files.length > 0 && files.every((file) => file === '" + expected + "')");
+        }
+
+        fox.page().call("() => room.setAttributes({ hand: 'up' })");
+        guest.until("room.participants.every(({ attributes }) => attributes.hand === 'up')");
+        assertTrue(ada.is("events.includes('fox: private')") && fox.is("events.includes('ada: private')"));
+        assertTrue(guest.is("files.length === 0 && !events.join().includes('private')"));
+        guest.page().call("() => room.leave()");
+        ada.page().call("async () => { for (let i = 0; i < 100; i++) await room.send(new Uint8Array(200_000).fill(120)); }");
+        fox.until("events.filter(({ length }) => length > 200_000).length === 100");
 
         both.forEach(ClientTest::seesOnlyProcessedVideo);
-        both.forEach(each -> assertTrue(each.is("events.join() === 'joining,connected' && !room.audioBlocked")));
+        both.forEach(each -> assertTrue(each.is("!events.includes('reconnecting') && !room.audioBlocked")));
         assertEquals("processor", ada.page()
                 .call("() => room.local.camera.setProcessor(() => JSON.parse('')).catch(({ code }) => code)")
                 .textValue());
