@@ -115,22 +115,24 @@ class ClientTest {
             late.until("room.participants.find(({ clientId }) => clientId === 'ada')?.attributes.hand === 'up'")
                     .until("[1, 2, 3, 4, 5, 6].every((n) => events.includes(`ada: welcome ${n}`))");
         }
-        assertTrue(guest.page().call("() => room.setAttributes({ name: 'Ada' }).catch(({ message }) => message)").asText()
-                .contains("name is fixed by the token"));
+        assertTrue(
+                guest.page().call("() => room.setAttributes({ name: 'Ada' }).catch(({ message }) => message)").asText()
+                        .contains("name is fixed by the token"));
 
-        both.forEach(each -> each.page().call("""
-                async () => {
-                  const file = new File(Array.from({ length: 320 }, () => crypto.getRandomValues(new Uint8Array(62_500))), 'large.bin');
-                  const to = room.participants.filter(({ role }) => role === 'sendrecv');
-                  Object.assign(window, { expected: `large.bin ${await digest(file)}`, drained: false, sent: 0 });
-                  window.sending = async () => {
-                    do {
-                      await sendStream(room, file, { to, onProgress: (bytes) => { window.progress = bytes; } });
-                      sent++;
-                    } while (!drained);
-                  };
-                  await room.send('private', { to });
-                }"""));
+        both.forEach(each -> each.page()
+                .call("""
+                        async () => {
+                          const file = new File(Array.from({ length: 320 }, () => crypto.getRandomValues(new Uint8Array(62_500))), 'large.bin');
+                          const to = room.participants.filter(({ role }) => role === 'sendrecv');
+                          Object.assign(window, { expected: `large.bin ${await digest(file)}`, drained: false, sent: 0 });
+                          window.sending = async () => {
+                            do {
+                              await sendStream(room, file, { to, onProgress: (bytes) => { window.progress = bytes; } });
+                              sent++;
+                            } while (!drained);
+                          };
+                          await room.send('private', { to });
+                        }"""));
         // It sends until the node is drained, so that the migration falls into a file.
         ada.page().call("() => { window.done = sending(); }");
         ada.until("window.progress > 0");
@@ -148,7 +150,8 @@ class ClientTest {
         assertTrue(ada.is("events.includes('fox: private')") && fox.is("events.includes('ada: private')"));
         assertTrue(guest.is("files.length === 0 && !events.join().includes('private')"));
         guest.page().call("() => room.leave()");
-        ada.page().call("async () => { for (let i = 0; i < 100; i++) await room.send(new Uint8Array(200_000).fill(120)); }");
+        ada.page().call(
+                "async () => { for (let i = 0; i < 100; i++) await room.send(new Uint8Array(200_000).fill(120)); }");
         fox.until("events.filter(({ length }) => length > 200_000).length === 100");
 
         both.forEach(ClientTest::seesOnlyProcessedVideo);
