@@ -4,7 +4,7 @@ import type { Grant } from './generated.js'
 const MAX_CHARACTERS = 8000
 /** A token permits more without these, so a value that a failed lookup has left empty must not be dropped silently. */
 const RESTRICTING_CLAIMS = ['sub', 'role', 'rights', 'connection_lifetime', 'starling_regions', 'nbf']
-const RESTRICTING_RIGHTS = ['send_audio', 'send_video', 'send_messages']
+const RESTRICTING_RIGHTS = ['send_audio', 'send_video', 'send_messages', 'waiting_room']
 const EXPECTED = '(expected: a value; leave the key out for a token without this restriction)'
 const warned = new Set<string>()
 const encode = (json: object) => Buffer.from(JSON.stringify(json)).toString('base64url')

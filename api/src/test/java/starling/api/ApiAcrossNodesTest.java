@@ -41,7 +41,8 @@ class ApiAcrossNodesTest {
             "Starling_20261225.MoveChannel", "Starling_20261226.Mute", "Starling_20261226.Unmute",
             "Starling_20261226.SetRights", "Starling_20261226.ResetRights", "Starling_20261226.RemoveClient",
             "Starling_20261226.LockChannel", "Starling_20261226.GetModeration", "Starling_20261227.SetChannelState",
-            "Starling_20261227.GetChannelState");
+            "Starling_20261227.GetChannelState", "Starling_20261227.SetWaitingRoom", "Starling_20261227.GetWaitingRoom",
+            "Starling_20261227.AdmitGuests", "Starling_20261227.RefuseGuests", "Starling_20261227.TransferClient");
 
     @TempDir
     private static Path dir;

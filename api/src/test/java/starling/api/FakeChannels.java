@@ -43,6 +43,7 @@ import starling.media.features.recording.ChangeRecording;
 import starling.media.features.speech.StreamAudio;
 import starling.media.features.spotlight.ChangeSpotlight;
 import starling.media.features.state.ChangeState;
+import starling.media.features.waiting.ChangeWaitingRoom;
 import starling.media.members.ConnectionHistory;
 import starling.media.members.ConnectionRtcStats;
 import starling.media.members.ConnectionStats;
@@ -145,6 +146,11 @@ public final class FakeChannels implements ChannelOperations {
         }
         if (request instanceof ChangeState change) {
             return new ChangeState.Outcome(Optional.empty(), 1, change.state().orElse("{}"));
+        }
+        if (request instanceof ChangeWaitingRoom) {
+            return new ChangeWaitingRoom.Result(
+                    new ChangeModeration.Decision(SESSION, Optional.empty(), Moderated.NONE, List.of()),
+                    "{\"enabled\":true,\"guests\":[]}", List.of());
         }
         assertInstanceOf(StreamAudio.class, request);
         return false;

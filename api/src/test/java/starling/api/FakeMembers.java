@@ -13,6 +13,7 @@ import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
 import starling.core.media.Choice;
 import starling.core.member.Role;
+import starling.core.rights.Transfer;
 import starling.media.features.filters.FilterRequest;
 import starling.media.features.moderation.LocalModeration;
 import starling.media.members.CapturePort;
@@ -86,6 +87,11 @@ final class FakeMembers implements MemberPort {
     public int disconnect(MemberSelection selection, String reason) {
         channels.calls.add("disconnect " + reason);
         return count(selection);
+    }
+
+    @Override
+    public CompletionStage<Integer> transfer(MemberSelection selection, Transfer transfer) {
+        return CompletableFuture.completedStage(count(selection));
     }
 
     @Override

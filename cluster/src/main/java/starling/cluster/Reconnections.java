@@ -3,9 +3,11 @@ package starling.cluster;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,6 +25,7 @@ import starling.core.media.TransportKind;
 import starling.core.member.CloseReason;
 import starling.core.member.Member;
 import starling.core.rights.Identity;
+import starling.core.rights.Transfer;
 import starling.core.terms.AuthQuestion;
 import starling.core.terms.AuthVerdict;
 import starling.core.terms.Resume;
@@ -43,6 +46,7 @@ final class Reconnections implements AuthPort, NodeEvents {
     /** A node that has just joined waits this long for the log of ends. Then it decides by what it has. */
     static final Duration LOG_WAIT = Duration.ofSeconds(5);
     private static final String MIGRATION_KEY = "ticket.invitation";
+    private static final String TRANSFER_KEY = "ticket.transfer";
 
     private final AuthPort next;
     private final EndLog ends;
@@ -54,6 +58,8 @@ final class Reconnections implements AuthPort, NodeEvents {
     private final Map<ConnectionId, String> invitations = new ConcurrentHashMap<>();
     /** The established connections that get tickets. */
     private final Map<ConnectionId, Member> holders = new ConcurrentHashMap<>();
+    /** The open connections whose clients follow a transfer. */
+    private final Set<ConnectionId> transferable = ConcurrentHashMap.newKeySet();
 
     /** @param secrets returns the secret of a channel's current session; empty if there is none */
     Reconnections(AuthPort next, EndLog ends, Consumer<MembersActor.Dismissal> publish,
@@ -74,6 +80,9 @@ final class Reconnections implements AuthPort, NodeEvents {
         }
         invitations.put(question.connectionId(), "");
         Resume resume = question.resume().get();
+        if (resume.transfers()) {
+            transferable.add(question.connectionId());
+        }
         return resume.previous().isEmpty() && resume.ticket().isEmpty()
                 ? authorize(question, client, resume)
                 : clocks.timers().completeOnTimeout(ends.whenFetched(), false, LOG_WAIT)
@@ -93,17 +102,45 @@ final class Reconnections implements AuthPort, NodeEvents {
     }
 
     private CompletionStage<Optional<Identity.Ticket>> verify(ChannelId channel, String text, String digest) {
+        Optional<TransferTicket> sent = TransferTicket.parse(text, channel);
+        if (sent.isPresent()) {
+            TransferTicket ticket = sent.get();
+            return secrets.apply(ticket.source()).thenApply(secret -> secret
+                    .filter(key -> ticket.matches(text, key, digest))
+                    .map(key -> new Identity.Ticket(ticket.holder().client(),
+                            () -> isValid(ticket.holder(), channel) && isValid(ticket.holder(), ticket.source()),
+                            ticket.transfer().byModerator() ? Identity.Reach.BREAKOUT_ROOMS : Identity.Reach.ANY)));
+        }
         return SessionTicket.parse(text)
                 .map(ticket -> secrets.apply(channel)
                         .thenApply(secret -> secret.filter(key -> ticket.matches(text, key, digest))
                                 .map(key -> new Identity.Ticket(ticket.client(),
-                                        () -> isValid(ticket, channel)))))
+                                        () -> isValid(ticket, channel), Identity.Reach.ANY))))
                 .orElseGet(() -> CompletableFuture.completedStage(Optional.empty()));
     }
 
     private boolean isValid(SessionTicket ticket, ChannelId channel) {
         return ticket.issuedMillis() > clocks.ofDay().millis() - VALIDITY.toMillis()
                 && !ends.isRevoked(channel, ticket.client(), ticket.issuedMillis());
+    }
+
+    @Override
+    public CompletionStage<Boolean> transfer(Member member, Transfer transfer) {
+        ConnectionId id = member.connectionId();
+        if (!transferable.contains(id)) {
+            return CompletableFuture.completedStage(false);
+        }
+        return secrets.apply(member.channelId()).thenApply(secret -> {
+            ObjectNode message = Json.object().put("type", "push").put("starling_transfer_channel_id",
+                    transfer.target().value());
+            secret.ifPresent(key -> Optional.ofNullable(invitations.get(id))
+                    .ifPresent(digest -> message.put("starling_transfer_token",
+                            new TransferTicket(new SessionTicket(member.clientId(), clocks.ofDay().millis()),
+                                    member.channelId(), transfer).sign(key, digest))));
+            message.putObject("data");
+            push.accept(id, Json.write(message));
+            return true;
+        });
     }
 
     /** Sends each holder a new ticket. A channel that does not answer is skipped until the next call. */
@@ -154,12 +191,19 @@ final class Reconnections implements AuthPort, NodeEvents {
 
     @Override
     public Map<String, String> checkpointState(ConnectionId connection) {
-        String digest = invitations.get(connection);
-        return digest == null ? Map.of() : Map.of(MIGRATION_KEY, digest);
+        Map<String, String> state = new HashMap<>();
+        Optional.ofNullable(invitations.get(connection)).ifPresent(digest -> state.put(MIGRATION_KEY, digest));
+        if (transferable.contains(connection)) {
+            state.put(TRANSFER_KEY, "");
+        }
+        return state;
     }
 
     @Override
     public void connectionMovedHere(MovedConnection moved) {
+        if (moved.belonging().luggage().containsKey(TRANSFER_KEY)) {
+            transferable.add(moved.member().connectionId());
+        }
         String digest = moved.belonging().luggage().get(MIGRATION_KEY);
         if (digest != null) {
             invitations.put(moved.member().connectionId(), digest);
@@ -174,6 +218,7 @@ final class Reconnections implements AuthPort, NodeEvents {
 
     private void forget(ConnectionId id) {
         holders.remove(id);
+        transferable.remove(id);
         invitations.remove(id);
     }
 }

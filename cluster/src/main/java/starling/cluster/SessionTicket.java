@@ -45,7 +45,7 @@ record SessionTicket(ClientId client, long issuedMillis) {
         return encode(HmacSha256.withKey(secret.getBytes(UTF_8)).doFinal(text.getBytes(UTF_8)));
     }
 
-    private static String encode(byte[] bytes) {
+    static String encode(byte[] bytes) {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 }

@@ -1,6 +1,8 @@
 package starling.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.net.InetAddress;
 import java.time.Instant;
@@ -14,6 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
 import starling.core.json.Fields;
@@ -23,6 +26,7 @@ import starling.core.media.TransportKind;
 import starling.core.member.ChannelCounts;
 import starling.core.member.CloseReason;
 import starling.core.member.Member;
+import starling.core.rights.Transfer;
 import starling.core.terms.AuthQuestion;
 import starling.core.terms.AuthVerdict;
 import starling.core.terms.ConnectReader;
@@ -39,6 +43,7 @@ class ReconnectionsTest {
     private static final SessionId SESSION = new SessionId("0000000000000000000000002G");
 
     private final SplittableRandom random = new SplittableRandom(1);
+    private String channel = "room";
     private final Member ada = member();
     private final List<String> tickets = new ArrayList<>();
     private final Reconnections node = node();
@@ -114,6 +119,28 @@ class ReconnectionsTest {
     }
 
     @Test
+    void shouldAcceptATransferTicketOnlyUnchangedInItsTargetUntilARemoval() {
+        Member guest = member();
+        authorize(guest, Optional.of(new Resume(Optional.empty(), Optional.empty(), false, true)));
+        Transfer transfer = new Transfer(new ChannelId("room/breakout/1"), true);
+        assertFalse(node.transfer(ada, transfer).toCompletableFuture().join());
+        assertTrue(node.transfer(guest, transfer).toCompletableFuture().join());
+        String ticket = tickets.get(1);
+
+        assertEquals("nobody", holder(ticket));
+        channel = transfer.target().value();
+        assertEquals("ada", holder(ticket));
+        for (String bad : List.of("~~", ticket.replace("~moderator", "~api"), ticket.replace("~cm9vbQ", "~%"),
+                ticket.replace("~cm9vbQ", "~YQ"), ticket.substring(0, ticket.indexOf('~')))) {
+            assertEquals("nobody", holder(bad), bad);
+        }
+        node.connectionClosed(guest.connectionId(), Optional.of(guest), CloseReason.DISCONNECTED_API, "");
+        assertEquals("ada invalid", holder(ticket));
+        invitation = "moderator";
+        assertEquals("nobody", holder(ticket));
+    }
+
+    @Test
     void shouldSendNoTicketToAClientThatDidNotAsk() {
         Member plain = member();
         authorize(plain, Optional.empty());
@@ -125,9 +152,11 @@ class ReconnectionsTest {
     private Reconnections node() {
         Clocks clocks = new Clocks(System::nanoTime, () -> now);
         return new Reconnections(new Invited(), new EndLog(clocks), dismissal -> {},
-                channel -> CompletableFuture.completedStage(Optional.of(secret)),
+                any -> CompletableFuture.completedStage(Optional.of(secret)),
                 (id, json) -> tickets
-                        .add(JsonText.parse(json).orElseThrow().tree().path("starling_session_token").asText()),
+                        .add(JsonText.parse(json).orElseThrow().tree()
+                                .path(json.contains("transfer") ? "starling_transfer_token" : "starling_session_token")
+                                .asText()),
                 clocks);
     }
 
@@ -135,7 +164,7 @@ class ReconnectionsTest {
         ConnectionId id = ConnectionId.random(random, 1);
         SignalingSettings settings = ThreeNodes.settings(1, 5000, false, 1).signaling();
         Fields connect = new Fields(
-                Json.object().put("role", "recvonly").put("channel_id", "room").put("client_id", "ada"));
+                Json.object().put("role", "recvonly").put("channel_id", channel).put("client_id", "ada"));
         return new ConnectReader(connect, settings).read(id).orElseThrow().member(id, Overrides.NONE, settings.names());
     }
 

@@ -16,6 +16,8 @@ import starling.core.json.JsonText;
 import starling.core.member.Role;
 import starling.core.rights.Identity;
 import starling.core.rights.Rights;
+import starling.core.rights.Transfer;
+import starling.core.rights.WaitTerms;
 import starling.core.settings.InvitationSettings.ClaimRules;
 import starling.core.terms.AuthAnswer;
 import starling.core.terms.PlayoutDelayReader;
@@ -54,7 +56,7 @@ record Invitation(ObjectNode claims, ObjectNode items, Optional<ClientId> sub, L
 
         ObjectNode items = Json.object();
         items.set(Rights.KEY, said.has("rights") ? Json.emptyArrayAsObject(claims.get("rights")) : Json.object());
-        expect(isAnswer(items), "rights: only booleans send_audio send_video send_messages moderate hidden");
+        expect(isAnswer(items), "rights: only booleans send_audio, moderate and the others of docs/rights.md");
         if (said.has(LIFETIME)) {
             items.set(LIFETIME, claims.get(LIFETIME));
             expect(isAnswer(items), LIFETIME + ": expected whole seconds, 1 to 10000000");
@@ -95,15 +97,24 @@ record Invitation(ObjectNode claims, ObjectNode items, Optional<ClientId> sub, L
         if (now.getEpochSecond() + EARLY_SECONDS < claims.path("nbf").doubleValue()) {
             throw Refusal.of("NOT-YET-VALID come back at " + Instant.ofEpochSecond(claims.path("nbf").longValue()));
         }
-        if (!claims.has("channel_id") && !rules.opens(channel.value())) {
+        boolean sent = identity.reach() == Identity.Reach.ANY
+                || (identity.reach() == Identity.Reach.BREAKOUT_ROOMS && opens(Transfer.main(channel)));
+        if (!opens(channel.value()) && !sent && !claims.has("channel_id")) {
             throw Refusal.of("OTHER-CHANNEL connect to one of the server's invitation_channels");
         }
-        if (claims.has("channel_id") && !channel.value().equals(claims.path("channel_id").textValue())) {
+        if (!opens(channel.value()) && !sent) {
             throw Refusal.of("OTHER-CHANNEL connect to the channel_id that it names, or ask for another");
         }
         if (!roles.isEmpty() && !roles.contains(role)) {
             throw Refusal.of("OTHER-ROLE connect as " + String.join(" or ", roles));
         }
+        if (!opens(channel.value())) { // the claim is about the invitation's own channel
+            items.set(Rights.KEY, items.withObjectProperty(Rights.KEY).deepCopy().without(WaitTerms.CLAIM));
+        }
+    }
+
+    private boolean opens(String channel) {
+        return claims.has("channel_id") ? channel.equals(claims.path("channel_id").textValue()) : rules.opens(channel);
     }
 
     /**

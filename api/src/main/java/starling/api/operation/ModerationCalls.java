@@ -133,7 +133,7 @@ record ModerationCalls(ChannelOperations channels) {
         }, operation.isPerNode(), operation.isSlow());
     }
 
-    private static Optional<ModerationChange.Caller> caller(Member client) {
+    static Optional<ModerationChange.Caller> caller(Member client) {
         return Optional.of(new ModerationChange.Caller(client.clientId(), client.rights()));
     }
 

@@ -6,6 +6,8 @@ public enum OperationError {
     CHANNEL_NOT_FOUND("ChannelNotFound"),
     /** Nobody in this channel has this client id. */
     CLIENT_NOT_FOUND("ClientNotFound"),
+    /** No connection of this client can follow a transfer to another channel. */
+    CLIENT_NOT_MOVABLE("ClientNotMovable"),
     /** There is no such connection in this channel. */
     CONNECTION_NOT_FOUND("ConnectionNotFound"),
     /** The channel has another session, or none. */

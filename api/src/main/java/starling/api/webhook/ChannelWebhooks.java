@@ -228,6 +228,8 @@ public final class ChannelWebhooks implements AutoCloseable {
                 eventDelivery.send(uploaded.channel(), events.uploaded(uploaded.members(), clocks.instant()), false);
             } else if (report instanceof ChannelReport.Streamed streamed) {
                 delivery(streamed).send(streamed.channel(), events.streamed(streamed), false);
+            } else if (report instanceof ChannelReport.Waited waited) {
+                eventDelivery.send(waited.channel(), events.waited(waited), false);
             } else if (report instanceof ChannelReport.FocusChanged changed) {
                 eventDelivery.send(changed.channel(), events.focusChanged(changed), false);
             } else {

@@ -8,6 +8,7 @@ import java.util.random.RandomGenerator;
 import starling.cluster.journal.SessionVanished;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
+import starling.core.json.JsonText;
 import starling.core.member.Capabilities;
 import starling.core.member.ChannelCounts;
 import starling.core.member.Member;
@@ -99,13 +100,22 @@ final class EventBodies {
     ObjectNode streamed(ChannelReport.Streamed report) {
         ObjectNode body = start(report.type(), SessionId.random(random).value(), report.at())
                 .put("channel_id", report.channel().value()).put("session_id", report.session().value());
-        report.speaker().ifPresent(member -> {
-            body.put("role", member.role().text()).put("client_id", member.clientId().value())
-                    .put("bundle_id", member.bundleId().value()).put("connection_id", member.connectionId().value());
-            member.details().ifPresent(details -> details.eventMetadata().putInto(body, "event_metadata"));
-            report.data().putInto(body, "data");
-        });
+        report.speaker().ifPresent(member -> putClient(body, member, report.data()));
         return body;
+    }
+
+    ObjectNode waited(ChannelReport.Waited report) {
+        ObjectNode body = start(report.type(), SessionId.random(random).value(), report.at())
+                .put("channel_id", report.channel().value()).put("session_id", report.session().value());
+        putClient(body, report.guest(), report.data());
+        return body;
+    }
+
+    private static void putClient(ObjectNode body, Member member, JsonText data) {
+        body.put("role", member.role().text()).put("client_id", member.clientId().value())
+                .put("bundle_id", member.bundleId().value()).put("connection_id", member.connectionId().value());
+        member.details().ifPresent(details -> details.eventMetadata().putInto(body, "event_metadata"));
+        data.putInto(body, "data");
     }
 
     /** {@code spotlight.focused} and {@code spotlight.unfocused}. */

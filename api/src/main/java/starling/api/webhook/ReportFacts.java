@@ -19,6 +19,9 @@ final class ReportFacts {
         if (report instanceof ChannelReport.Streamed streamed) {
             return streamed.type();
         }
+        if (report instanceof ChannelReport.Waited waited) {
+            return waited.type();
+        }
         if (report instanceof ChannelReport.FocusChanged changed) {
             return changed.focus().event();
         }

@@ -34,9 +34,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import starling.core.conf.SettingsReader;
+import starling.core.id.ChannelId;
 import starling.core.id.ClientId;
 import starling.core.json.JsonText;
 import starling.core.media.PlayoutDelay;
@@ -139,6 +141,31 @@ class InvitationsTest {
                 List.of("INVITATION-BUSY", "INVITATION-BUSY", "INVITATION-EXPIRED", "INVITATION-EXPIRED",
                         "INVITATION-OTHER-ROLE"),
                 logged.stream().map(reason -> reason.substring(0, reason.indexOf(' '))).toList());
+    }
+
+    /** The client connects to the channel that is given, with an invitation to {@code room}. */
+    @ParameterizedTest
+    @CsvSource({"room, BREAKOUT_ROOMS, true, Optional[true]", "room/breakout/1, BREAKOUT_ROOMS, true, Optional.empty",
+            "room/breakout/1, BREAKOUT_ROOMS, false, OTHER-CHANNEL",
+            "board, BREAKOUT_ROOMS, true, OTHER-CHANNEL", "board/breakout/1, BREAKOUT_ROOMS, true, OTHER-CHANNEL",
+            "board, ANY, true, Optional.empty", "board, ANY, false, OTHER-CHANNEL"})
+    void shouldOpenAnotherChannelOnlyAsFarAsTheTicketReaches(String channel, Identity.Reach reach, boolean valid,
+            String expected) {
+        AuthQuestion invited = Tokens.question(with("'rights':{'waiting_room':true}"));
+
+        AuthVerdict verdict = invitations
+                .authorizeWithTicket(
+                        new AuthQuestion(invited.connectionId(), new ChannelId(channel), invited.fields(),
+                                invited.counts()),
+                        InetAddress.getLoopbackAddress(),
+                        token -> CompletableFuture.completedStage(
+                                Optional.of(new Identity.Ticket(new ClientId("first"), () -> valid, reach))))
+                .toCompletableFuture().join();
+
+        String result = verdict instanceof AuthVerdict.Allowed allowed
+                ? allowed.overrides().waitingRoom().toString()
+                : verdict.toString();
+        assertTrue(result.contains(expected), result);
     }
 
     @Test

@@ -19,6 +19,7 @@ import starling.core.id.ClientId;
 import starling.core.id.ConnectionId;
 import starling.core.id.RecordingId;
 import starling.core.id.SessionId;
+import starling.core.rights.Transfer;
 import starling.media.channel.RecordingPart;
 import starling.media.engine.MediaStats;
 import starling.media.features.filters.FilterPage;
@@ -200,6 +201,21 @@ public final class MembersActor {
         @Override
         public CompletionStage<Reached> answer(MemberPort here) {
             return done(new Reached(here.hasBranch(selection.channel()), here.push(selection, json)));
+        }
+    }
+
+    /** Tells the selected clients to go to another channel. The answer counts those that can follow. */
+    public record Send(MemberSelection selection, Transfer transfer,
+            ActorRef<Reached> replyTo) implements ToSelected, TaggedMessage {
+        @Override
+        public CompletionStage<Reached> answer(MemberPort here) {
+            return here.transfer(selection, transfer)
+                    .thenApply(told -> new Reached(here.hasBranch(selection.channel()), told));
+        }
+
+        @Override
+        public ProtocolLevel needs() {
+            return ProtocolLevel.PROMOTION;
         }
     }
 

@@ -1,5 +1,7 @@
 package starling.core.client;
 
+import java.time.Duration;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -63,6 +65,15 @@ public record ClientQuirks(SoraClientType sdk, boolean rust, boolean firefox) {
     /** The iOS SDK drops an offer whose {@code iceTransportPolicy} is missing or is not {@code relay}. */
     public boolean isRelayOnly() {
         return sdk == SoraClientType.SORA_IOS_SDK;
+    }
+
+    /** How long it can wait for its offer and still connect within its default timeout. Empty for the C++ SDK's family, which has no such timeout. */
+    public Optional<Duration> offerWait() {
+        return limitsJsonDepth() ? Optional.empty() : Optional.of(Duration.ofSeconds(switch (sdk) {
+            case SORA_JS_SDK -> 55;
+            case SORA_ANDROID_SDK -> 7;
+            default -> 25;
+        }));
     }
 
     /** These clients parse with Boost.JSON, or did so in some versions. */

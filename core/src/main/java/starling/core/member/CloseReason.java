@@ -46,6 +46,8 @@ public enum CloseReason {
     CLUSTER_NO_MAJORITY(4490),
     /** The channel takes no newcomers. */
     CHANNEL_LOCKED(4490),
+    /** The client was not admitted; the text continues with the reason. Older nodes do not know this value, so do not send it to one. */
+    WAITING_ROOM(4490),
     /** The channel cannot be reached at this moment. */
     CHANNEL_UNAVAILABLE(4490),
     /** The authentication webhook refused; the client is told the webhook's reason instead of this text. */

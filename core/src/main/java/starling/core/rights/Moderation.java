@@ -20,7 +20,7 @@ import starling.core.json.Json;
  * @param locked whether newcomers are refused
  * @param evicts whether the lock has met an unlocked session, whose participants never passed it
  */
-public record Moderation(boolean locked, Map<ClientId, Ruling> rulings, boolean evicts) {
+public record Moderation(boolean locked, Map<ClientId, Ruling> rulings, boolean evicts, Admissions admissions) {
     public static final Moderation NONE = new Moderation(false, Map.of());
     /** Of its text, which fits a message between nodes also if each character is escaped there: a thousand clients. */
     public static final int MAX_BYTES = 96 << 10;
@@ -33,11 +33,20 @@ public record Moderation(boolean locked, Map<ClientId, Ruling> rulings, boolean 
         this(locked, rulings, false);
     }
 
+    public Moderation(boolean locked, Map<ClientId, Ruling> rulings, boolean evicts) {
+        this(locked, rulings, evicts, Admissions.NONE);
+    }
+
+    public Moderation with(Admissions next) {
+        return new Moderation(locked, rulings, evicts, next);
+    }
+
     /** The decisions of two sessions; the stricter one wins a conflict. Those of the other are taken as far as they fit: bans first, invitations last. */
     public Moderation combine(Moderation other) {
         Map<ClientId, Ruling> all = new HashMap<>(rulings);
         boolean evicting = evicts || other.evicts || locked != other.locked;
-        int room = MAX_BYTES - new Moderation(locked, rulings, evicting).bytes();
+        Admissions combined = admissions.combine(other.admissions);
+        int room = MAX_BYTES - new Moderation(locked, rulings, evicting, combined).bytes();
         for (ClientId client : other.rulings.keySet().stream()
                 .sorted(Comparator.comparing((ClientId each) -> !other.of(each).bars())
                         .thenComparing(each -> other.of(each).uninvited().equals(Ruling.NONE))
@@ -50,7 +59,7 @@ public record Moderation(boolean locked, Map<ClientId, Ruling> rulings, boolean 
                 all.put(client, both);
             }
         }
-        return new Moderation(locked || other.locked, all, evicting);
+        return new Moderation(locked || other.locked, all, evicting, combined);
     }
 
     /** With its comma. */
@@ -84,12 +93,27 @@ public record Moderation(boolean locked, Map<ClientId, Ruling> rulings, boolean 
         return locked && (identity.isNewToLock(client) ? new Moderation(true, Map.of()) : this).locksOut(client, given);
     }
 
+    /**
+     * Whether a joining client has to wait. A lock's {@code enter: true} does not count, because it outlasts a kick.
+     *
+     * @param chosen whether this very connection was admitted. A guest with an invalid ticket needs that
+     */
+    public boolean holds(ClientId client, Rights given, Identity identity, boolean chosen) {
+        Optional<Boolean> claim = identity.waiting().claim();
+        if (!claim.map(waits -> waits && admissions.enabled().orElse(true))
+                .orElse(admissions.isOn() && !given.hidden())) {
+            return false;
+        }
+        boolean known = chosen || !identity.isNewToLock(client);
+        return !(known ? moderates(client, given) || admissions.admitted().contains(client) : given.moderate());
+    }
+
     /** The same with another ruling for each of these. */
     Moderation with(Collection<ClientId> clients, UnaryOperator<Ruling> change) {
         Map<ClientId, Ruling> all = new HashMap<>(rulings);
         clients.forEach(client -> all.put(client, change.apply(of(client))));
         all.values().removeIf(Ruling.NONE::equals);
-        return new Moderation(locked, all, evicts);
+        return new Moderation(locked, all, evicts, admissions);
     }
 
     public ObjectNode json() {
@@ -100,12 +124,17 @@ public record Moderation(boolean locked, Map<ClientId, Ruling> rulings, boolean 
         return json;
     }
 
-    /** As it crosses nodes. */
+    /** As it crosses nodes. A node of b07657a0 reads a waiting room as a lock, and so lets no guest in. */
     public String text() {
-        return Json.writeText(evicts ? json().put("evicts", true) : json());
+        ObjectNode json = evicts ? json().put("evicts", true) : json();
+        if (!admissions.equals(Admissions.NONE)) {
+            json.put("locked", locked || admissions.isOn()).set("waiting_room",
+                    admissions.json().put("locked", locked));
+        }
+        return Json.writeText(json);
     }
 
-    int bytes() {
+    public int bytes() {
         return text().getBytes(StandardCharsets.UTF_8).length;
     }
 
@@ -119,7 +148,9 @@ public record Moderation(boolean locked, Map<ClientId, Ruling> rulings, boolean 
                     rulings.put(new ClientId(name), Ruling.read(client));
                 }
             }
-            return new Moderation(json.path("locked").booleanValue(), rulings, json.path("evicts").booleanValue());
+            JsonNode room = json.path("waiting_room");
+            return new Moderation((room.isObject() ? room : json).path("locked").booleanValue(), rulings,
+                    json.path("evicts").booleanValue(), Admissions.read(room));
         });
     }
 }

@@ -56,7 +56,10 @@ public record ModerationChange(Kind kind, Optional<ClientId> client, Ruling ruli
             case LOCK -> before.locked() ? before : lock(before, present);
             case UNLOCK -> new Moderation(false, before.with(before.rulings().keySet(), Ruling::uninvited).rulings());
         };
-        return kind == Kind.RULE && after.bytes() > Moderation.MAX_BYTES
+        // A kick is an empty ruling, also when it comes from a node of b07657a0.
+        boolean removes = kind == Kind.RESET || (kind == Kind.RULE && (ruling.bars() || ruling.equals(Ruling.NONE)));
+        after = after.with(removes ? before.admissions().without(about) : before.admissions());
+        return kind == Kind.RULE && !ruling.equals(Ruling.NONE) && after.bytes() > Moderation.MAX_BYTES
                 ? new Outcome(Optional.of(Problem.TOO_LARGE), before)
                 : new Outcome(Optional.empty(), after);
     }

@@ -23,7 +23,7 @@ public record Rights(boolean sendAudio, boolean sendVideo, boolean sendMessages,
     /** Empty if the answer gives none. An unknown name is blamed: who misspells a ban must not have allowed something. */
     public static Optional<Rights> read(Fields answer) {
         return answer.object(KEY).map(given -> {
-            List<String> known = Stream.concat(Right.texts().stream(), Stream.of(HIDDEN)).toList();
+            List<String> known = Stream.concat(Right.texts().stream(), Stream.of(HIDDEN, WaitTerms.CLAIM)).toList();
             if (!answer.any(KEY).properties().stream().map(Map.Entry::getKey).allMatch(known::contains)) {
                 answer.blame(KEY, "an unknown right (expected: " + String.join(", ", known) + ")");
             }

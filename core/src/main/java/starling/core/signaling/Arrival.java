@@ -13,6 +13,7 @@ import starling.core.member.ForwardingFilter;
 import starling.core.member.MediaTerms;
 import starling.core.member.Member;
 import starling.core.rights.Rights;
+import starling.core.rights.WaitTerms;
 import starling.core.terms.AuthAnswer;
 import starling.core.terms.AuthQuestion;
 import starling.core.terms.AuthVerdict;
@@ -31,6 +32,9 @@ import starling.core.terms.Terms;
 final class Arrival {
     /** A placement is asked for again if the client came into its channel later than that: homes move on after 10 s. */
     private static final long PLACEMENT_NANOS = 5_000_000_000L;
+
+    /** An older {@code reconnect.js} ends an attempt after 15 s. */
+    private static final Duration RECONNECTOR_WAIT = Duration.ofSeconds(12);
 
     private enum Step {
         /** Waiting for {@code connect}. */
@@ -208,6 +212,25 @@ final class Arrival {
     private List<Effect> open(long nowNanos) {
         enter(Step.OPENING, settings.limits().authorized(), nowNanos);
         return List.of(new Effect.Open(member));
+    }
+
+    WaitTerms waitTerms(String address) {
+        Duration limit = resume.map(said -> said.waits() ? WaitTerms.MAX_WAIT : RECONNECTOR_WAIT)
+                .or(member.quirks()::offerWait).orElse(WaitTerms.MAX_WAIT);
+        return new WaitTerms(terms.overrides().waitingRoom(), agent || byOffer ? Duration.ZERO : limit, address);
+    }
+
+    /** The channel has put the client into its waiting room, and will end the wait. Returns false if the client is not joining. */
+    boolean hold(long nowNanos) {
+        if (step == Step.OPENING) {
+            enter(Step.OPENING, WaitTerms.MAX_WAIT.plus(settings.limits().authorized()), nowNanos);
+        }
+        return step == Step.OPENING;
+    }
+
+    /** The C++ SDK ignores pings before the offer. */
+    boolean answersEarlyPings() {
+        return resume.filter(Resume::waits).isPresent();
     }
 
     /** Once it is waited for that the node serves again, by another placement. */

@@ -18,6 +18,7 @@ import starling.core.member.CloseReason;
 import starling.core.member.Member;
 import starling.core.member.Notify;
 import starling.core.member.RemoteTrack;
+import starling.core.rights.WaitTerms;
 import starling.core.terms.AuthVerdict;
 import starling.core.terms.CloseText;
 import starling.core.terms.SignalingSettings;
@@ -114,6 +115,16 @@ public abstract class ClientProtocol {
         LocalTransport transport = ReachedTransport.of(opened, arrival.terms().overrides().reached());
         setup.offered(transport, nowNanos);
         return negotiate(transport, sessionId, nowNanos);
+    }
+
+    /** Known from {@link Effect.Open} on. */
+    public WaitTerms waitTerms(String address) {
+        return arrival.waitTerms(address);
+    }
+
+    /** The client is in a waiting room, and {@link #onOpened} may take long. {@code json} is the event that tells it so. */
+    public List<Effect> onHeld(String json, long nowNanos) {
+        return List.of();
     }
 
     /** {@link Effect.Open} came too late: the node serves nobody now. */

@@ -37,6 +37,12 @@ final class KeepAlive {
         deadAt = nowNanos + timeoutNanos;
     }
 
+    /** Pings keep the WebSocket of a waiting client open through proxies. */
+    void hold(boolean watched, long nowNanos) {
+        pingAt = nowNanos + pingNanos;
+        deadAt = watched ? nowNanos + timeoutNanos : Long.MAX_VALUE;
+    }
+
     /**
      * Signaling has moved to data channels: pings are rarer, and none asks for statistics, since some clients would answer by data
      * channel and not with a pong.

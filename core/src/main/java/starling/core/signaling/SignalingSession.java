@@ -197,6 +197,15 @@ public final class SignalingSession extends ClientProtocol implements Movable {
         return turnOnly ? List.of(new Effect.RequireTurn(), offer) : List.of(offer);
     }
 
+    @Override
+    public List<Effect> onHeld(String json, long nowNanos) {
+        if (isClosed() || !arrival.hold(nowNanos)) {
+            return List.of();
+        }
+        keepAlive.hold(arrival.answersEarlyPings(), nowNanos);
+        return List.of(new Effect.Send(Label.WEBSOCKET, json));
+    }
+
     private List<Effect> onAnswer(Fields message, long nowNanos) {
         Optional<String> sdp = message.text("sdp");
         if (sdp.isEmpty()) {

@@ -15,7 +15,7 @@ final class WhipStatus {
     static int of(CloseReason reason) {
         return switch (reason) {
             case INVALID_JSON, INVALID_CONNECT -> BAD_REQUEST;
-            case AUTH_WEBHOOK_REFUSED, CHANNEL_LOCKED -> 403;
+            case AUTH_WEBHOOK_REFUSED, CHANNEL_LOCKED, WAITING_ROOM -> 403;
             case SPOTLIGHT_CONFLICT, SPOTLIGHT_NUMBER_CONFLICT -> 409;
             case AUTH_WEBHOOK_ERROR, SESSION_WEBHOOK_ERROR -> 502;
             case TYPE_DISCONNECT, DISCONNECTED_API, REDIRECTED, WEBSOCKET_CLOSED, DATA_CHANNEL_CLOSED,

@@ -18,6 +18,7 @@ import starling.core.member.SpeechTerms;
 import starling.core.member.SpotlightTerms;
 import starling.core.member.VideoParameters;
 import starling.core.rights.Rights;
+import starling.core.rights.WaitTerms;
 import starling.core.sdp.OpusParameters;
 
 /**
@@ -120,7 +121,8 @@ public record AuthAnswer(AuthVerdict verdict, String problem, List<String> ignor
                         streaming(answer), Optional.ofNullable(answer.any(SpeechTerms.LANGUAGE).textValue()),
                         regions(answer),
                         answer.flag(EncryptionMark.KEY)),
-                FilterReader.read(answer), Rights.read(answer));
+                FilterReader.read(answer), Rights.read(answer),
+                answer.object(Rights.KEY).flatMap(rights -> rights.flag(WaitTerms.CLAIM)));
     }
 
     private static MediaOverrides media(Fields answer) {

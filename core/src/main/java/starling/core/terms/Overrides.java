@@ -18,12 +18,13 @@ import starling.core.rights.Rights;
 public record Overrides(Optional<ClientId> clientId, Optional<BundleId> bundleId, MediaOverrides media,
         SimulcastOverrides simulcast, SpotlightOverrides spotlight, GivenMetadata metadata, ReachOverrides reached,
         DataChannelOverrides dataChannels,
-        ServiceOverrides service, Optional<ForwardingFilters> filters, Optional<Rights> rights) {
+        ServiceOverrides service, Optional<ForwardingFilters> filters, Optional<Rights> rights,
+        Optional<Boolean> waitingRoom) {
     /** Everything stays as it is. */
     public static final Overrides NONE = new Overrides(Optional.empty(), Optional.empty(), MediaOverrides.NONE,
             SimulcastOverrides.NONE, SpotlightOverrides.NONE, GivenMetadata.NONE, ReachOverrides.NONE,
             DataChannelOverrides.NONE,
-            ServiceOverrides.NONE, Optional.empty(), Optional.empty());
+            ServiceOverrides.NONE, Optional.empty(), Optional.empty(), Optional.empty());
 
     public Optional<PlayoutDelay> playoutDelay() {
         return media.playoutDelay();
@@ -34,6 +35,6 @@ public record Overrides(Optional<ClientId> clientId, Optional<BundleId> bundleId
         GivenMetadata without = new GivenMetadata(metadata.offer(), metadata.events(), metadata.notified(),
                 JsonText.NONE);
         return new Overrides(clientId, bundleId, media, simulcast, spotlight, without, reached, dataChannels, service,
-                filters, rights);
+                filters, rights, waitingRoom);
     }
 }

@@ -85,7 +85,7 @@ public class AuthAnswerTest {
                 new ServiceOverrides(Optional.of(false), Optional.of(true), Optional.of(false), Optional.of(true),
                         Optional.of(60), Optional.of(3), Optional.of(100), Optional.of(true), Optional.empty(),
                         Optional.empty(), List.of(), Optional.empty()),
-                FilterReader.parse("[{\"action\":\"block\"}]"), Optional.empty()), overrides);
+                FilterReader.parse("[{\"action\":\"block\"}]"), Optional.empty(), Optional.empty()), overrides);
         assertEquals("[1.10]", overrides.metadata().offer().toString());
         assertEquals("\"e\"", overrides.metadata().events().toString());
         assertEquals("{\"n\":null}", overrides.metadata().notified().toString());

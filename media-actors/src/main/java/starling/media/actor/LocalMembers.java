@@ -21,6 +21,7 @@ import starling.core.json.JsonText;
 import starling.core.member.CloseReason;
 import starling.core.member.Member;
 import starling.core.member.NotifyMetadata;
+import starling.core.rights.Transfer;
 import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.ConnectionCommand;
 import starling.media.actor.command.StreamChange;
@@ -191,6 +192,14 @@ public final class LocalMembers implements MemberPort {
     @Override
     public int push(MemberSelection selection, String json) {
         return tell(selection, new ConnectionCommand.Pushed(json));
+    }
+
+    @Override
+    public CompletionStage<Integer> transfer(MemberSelection selection, Transfer transfer) {
+        return established(Optional.of(selection.channel()), Optional.empty()).map(ConnectionTable.Row::member)
+                .filter(member -> selection.selects(member) && !(transfer.byModerator() && member.rights().hidden()))
+                .map(member -> node.approval().auth().transfer(member, transfer).thenApply(told -> told ? 1 : 0))
+                .reduce(CompletableFuture.completedStage(0), (sum, one) -> sum.thenCombine(one, Integer::sum));
     }
 
     private int tell(MemberSelection selection, ConnectionCommand message) {

@@ -51,6 +51,9 @@ public interface LocalChannel {
     /** Describes a participant for a webhook. */
     ConnectionFacts facts(Participant.Local participant);
 
+    /** Decides again, soon, about the clients that a feature {@linkplain ParticipantEvents#holds holds}. */
+    void reconsider();
+
     /** Sets the recording that lists of channels show. */
     void showRecording(Optional<RecordingOrder> recording);
 

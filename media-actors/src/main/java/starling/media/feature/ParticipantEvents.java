@@ -1,6 +1,7 @@
 package starling.media.feature;
 
 import java.util.Optional;
+import java.util.function.Consumer;
 import starling.core.id.ConnectionId;
 import starling.core.member.Member;
 import starling.core.rights.Identity;
@@ -13,6 +14,14 @@ public interface ParticipantEvents {
     default Optional<ConnectionCommand> refusal(Member member, Identity identity) {
         return Optional.empty();
     }
+
+    /** Whether a client that is not refused has to wait outside. Both are asked again with each {@link LocalChannel#reconsider}. */
+    default boolean holds(Member member, Identity identity, Consumer<ConnectionCommand> connection) {
+        return false;
+    }
+
+    /** A client that was held has left, or was refused. */
+    default void leftOutside(ConnectionId id) {}
 
     /** A participant has entered here. Its media is not open yet. */
     default void entered(Participant.Local participant) {}

@@ -8,6 +8,7 @@ import starling.core.id.ChannelId;
 import starling.core.id.ClientId;
 import starling.core.id.ConnectionId;
 import starling.core.id.SessionId;
+import starling.core.rights.Transfer;
 import starling.media.move.MovePort;
 import starling.media.move.StandbyPort;
 import starling.media.port.RecorderPort;
@@ -50,6 +51,9 @@ public interface MemberPort {
      * @return how many
      */
     int push(MemberSelection selection, String json);
+
+    /** Returns how many of the selected connections were told to go to another channel. */
+    CompletionStage<Integer> transfer(MemberSelection selection, Transfer transfer);
 
     /**
      * Ends a session here at once, and all its connections as {@code DISCONNECTED-API}.

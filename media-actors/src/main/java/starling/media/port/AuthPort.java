@@ -4,7 +4,9 @@ import java.net.InetAddress;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import starling.core.member.Member;
 import starling.core.rights.Identity;
+import starling.core.rights.Transfer;
 import starling.core.terms.AuthQuestion;
 import starling.core.terms.AuthVerdict;
 import starling.core.terms.Overrides;
@@ -51,6 +53,11 @@ public interface AuthPort {
 
     default CompletionStage<AuthVerdict> authorizeWithTicket(AuthQuestion question, InetAddress client, Ticket ticket) {
         return authorize(question, client);
+    }
+
+    /** Tells a connection of this node to go to another channel, with a ticket if it needs one. Returns false if its client cannot follow. */
+    default CompletionStage<Boolean> transfer(Member member, Transfer transfer) {
+        return CompletableFuture.completedStage(false);
     }
 
     default Counts counts() {

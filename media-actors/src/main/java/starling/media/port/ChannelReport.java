@@ -52,6 +52,14 @@ public sealed interface ChannelReport {
     /** A connection that had entered is gone before its media came up. */
     record ConnectionFailed(ConnectionFacts facts, ConnectionEnd end) implements OfConnection {}
 
+    /** A client has come into the waiting room, or is no longer there. */
+    record Waited(String type, SessionId session, Member guest, JsonText data, Instant at) implements ChannelReport {
+        @Override
+        public ChannelId channel() {
+            return guest.channelId();
+        }
+    }
+
     /** A session has begun. */
     record SessionCreated(SessionFacts facts) implements OfSession {}
 

@@ -146,6 +146,7 @@ public final class BranchActor extends AbstractBehavior<BranchCommand> {
                 .onMessage(UpdateDue.class, run(message -> update()))
                 .onMessage(RosterDue.class, run(message -> roster.expire(link.pendingHere())))
                 .onMessage(LocalFeatures.Task.class, run(message -> message.task().run()))
+                .onMessage(LocalFeatures.Reconsider.class, run(message -> session.gate().reconsider()))
                 .onMessage(BranchSession.IdleElapsed.class, run(message -> link.askToEnd()))
                 .onMessage(CoordinatorLink.Unanswered.class, run(message -> onUnanswered()))
                 .onMessage(CoordinatorLink.PollDue.class, run(message -> poll()))

@@ -291,6 +291,20 @@ final class BranchSession implements SessionGate.Door {
     }
 
     @Override
+    public boolean holds(BranchCommand.Join join) {
+        boolean held = features.holds(join);
+        if (held) {
+            ending.cancel();
+        }
+        return held;
+    }
+
+    @Override
+    public void leftOutside(ConnectionId id) {
+        features.each(part -> part.leftOutside(id));
+    }
+
+    @Override
     public void enter(BranchCommand.Join join) {
         occupied();
         enter.accept(join);

@@ -41,6 +41,8 @@ final class LocalFeatures implements LocalChannel {
     /** A feature's timer has fired, or another thread has something for it. */
     record Task(Runnable task) implements BranchCommand {}
 
+    record Reconsider() implements BranchCommand {}
+
     private final BranchContext branch;
     private final ChannelMembers members;
     private final ChannelEvents events;
@@ -72,6 +74,11 @@ final class LocalFeatures implements LocalChannel {
 
     Optional<ConnectionCommand> refusal(Member member, Identity identity) {
         return parts.values().stream().flatMap(part -> part.refusal(member, identity).stream()).findFirst();
+    }
+
+    boolean holds(BranchCommand.Join join) {
+        return parts.values().stream()
+                .anyMatch(part -> part.holds(join.member(), join.identity(), join.connection()::tell));
     }
 
     List<FeatureState> freezing(ConnectionId id) {
@@ -189,6 +196,11 @@ final class LocalFeatures implements LocalChannel {
     @Override
     public ConnectionFacts facts(Participant.Local participant) {
         return reports.facts((ChannelMembers.Entry) participant);
+    }
+
+    @Override
+    public void reconsider() {
+        branch.self().tell(new Reconsider());
     }
 
     @Override

@@ -38,6 +38,12 @@ final class SessionGate {
         /** What ends the connection of one who may not enter; empty: he may. */
         Optional<ConnectionCommand> refusal(Member member, Identity identity);
 
+        /** Whether it has to stay in the waiting room. */
+        boolean holds(BranchCommand.Join join);
+
+        /** One that was held is gone. */
+        void leftOutside(ConnectionId id);
+
         void enter(BranchCommand.Join join);
 
         /** The channel's session is this one. */
@@ -70,6 +76,8 @@ final class SessionGate {
     private final Roster roster;
     private final Door door;
     private final Map<ConnectionId, BranchCommand.Join> waiting = new LinkedHashMap<>();
+    /** Those in the waiting room. They need no seat, and get no answer from the coordinator. */
+    private final Map<ConnectionId, BranchCommand.Join> held = new LinkedHashMap<>(0);
     private final SessionSeats seats;
     private SessionPhase phase = SessionPhase.IDLE;
     private SessionTerms terms = SessionTerms.NONE;
@@ -115,7 +123,8 @@ final class SessionGate {
 
     /** Whether the channel may not end yet: somebody waits or moves, or an answer is to come. */
     boolean isBusy() {
-        return !waiting.isEmpty() || phase == SessionPhase.ASKING || roster.hasMigrations();
+        return !waiting.isEmpty() || roster.has(Roster.State.WAITING) || phase == SessionPhase.ASKING
+                || roster.hasMigrations();
     }
 
     void join(BranchCommand.Join join) {
@@ -156,16 +165,42 @@ final class SessionGate {
         }
     }
 
-    /** Whether the member may be in the session at all; it is refused if not. */
+    /** Whether the member may be in the session now. If not, it is refused or held. */
     private boolean fits(BranchCommand.Join join) {
-        Optional<ConnectionCommand> refusal = door.refusal(join.member(), join.identity())
-                .or(() -> terms.conflict(join.member()).map(ConnectionCommand.Ended::new));
-        refusal.ifPresent(how -> refuse(join.member().connectionId(), how));
+        ConnectionId id = join.member().connectionId();
+        Optional<ConnectionCommand> refusal = door.refusal(join.member(), join.identity());
+        if (refusal.isEmpty() && door.holds(join)) {
+            waiting.remove(id);
+            held.put(id, join);
+            roster.hold(id);
+            return false;
+        }
+        refusal = refusal.or(() -> terms.conflict(join.member()).map(ConnectionCommand.Ended::new));
+        refusal.ifPresent(how -> refuse(id, how));
         return refusal.isEmpty();
+    }
+
+    /** Decides again about those in the waiting room. */
+    void reconsider() {
+        for (BranchCommand.Join join : List.copyOf(held.values())) {
+            ConnectionId id = join.member().connectionId();
+            Optional<ConnectionCommand> refusal = door.refusal(join.member(), join.identity());
+            if (refusal.isPresent()) {
+                refuse(id, refusal.get());
+            } else if (!door.holds(join)) {
+                held.remove(id);
+                roster.leave(id);
+                join(join);
+            }
+        }
     }
 
     /** A connection is gone. */
     void left(ConnectionId id) {
+        if (held.remove(id) != null) {
+            roster.leave(id);
+            door.leftOutside(id);
+        }
         boolean waited = waiting.remove(id) != null;
         if (seats.has(id) || waited && shared && terms.limited()) {
             seats.free(id);
@@ -268,6 +303,7 @@ final class SessionGate {
      */
     void stop(Runnable late) {
         refuseAll(CloseReason.CHANNEL_UNAVAILABLE);
+        List.copyOf(held.keySet()).forEach(id -> refuse(id, CloseReason.CHANNEL_UNAVAILABLE));
         if (asked != null) {
             asked.whenComplete((answer, failure) -> {
                 if (failure == null && answer.isPresent()) {
@@ -372,7 +408,7 @@ final class SessionGate {
     }
 
     private void refuse(ConnectionId id, ConnectionCommand how) {
-        BranchCommand.Join join = waiting.get(id);
+        BranchCommand.Join join = waiting.getOrDefault(id, held.get(id));
         if (join != null) {
             left(id);
             join.connection().tell(how);

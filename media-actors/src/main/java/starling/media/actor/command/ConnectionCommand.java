@@ -54,6 +54,9 @@ public interface ConnectionCommand {
     /** The channel has taken the member in. */
     record Joined(ActorRef<BranchCommand> channel, SessionId session) implements UntilClosing {}
 
+    /** The connection is in its channel's waiting room, and its client gets this event. */
+    record Held(String json) implements UntilClosing {}
+
     /** The complete list of tracks this client should receive, oldest first. */
     record PeersChanged(List<RemoteTrack> wanted) implements UntilClosing {}
 

@@ -408,7 +408,8 @@ public final class ConnectionEffects {
         }
         member = Optional.of(open.member());
         streams.begin(open.member());
-        nodeActor.tell(new NodeCommand.JoinChannel(open.member(), channelSession, context.getSelf(), media, identity));
+        nodeActor.tell(new NodeCommand.JoinChannel(open.member(), channelSession, context.getSelf(), media,
+                identity.with(protocol.waitTerms(socket.client().getHostAddress()))));
     }
 
     /** Has the client's next statistics told there, too; who asks too many times at once hears nothing. */

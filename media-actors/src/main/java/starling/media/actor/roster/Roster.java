@@ -42,6 +42,8 @@ public final class Roster {
 
     /** docs/architecture.md has the diagram. */
     public enum State {
+        /** On this node, in the waiting room. It is no participant yet, and gets nothing. */
+        WAITING,
         /** On this node; its media is not connected yet. */
         JOINING,
         /** On this node, and announced to the others. */
@@ -62,6 +64,10 @@ public final class Roster {
         SENDING,
         /** On no node that lists it. The entry remains only for its epoch. */
         ENDED;
+
+        boolean isUnannounced() {
+            return this == WAITING || this == JOINING;
+        }
 
         boolean isListed() {
             return this == REMOTE || this == UNCONFIRMED;
@@ -136,6 +142,10 @@ public final class Roster {
 
     // Inputs from this node's connections.
 
+    public void hold(ConnectionId id) {
+        takeHere(entry(id), State.WAITING, 0);
+    }
+
     public void join(ConnectionId id) {
         takeHere(entry(id), State.JOINING, 0);
     }
@@ -166,7 +176,7 @@ public final class Roster {
     /** Its connection has been handed to another node. */
     public void depart(ConnectionId id, Location target, Deadline deadline) {
         Entry entry = entries.get(id);
-        if (entry == null || !entry.here || entry.state == State.JOINING) {
+        if (entry == null || !entry.here || entry.state.isUnannounced()) {
             return;
         }
         entry.here = false;
@@ -423,7 +433,7 @@ public final class Roster {
 
     private static boolean isStale(Entry entry, int epoch) {
         return entry.here && entry.node == null
-                ? epoch <= entry.epoch || entry.state == State.JOINING
+                ? epoch <= entry.epoch || entry.state.isUnannounced()
                 : epoch < entry.epoch && !entry.nodeRemoved;
     }
 

@@ -38,12 +38,18 @@ public record ChangeModeration(ModerationChange change) implements CoordinatorRe
         boolean idle = !changed && change.kind() == ModerationChange.Kind.UNMUTE && change.by().isPresent();
         return outcome.problem().isPresent() || idle
                 ? new Decision(session, outcome.problem(), Moderated.NONE, List.of())
-                : new Decision(session, Optional.empty(), Moderated.of(state.snapshot()),
-                        coordinator.locals().stream().map(local -> local.node().node()).toList());
+                : toEnforce(coordinator);
+    }
+
+    /** The current state, for all nodes of the channel. */
+    public static Decision toEnforce(Coordinator coordinator) {
+        return new Decision(coordinator.session().orElseThrow(), Optional.empty(),
+                Moderated.of(coordinator.state(LocalModeration.STATE).snapshot()),
+                coordinator.locals().stream().map(local -> local.node().node()).toList());
     }
 
     /** Guests on their first connection last, and otherwise senders first. */
-    private static List<ClientId> present(Coordinator coordinator) {
+    public static List<ClientId> present(Coordinator coordinator) {
         return Stream.concat(coordinator.participants()
                 .filter(MemberFacts::rememberedByLock)
                 .sorted(Comparator

@@ -54,6 +54,7 @@ public class RosterTest {
     /** Each leads to a state with epoch 1, on this node or on A. */
     private Map<String, Runnable> states() {
         Map<String, Runnable> states = new LinkedHashMap<>();
+        states.put("WAITING", () -> roster.hold(id));
         states.put("JOINING", () -> roster.join(id));
         states.put("LOCAL", () -> arrive(1));
         states.put("FROZEN", () -> {
@@ -134,6 +135,7 @@ public class RosterTest {
                 connect                    JOINING     > LOCAL
                 freeze                     LOCAL       > FROZEN
                 stay                       FROZEN      > LOCAL
+                leave                      WAITING     > ENDED
                 leave                      JOINING     > ENDED
                 leave                      LOCAL       > ENDED
                 leave                      FROZEN      > ENDED
