@@ -12,7 +12,7 @@ usage: starling setup NAME [--address IP] [--dry-run] [--ca URL] [--email ADDRES
 
 Sets up the systemd service for calls at https://NAME, with signaling and TURN on port 443. Run it as root.
 It checks the name and the ports, gets a certificate with certbot, creates an API token and an invitation key,
-appends the missing settings to $SERVICE_CONF, restarts the service, and prints an invitation link.
+appends the missing settings to $SERVICE_CONF, restarts the service, and prints invitation links.
 It changes no existing setting. A repeated run restarts a running service only if it adds a setting.
 
 By requesting a certificate you accept the CA's terms of service. The CA must reach TCP port 80.
@@ -200,6 +200,8 @@ print_result() {
     if [ -n "$invitation_keys" ]; then
         say "An invitation to the channel lobby follows; \`$typed invite CHANNEL\` creates more."
         { "$scripts/starling" invite lobby >/dev/null || true; } 2>&1
+        say "A meeting with a host and a waiting room follows; \`$typed invite CHANNEL --meeting\` creates more."
+        { "$scripts/starling" invite meeting --meeting >/dev/null || true; } 2>&1
     else
         say 'There is no invitation link, because auth_webhook_url or invitation_jwks_url admits the clients.'
     fi

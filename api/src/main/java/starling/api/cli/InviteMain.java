@@ -32,7 +32,7 @@ import starling.core.settings.NodeSettings;
 record InviteMain(Path root, PrintStream out, PrintStream err, Instant now) {
     static final String USAGE = """
             usage: starling invite CHANNEL [--client-id ID] [--name NAME] [--role ROLES] [--rights RIGHTS] [--valid TIME]
-                                           [--from MOMENT] [--lifetime TIME] [--regions LIST] [--url URL]
+                                           [--from MOMENT] [--lifetime TIME] [--regions LIST] [--url URL] [--meeting]
                    starling invite --new-key
                    both: [--key NAME] [--private-key FILE] [--keys FILE] [--config FILE]
 
@@ -43,12 +43,14 @@ record InviteMain(Path root, PrintStream out, PrintStream err, Instant now) {
               --name NAME         the display name
               --role ROLES        allowed roles, separated by commas: sendrecv, sendonly, recvonly (default: all)
               --rights RIGHTS     permissions, as in moderate,send_video=false. The names are send_audio, send_video,
-                                  send_messages, moderate and hidden (default: the three send permissions)
+                                  send_messages, moderate, hidden and waiting_room (default: the three send permissions)
               --valid TIME        how long the token is valid, as in 90s, 15m, 2h, 7d (default: 1h)
               --from MOMENT       start of validity, as in 2027-01-31T09:00Z (default: now)
               --lifetime TIME     maximum duration of each connection (default: unlimited)
               --regions LIST      the regions that may serve it, as in eu-west,eu-north (default: all)
               --url URL           the node's public URL, for the link (default: as configured)
+              --meeting           two tokens and links: first the host's, then one for guests, who wait until the host
+                                  admits them. --client-id and --name are the host's, --role and --rights the guests'
               --new-key           add a key to the keys file; running nodes load it within 10 s
               --key NAME          the key's name (default: the last key signs; a new one is named by the time)
               --private-key FILE  sign with this PEM file (ES256 instead of HS256); --new-key creates it
@@ -88,8 +90,12 @@ record InviteMain(Path root, PrintStream out, PrintStream err, Instant now) {
         Path conf = config.orElse(root.resolve("config/sora.conf"));
         Path keys = options.path("--keys").or(() -> configured).orElse(conf.resolveSibling("invitation.keys"))
                 .toAbsolutePath();
-        if (options.channel().isPresent()) {
-            invite(options, keys, loaded);
+        if (options.text(InviteOptions.MEETING).isPresent()) {
+            invite(options, options.meetingClaims(now, true), "To join as the host", keys, loaded);
+            invite(options, options.meetingClaims(now, false), "For guests, who wait until the host admits them", keys,
+                    loaded);
+        } else if (options.channel().isPresent()) {
+            invite(options, options.claims(now), "To join", keys, loaded);
         } else {
             newKey(options, keys, root.resolve(settings.dataDir()));
         }
@@ -99,9 +105,9 @@ record InviteMain(Path root, PrintStream out, PrintStream err, Instant now) {
         }
     }
 
-    private void invite(InviteOptions options, Path keys, LoadedSettings loaded) throws CommandException, IOException {
+    private void invite(InviteOptions options, ObjectNode claims, String purpose, Path keys, LoadedSettings loaded)
+            throws CommandException, IOException {
         NodeSettings settings = loaded.settings();
-        ObjectNode claims = options.claims(now);
         if (Files.notExists(keys)) {
             throw new IOException(
                     keys + ": does not exist (expected: keys; starling invite --new-key makes the first)");
@@ -110,7 +116,7 @@ record InviteMain(Path root, PrintStream out, PrintStream err, Instant now) {
                 options.path("--private-key"));
         out.println(token);
         String node = options.text("--url").orElseGet(() -> InviteLink.node(withOwnUrl(loaded)));
-        err.println("Valid until " + Instant.ofEpochSecond(claims.path("exp").longValue()) + ". To join"
+        err.println("Valid until " + Instant.ofEpochSecond(claims.path("exp").longValue()) + ". " + purpose
                 + (settings.callPage() ? "" : ", once the node has call_page = true") + ":\n"
                 + InviteLink.call(node, token));
         if (settings.devtools()) {

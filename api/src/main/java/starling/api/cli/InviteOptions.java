@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import starling.core.json.Json;
+import starling.core.rights.WaitTerms;
 import starling.core.terms.AuthAnswer;
 
 /**
@@ -23,6 +24,8 @@ import starling.core.terms.AuthAnswer;
  * @param values by option
  */
 record InviteOptions(Optional<String> channel, Map<String, String> values) {
+    static final String MEETING = "--meeting";
+
     private static final List<String> OF_KEYS = List.of("--key", "--private-key", "--keys", "--config");
     private static final List<String> OF_TOKENS = List.of("--client-id", "--name", "--role", "--rights", "--valid",
             "--from", "--lifetime", "--regions", "--url");
@@ -38,6 +41,8 @@ record InviteOptions(Optional<String> channel, Map<String, String> values) {
             String[] option = word.split("=", 2);
             if (word.equals("--new-key")) {
                 newKey = true;
+            } else if (word.equals(MEETING)) {
+                values.put(MEETING, "");
             } else if (OF_KEYS.contains(option[0]) || OF_TOKENS.contains(option[0])) {
                 CommandException.expect(option.length == 2 || !words.isEmpty(),
                         word + ": no value (see invite --help)");
@@ -85,6 +90,21 @@ record InviteOptions(Optional<String> channel, Map<String, String> values) {
             claims.put("nbf", from);
         }
         return claims.put("exp", from + seconds("--valid"));
+    }
+
+    /** The host's token has the identity. The guests share the other one, so it must not name anybody. */
+    ObjectNode meetingClaims(Instant now, boolean host) throws CommandException {
+        ObjectNode claims = claims(now);
+        ObjectNode rights = claims.withObjectProperty("rights").put(WaitTerms.CLAIM, true);
+        CommandException.expect(!rights.has("moderate") && !rights.has("hidden"),
+                "--rights: with --meeting they are the guests' (expected: send_audio, send_video or send_messages)");
+        if (host) {
+            claims.remove("role");
+            rights.removeAll().put("moderate", true).put(WaitTerms.CLAIM, true);
+        } else {
+            claims.remove(List.of("sub", "name"));
+        }
+        return claims;
     }
 
     private long seconds(String option) throws CommandException {

@@ -65,6 +65,20 @@ class InviteMainTest {
     }
 
     @Test
+    void shouldWriteAHostsAndAGuestsToken() {
+        assertEquals(0, run("room --meeting --client-id ada --name Ada --role recvonly --rights send_messages=false"));
+
+        assertEquals(
+                "{'channel_id':'room','sub':'ada','name':'Ada','rights':{'moderate':true,'waiting_room':true},'exp':3600}",
+                part(1));
+        assertEquals(
+                "{'channel_id':'room','role':['recvonly'],'rights':{'send_messages':false,'waiting_room':true},'exp':3600}",
+                part(3));
+        assertEquals(2, out.toString(UTF_8).lines()
+                .filter(token -> err.toString(UTF_8).contains("/call/#token=" + token)).count());
+    }
+
+    @Test
     void shouldNameTheConfiguredIssuerAndAudience() throws Exception {
         Files.writeString(conf,
                 "invitation_keys_file = invitation.keys\ninvitation_issuer = \"me\"\ninvitation_audience = a, b");
@@ -89,7 +103,8 @@ class InviteMainTest {
 
     @ParameterizedTest
     @CsvSource({"2, --valid 1h, either a channel or --new-key", "2, room --valid soon, not a time",
-            "2, room --from 9, not a moment", "2, room --name, no value", "2, room --sub a, unknown argument",
+            "2, room --meeting --rights moderate, they are the guests", "2, room --from 9, not a moment",
+            "2, room --name, no value", "2, room --sub a, unknown argument",
             "2, --new-key --name a, makes no token", "1, room --rights fly, only booleans send_audio",
             "1, room --role host, expected sendrecv", "1, room --key other, has [first HS256]",
             "1, --new-key --key first, the name of an earlier key",
