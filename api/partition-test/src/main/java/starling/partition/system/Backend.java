@@ -42,6 +42,9 @@ public final class Backend {
             Client client = history.clients.get(body.at("/metadata/access_token").asInt());
             client.connectionId = body.path("connection_id").asText();
             answer.put("allowed", true).put("client_id", client.name);
+            if (channel.story().tellsToWait() && client.name.equals(Command.LATE_JOINER)) {
+                answer.putObject("starling_rights").put("waiting_room", true);
+            }
             if (!client.forbiddenNodes.isEmpty()) {
                 cluster.nodes().filter(node -> !client.forbiddenNodes.contains(node))
                         .mapToObj(cluster::region).distinct()

@@ -35,6 +35,8 @@ public final class Client {
     public volatile int standby;
     /** The same when the first fault struck. */
     volatile int standbyAtFault;
+    /** When it first got a message that a waiting guest must not get. Only simulated clients note it. */
+    public volatile long informed = History.NEVER;
     public volatile long joined = History.NEVER;
     /** When it left of its own accord. */
     public volatile long left = History.NEVER;

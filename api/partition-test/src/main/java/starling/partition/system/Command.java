@@ -21,7 +21,7 @@ public record Command(String channel, Step step, int via, long sent, long answer
 
     /** What a story can do. */
     public enum Step {
-        DISCONNECT_CHANNEL, DISCONNECT, TERMINATE, KICK, BAN, MUTE, UNMUTE, LOCK, FILTER, SET_STATE, START_RECORDING, STOP_RECORDING, MOVE, JOIN, REJOIN, SUBJECT_LEAVES, OTHERS_LEAVE, GUEST_RECONNECTS, LIST
+        DISCONNECT_CHANNEL, DISCONNECT, TERMINATE, KICK, BAN, MUTE, UNMUTE, LOCK, FILTER, SET_STATE, START_RECORDING, STOP_RECORDING, MOVE, JOIN, REJOIN, SUBJECT_LEAVES, OTHERS_LEAVE, GUEST_RECONNECTS, LIST, WAITING_ROOM, KNOCK, ADMIT
     }
 
     /** Classifies a response of the API. */
@@ -53,7 +53,7 @@ public record Command(String channel, Step step, int via, long sent, long answer
             case MUTE -> sender.name.equals(SUBJECT);
             case FILTER -> sender.name.equals(SUBJECT) && sender != receiver;
             case BAN -> ends(sender) || ends(receiver);
-            case LOCK -> locksOut(sender) || locksOut(receiver);
+            case LOCK, WAITING_ROOM -> locksOut(sender) || locksOut(receiver);
             default -> false;
         };
     }

@@ -11,6 +11,8 @@ public enum Invariant {
     ENDED_STAYS_ENDED,
     /** No media passes a confirmed mute, filter, ban or lock. */
     NO_FORBIDDEN_MEDIA,
+    /** A guest who is told to wait gets no offer, event or media until it is admitted. */
+    GUEST_LEARNS_NOTHING,
     /** Confirmed state holds, and all nodes agree on it after the repair. */
     STATE_HOLDS,
     /** Webhooks report one start and one end of each connection and session, and no media follows the end. */

@@ -132,6 +132,9 @@ public record Scenario(long seed, Fault fault, Role role, SecondFault second, bo
         Story story = random.nextInt(5) < 2
                 ? pick(random, pick(random, Story.ENDING).variants())
                 : pick(random, Story.OTHERS);
+        // Chosen without the generator, so that the other schedules of a seed stay as they are.
+        int waiting = Math.floorMod(plain.id.hashCode(), 10 * Story.WAITING.size());
+        story = waiting < Story.WAITING.size() && !story.isLimited() ? Story.WAITING.get(waiting) : story;
         Window window = pick(random, SIMULATED_WINDOWS);
         return new Channel(plain.id, story, window,
                 pick(random, weighted(List.of(Layout.values()), List.of(Layout.ONE_NODE))),

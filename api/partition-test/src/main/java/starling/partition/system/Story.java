@@ -1,5 +1,6 @@
 package starling.partition.system;
 
+import static starling.partition.system.Command.Step.ADMIT;
 import static starling.partition.system.Command.Step.BAN;
 import static starling.partition.system.Command.Step.DISCONNECT;
 import static starling.partition.system.Command.Step.DISCONNECT_CHANNEL;
@@ -7,6 +8,7 @@ import static starling.partition.system.Command.Step.FILTER;
 import static starling.partition.system.Command.Step.GUEST_RECONNECTS;
 import static starling.partition.system.Command.Step.JOIN;
 import static starling.partition.system.Command.Step.KICK;
+import static starling.partition.system.Command.Step.KNOCK;
 import static starling.partition.system.Command.Step.LOCK;
 import static starling.partition.system.Command.Step.MOVE;
 import static starling.partition.system.Command.Step.MUTE;
@@ -18,6 +20,7 @@ import static starling.partition.system.Command.Step.STOP_RECORDING;
 import static starling.partition.system.Command.Step.SUBJECT_LEAVES;
 import static starling.partition.system.Command.Step.TERMINATE;
 import static starling.partition.system.Command.Step.UNMUTE;
+import static starling.partition.system.Command.Step.WAITING_ROOM;
 
 import java.util.List;
 import java.util.stream.Stream;
@@ -46,6 +49,18 @@ public record Story(List<Command.Step> before, List<Command.Step> during, List<C
             new Story(List.of(), List.of(SUBJECT_LEAVES), List.of(REJOIN)),
             new Story(List.of(START_RECORDING, OTHERS_LEAVE), List.of(SET_STATE), List.of(JOIN)),
             new Story(List.of(SET_STATE), List.of(GUEST_RECONNECTS), List.of()));
+
+    /** Only the simulation plays these. Without {@code WAITING_ROOM}, the auth webhook tells the guests to wait. */
+    static final List<Story> WAITING = List.of(
+            new Story(List.of(), List.of(WAITING_ROOM, KNOCK), List.of(KNOCK)),
+            new Story(List.of(KNOCK), List.of(KNOCK), List.of(KNOCK, ADMIT)),
+            new Story(List.of(SET_STATE, KNOCK), List.of(ADMIT), List.of()));
+
+    /** Whether the auth webhook tells late joiners to wait. */
+    boolean tellsToWait() {
+        List<Command.Step> steps = Stream.of(before, during, after).flatMap(List::stream).toList();
+        return steps.contains(KNOCK) && !steps.contains(WAITING_ROOM);
+    }
 
     /** One of {@link #ENDING} as it is, called again as the manual advises, and followed by a client that begins the next session. */
     List<Story> variants() {

@@ -17,6 +17,8 @@ import starling.partition.system.Testbed.Answer;
 /** Plays the story of one channel: joins its clients, and sends and records its commands. */
 @NullMarked
 record StoryPlayer(Scenario.Channel channel, Testbed cluster, History history) {
+    /** A guest is in the list by then, unless a fault delays it. */
+    private static final long KNOCK_MILLIS = 1_500;
     private static final String GUEST = "guest";
     private static final String MODERATION = "Starling_20261226.";
 
@@ -99,11 +101,30 @@ record StoryPlayer(Scenario.Channel channel, Testbed cluster, History history) {
             case MOVE -> call(via, "Starling_20261225.MoveChannel", body().put("node_name", cluster.name(via)));
             case LIST -> call(via, "Sora_20201013.ListChannelConnections", body());
             case JOIN -> join(Command.LATE_JOINER, channel.late(), via);
+            case WAITING_ROOM -> call(via, "Starling_20261227.SetWaitingRoom", body());
+            case ADMIT -> call(via, "Starling_20261227.AdmitGuests", body().put("all", true));
+            case KNOCK -> {
+                var unused = join(Command.LATE_JOINER, channel.late(), via);
+                yield cluster.delay(KNOCK_MILLIS).thenApply(due -> new Answer(200, ""));
+            }
             case REJOIN -> join(Command.SUBJECT, channel.late(), via);
             case SUBJECT_LEAVES -> leave(Command.SUBJECT::equals);
             case OTHERS_LEAVE -> leave(name -> !name.equals(Command.SUBJECT));
             case GUEST_RECONNECTS -> leave(GUEST::equals).thenCompose(left -> join(GUEST, channel.guest(), via));
         };
+    }
+
+    List<Finding> checkGuests() {
+        long admitted = history.commands.stream()
+                .filter(command -> command.channel().equals(channel.id()) && command.step() == Step.ADMIT)
+                .mapToLong(Command::sent).min().orElse(History.NEVER);
+        return history.clients(channel.id())
+                .filter(client -> channel.story().tellsToWait() && client.name.equals(Command.LATE_JOINER)
+                        && Math.min(client.informed, client.joined) < admitted)
+                .map(client -> new Finding(Invariant.GUEST_LEARNS_NOTHING,
+                        channel.id() + ": " + client + " got in at " + Math.min(client.informed, client.joined)
+                                + " ms, unadmitted"))
+                .toList();
     }
 
     /** Asks every node for the state that the story has changed, and judges the answers. */

@@ -5,10 +5,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import starling.core.agent.AgentLink;
 import starling.core.signaling.Label;
 import starling.media.port.SignalingInput;
@@ -31,6 +34,13 @@ final class SignalingModel {
             });
 
     final CompletableFuture<Boolean> joined = new CompletableFuture<>();
+    /** Everything that it has received. */
+    final List<JsonNode> received = new ArrayList<>();
+    /** May change {@code connect}. */
+    Consumer<ObjectNode> options = connect -> {};
+    InetAddress address = InetAddress.getLoopbackAddress();
+    String endReason = "";
+
     private final SimulatedCluster cluster;
     private final History history;
     private final ClientModel transport;
@@ -64,6 +74,7 @@ final class SignalingModel {
             case WHIP -> connect.put("role", "sendonly").put("sdp", WHIP_OFFER);
             case AGENT -> offered.add(node);
         }
+        options.accept(connect);
         cluster.process(node).ifPresentOrElse(process -> {
             socket = new Socket(process);
             socket.write(connect.toString());
@@ -75,6 +86,11 @@ final class SignalingModel {
     }
 
     void receive(JsonNode message, boolean dataChannel) {
+        received.add(message);
+        if (!Set.of("ping", "redirect", "refused", "waiting_room.waiting")
+                .contains(message.path(message.has("event_type") ? "event_type" : "type").asText())) {
+            client.informed = Math.min(client.informed, history.now());
+        }
         switch (message.path("type").asText()) {
             case "offer" -> socket.write(answer("answer", message));
             case "re-offer" -> reply(Label.SIGNALING, answer("re-answer", message), dataChannel);
@@ -155,6 +171,7 @@ final class SignalingModel {
     void onEnd(String reason) {
         if (Math.min(client.ended, client.left) == History.NEVER) {
             client.ended = history.now();
+            endReason = reason;
             note("ends: " + reason);
         }
         joined.complete(false);
@@ -236,7 +253,7 @@ final class SignalingModel {
 
         @Override
         public InetAddress client() {
-            return InetAddress.getLoopbackAddress();
+            return address;
         }
 
         @Override

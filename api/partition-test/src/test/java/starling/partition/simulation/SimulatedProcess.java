@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.random.RandomGenerator;
 import starling.api.operation.ApiAnswer;
+import starling.api.operation.RpcDispatcher;
 import starling.api.operation.TargetDispatcher;
 import starling.api.webhook.SimulatedWebhooks;
 import starling.api.webhook.WebhookAnswer;
@@ -89,6 +90,7 @@ final class SimulatedProcess implements NodePlatform {
             }
             node = StarlingNode.start(settings, media,
                     SimulatedWebhooks.start(settings, this::post, disk, counters, clocks, random), this);
+            node.answerCalls((member, method, params) -> new RpcDispatcher(api()).call(member, method, params));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } finally {
@@ -108,11 +110,15 @@ final class SimulatedProcess implements NodePlatform {
         return response;
     }
 
-    CompletionStage<ApiAnswer> call(String target, String body) {
+    private TargetDispatcher api() {
         if (api == null) {
             api = TargetDispatcher.create(node.cluster(), node.channels(), node.control(), counters, () -> null);
         }
-        return api.call(target,
+        return api;
+    }
+
+    CompletionStage<ApiAnswer> call(String target, String body) {
+        return api().call(target,
                 Optional.of(body).filter(text -> !text.isEmpty()).map(text -> text.getBytes(StandardCharsets.UTF_8)));
     }
 
