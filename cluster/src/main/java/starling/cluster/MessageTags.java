@@ -33,6 +33,7 @@ public final class MessageTags extends SerializerWithStringManifest {
             Map.entry("connection.end-move", ConnectionEntity.EndMove.class),
             Map.entry("connection.ask-epoch", MembersActor.AskEpoch.class),
             Map.entry("connection.dismissed", MembersActor.Dismissed.class),
+            Map.entry("connection.send", MembersActor.Send.class),
             Map.entry("connection.epoch", MembersActor.Epoch.class),
             Map.entry("ends.ask", MembersActor.AskEnds.class),
             Map.entry("ends.answer", MembersActor.Ends.class),

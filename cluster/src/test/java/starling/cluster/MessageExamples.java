@@ -64,6 +64,7 @@ import starling.core.member.SessionTerms;
 import starling.core.rights.ModerationChange;
 import starling.core.rights.Rights;
 import starling.core.rights.Ruling;
+import starling.core.rights.Transfer;
 import starling.core.sdp.CodecFormat;
 import starling.core.spotlight.FocusCandidate;
 import starling.core.spotlight.FocusState;
@@ -404,6 +405,8 @@ final class MessageExamples {
                         .write(new ChangeState.Outcome(Optional.of(ChangeState.Problem.VERSION_MISMATCH), 4, "{}")))),
                 new ChannelActor.Request("ticket-key.get", FeatureJson.write(new GetTicketKey("random")), asker()),
                 new ChannelActor.Answer(Optional.of(FeatureJson.write(new GetTicketKey.Key("random")))),
+                new MembersActor.Send(MemberSelection.of(BRANCH.channel(), MEMBER.clientId()),
+                        new Transfer(new ChannelId("other"), true), asker()),
                 new MembersActor.Dismissed(List.of(new MembersActor.Dismissal(BRANCH.channel(), MEMBER.clientId(),
                         MEMBER.connectionId(), "REMOVED spam", 1000))),
                 new ChannelActor.Stop(),

@@ -26,6 +26,11 @@ public enum RpcMethod {
     LOCK_CHANNEL("starling/LockChannel", "Starling_20261226.LockChannel"), //
     GET_MODERATION("starling/GetModeration", "Starling_20261226.GetModeration"), //
     SET_CHANNEL_STATE("starling/SetChannelState", "Starling_20261227.SetChannelState"), //
+    SET_WAITING_ROOM("starling/SetWaitingRoom", "Starling_20261227.SetWaitingRoom"), //
+    GET_WAITING_ROOM("starling/GetWaitingRoom", "Starling_20261227.GetWaitingRoom"), //
+    ADMIT_GUESTS("starling/AdmitGuests", "Starling_20261227.AdmitGuests"), //
+    REFUSE_GUESTS("starling/RefuseGuests", "Starling_20261227.RefuseGuests"), //
+    TRANSFER_CLIENT("starling/TransferClient", "Starling_20261227.TransferClient"), //
     START_RECORDING("starling/StartRecording", "Sora_20231220.StartRecording"), //
     STOP_RECORDING("starling/StopRecording", "Sora_20231220.StopRecording"), //
     OBSERVE("starling/Observe", Access.OPEN), //

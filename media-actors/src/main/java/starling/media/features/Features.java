@@ -12,6 +12,7 @@ import starling.media.features.spotlight.LocalSpotlight;
 import starling.media.features.state.ChannelState;
 import starling.media.features.subscriptions.LocalSubscriptions;
 import starling.media.features.tickets.GetTicketKey;
+import starling.media.features.waiting.WaitingRoom;
 
 /** The registration of all channel features. Their parts are called in this order. */
 public final class Features {
@@ -26,7 +27,8 @@ public final class Features {
             LocalSubscriptions.FEATURE, //
             SharedBitRate.FEATURE, //
             ChannelState.FEATURE, //
-            LocalActivity.FEATURE);
+            LocalActivity.FEATURE, //
+            WaitingRoom.FEATURE);
 
     private Features() {}
 }
