@@ -30,7 +30,7 @@ export class Declarations {
       call.blockedUntilMs = 0;
     }, ({ code }: StarlingError) => {
       call.blockedUntilMs = nowMs + (code === 'unsupported' ? REPEAT_MS : RETRY_MS);
-      if (code === 'unsupported') {
+      if (code === 'unsupported' && method !== 'SetAttributes') {
         this.#onUnsupported();
       }
     });

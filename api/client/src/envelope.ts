@@ -6,7 +6,7 @@ import type { SendOptions } from './types.js';
 
 export const CONNECTION_ID_BYTES = 26;
 export const RECEIVER_LIST = 'receiver_connection_id_list';
-const MAX_RECEIVERS = 255;
+export const MAX_RECEIVERS = 255;
 const MAX_TOPIC_BYTES = 100;
 const MAX_LABEL_BYTES = 255;
 /** A header applies to all messages of a label, so each combination needs its own. The plain label has no topic, for other SDKs. */

@@ -20,6 +20,13 @@ const BUFFER_POLL_MS = 20;
 /** `message` is undefined if no secret fits. */
 type Listener = (connectionId: string, message: Pick<Message, 'data' | 'topic' | 'isPrivate'> | undefined) => void;
 
+interface Current {
+  offer: Offer;
+  outbox: Outbox;
+  /** Set by the first `send`. */
+  connection?: ConnectionBase;
+}
+
 /** Encrypts, sends and receives the messages of a session. They keep their order, although WebCrypto may finish out of order. */
 export class Messages {
   readonly labels: DataChannelConfiguration[];
@@ -27,9 +34,9 @@ export class Messages {
   readonly #base: string;
   readonly #link: () => Link;
   readonly #listener: Listener;
-  #offer: Offer | undefined;
-  #connection: ConnectionBase | undefined;
-  #outbox: Outbox | undefined;
+  #current: Current | undefined;
+  /** The calls of `send` that wait for the data channels. Later ones must not overtake them. */
+  #opening = 0;
   #reading: Promise<unknown> = Promise.resolve();
   #unread = 0;
   #release = ignore;
@@ -42,14 +49,15 @@ export class Messages {
   }
 
   get canSend(): boolean {
-    return this.#offer?.data_channels?.some(({ label }) => label === this.#base) ?? false;
+    return this.#current?.offer.data_channels?.some(({ label }) => label === this.#base) ?? false;
   }
 
   /** Received messages wait for `release()`, so that the first ones find their sender among the participants. */
   onOffer(offer: Offer): void {
     this.close();
-    this.#offer = offer;
-    this.#outbox = new Outbox({ send: (label, packet) => (this.#connection as ConnectionBase).sendMessage(label, packet), roundTrip: () => this.#roundTrip(offer) });
+    const send = (label: string, packet: Uint8Array) => (current.connection as ConnectionBase).sendMessage(label, packet);
+    const current: Current = { offer, outbox: new Outbox({ send, roundTrip: () => this.#roundTrip(current) }) };
+    this.#current = current;
     this.#reading = Promise.all([this.#reading, new Promise<void>((resolve) => {
       this.#release = resolve;
     })]);
@@ -61,19 +69,23 @@ export class Messages {
 
   /** The connection has ended. */
   close(): void {
-    this.#outbox?.close();
-    this.#outbox = undefined;
-    this.#offer = undefined;
+    this.#current?.outbox.close();
+    this.#current = undefined;
     this.release();
   }
 
   async send(content: string | Uint8Array, options: SendOptions, isLossy: boolean): Promise<void> {
     const { suffix, receivers, body } = seal(content, options, isLossy, isLossy ? MAX_LOSSY_BYTES : options.to ? MAX_PRIVATE_BYTES : MAX_BYTES);
-    const connection = await this.#link().request('send', async (opened) => opened);
-    const [label, offer, outbox] = [this.#base + suffix, this.#offer, this.#outbox];
-    if (!offer || !outbox) {
+    let { connection } = this.#link();
+    if (!connection?.datachannels.length || this.#opening > 0) {
+      this.#opening++;
+      connection = await this.#link().request('send', async (opened) => opened).finally(() => this.#opening--);
+    }
+    if (!this.#current) {
       throw notConnected();
     }
+    const { offer, outbox } = Object.assign(this.#current, { connection });
+    const label = this.#base + suffix;
     // An auth webhook can replace the labels. Without the header, all would get a private message.
     const offered = offer.data_channels?.find((channel) => channel.label === label);
     if (!offered || !!offered.header?.some(({ type }) => type === RECEIVER_LIST) !== receivers.length > 0) {
@@ -81,7 +93,6 @@ export class Messages {
     }
     const encode = async () => join(receivers, this.encryption ? await this.encryption.encryptMessage(offer.connection_id, body) : body);
     if (!isLossy) {
-      this.#connection = connection;
       await outbox.send(label, receivers.length + body.length + ENCRYPTION_BYTES, encode);
     } else if (bufferedBytes(connection, label) < MAX_LOSSY_BUFFER_BYTES) {
       await connection.sendMessage(label, await encode()).catch(ignore);
@@ -91,8 +102,8 @@ export class Messages {
   receive(label: string, packet: ArrayBuffer): void {
     const connectionId = new TextDecoder().decode(packet.slice(0, CONNECTION_ID_BYTES));
     const body = new Uint8Array(packet.slice(CONNECTION_ID_BYTES));
-    if (connectionId === this.#offer?.connection_id) {
-      this.#outbox?.onReceipt(label, new DataView(body.buffer));
+    if (connectionId === this.#current?.offer.connection_id) {
+      this.#current.outbox.onReceipt(label, new DataView(body.buffer));
     } else if (this.labels.some((own) => own.label === label) && this.#unread < MAX_UNREAD) {
       this.#unread++;
       this.#reading = this.#reading.then(async () => {
@@ -106,13 +117,13 @@ export class Messages {
     }
   }
 
-  async #roundTrip(offer: Offer): Promise<void> {
-    while (this.#offer === offer && this.labels.some(({ label }) => bufferedBytes(this.#connection as ConnectionBase, label) > 0)) {
+  async #roundTrip(current: Current): Promise<void> {
+    while (this.#current === current && this.labels.some(({ label }) => bufferedBytes(current.connection as ConnectionBase, label) > 0)) {
       await new Promise((resolve) => setTimeout(resolve, BUFFER_POLL_MS));
     }
-    // An error from the node is an answer too.
+    // An error from the node is an answer too. Its code is negative, unlike that of a DOMException.
     await this.#link().rpc('starling/Observe', {}).catch((error: StarlingError) => {
-      if (typeof (error.cause as { code?: unknown } | undefined)?.code !== 'number') {
+      if (!(Number((error.cause as { code?: unknown } | undefined)?.code) < 0)) {
         throw error;
       }
     });

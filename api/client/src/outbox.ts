@@ -47,6 +47,8 @@ export class Outbox {
   readonly #labelsWithReceipts = new Set<string>();
   #bytes = 0;
   #inFlightBytes = 0;
+  #lastBytes = 0;
+  #receipts = 0;
   #latest = Promise.resolve();
   #wake = ignore;
   #pauseTimer: number | undefined;
@@ -79,6 +81,7 @@ export class Outbox {
   onReceipt(label: string, receipt: DataView): void {
     const [outcome, checksum, pauseMs] = [receipt.getUint8(0), receipt.getUint32(1), receipt.getUint16(5)];
     this.#labelsWithReceipts.add(label);
+    this.#receipts++;
     const sent = [...this.#inFlight].filter((entry) => entry.label === label);
     const at = outcome === READY ? -1 : sent.findIndex((entry) => entry.checksum === checksum);
     if (at < 0) {
@@ -97,7 +100,7 @@ export class Outbox {
     }
     this.#settle(sent.slice(at, at + 1), outcome === ACCEPTED ? undefined : outcome === FORBIDDEN
       ? new StarlingError('not-permitted', `this client may not send on the label ${label}: ask a moderator`)
-      : new StarlingError('request-failed', 'the node has refused the message because of a limit: send it again later'));
+      : new StarlingError('request-failed', 'the node has refused the message because of a limit; recipients on other nodes may have it'));
   }
 
   close(): void {
@@ -115,7 +118,9 @@ export class Outbox {
       });
     }
     if (this.#isClosed) {
-      return;
+      // A last message before leave() can still get out, because the SDK takes a moment to disconnect.
+      this.#lastBytes += entry.bytes;
+      return this.#lastBytes <= WINDOW_BYTES ? this.#transport.send(entry.label, packet) : undefined;
     }
     entry.checksum = crc32(packet);
     this.#inFlight.add(entry);
@@ -146,7 +151,9 @@ export class Outbox {
     clearTimeout(this.#timeoutTimer);
     if (this.#inFlight.size > 0) {
       this.#timeoutTimer = setTimeout(() => {
-        this.#labelsWithReceipts.clear(); // the connection may have migrated to an older node
+        // A node that answers calls but sends no receipts is an older one, to which the connection has migrated.
+        const receipts = this.#receipts;
+        this.#transport.roundTrip().then(() => receipts === this.#receipts && this.#labelsWithReceipts.clear(), ignore);
         this.#settle([...this.#inFlight], unconfirmed());
       }, TIMEOUT_MS + this.#inFlightBytes / SLOWEST_BYTES_PER_MS);
     }

@@ -1,6 +1,6 @@
 import { nameOf } from '../../src/main/pages/shared/names.js';
 import type { Activity, Description, Notify } from './notify.js';
-import { DEFAULT_PERMISSIONS, NO_ATTRIBUTES, type Participant } from './participant.js';
+import { type Attributes, DEFAULT_PERMISSIONS, NO_ATTRIBUTES, type Participant } from './participant.js';
 import type { Kind, Track } from './track.js';
 import { isSame } from './update.js';
 
@@ -33,7 +33,8 @@ export class Peer {
   description: Description | undefined;
   announcedMs = performance.now();
   activity: Activity = {};
-  attributes = NO_ATTRIBUTES;
+  /** Undefined until the node reports any. */
+  attributes: Attributes | undefined;
   permissions = DEFAULT_PERMISSIONS;
   isFocused = false;
   isSpeaker = false;
@@ -95,6 +96,12 @@ export class Peer {
   /** Whether its node seems to lack activity events, and therefore subscription limits too. */
   isOnOlderNode(nowMs: number): boolean {
     return !!this.person && this.activity.unstable_level === undefined && nowMs - this.announcedMs > REPORT_MS;
+  }
+
+  /** @param before those of its participant. They bridge a reconnection at either end, and stay the same object while they are equal */
+  attributesAfter(before: Attributes, nowMs: number): Attributes {
+    const attributes = this.attributes ?? (nowMs - this.announcedMs < REPORT_MS ? before : NO_ATTRIBUTES);
+    return isSame(attributes, before) ? before : attributes;
   }
 
   status(nowMs: number): Pick<Participant, 'speaking' | 'quality' | 'focused' | 'permissions'> {
@@ -219,9 +226,7 @@ export class Peers {
           this.get(activity.connection_id).activity = activity;
         }
         for (const { connection_id: id, attributes } of event.attributes ?? []) {
-          const peer = this.get(id);
-          // A node sends them again after a migration.
-          peer.attributes = isSame(peer.attributes, attributes) ? peer.attributes : attributes;
+          this.get(id).attributes = attributes;
         }
         this.#markOnly('isSpeaker', event.speakers);
         this.#markOnly('isPaused', event.paused_video?.map((paused) => paused.connection_id));

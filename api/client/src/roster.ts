@@ -87,6 +87,7 @@ export class Roster {
   #describe(participant: Participant, peer: Peer, connectionCount: number, nowMs: number): boolean {
     const { audio, video, message } = peer.undecryptable;
     const status = peer.status(nowMs);
+    const attributes = peer.attributesAfter(participant.attributes, nowMs);
     return update(participant, {
       ...status,
       speakingChangedMs: status.speaking === participant.speaking ? participant.speakingChangedMs : nowMs,
@@ -94,8 +95,8 @@ export class Roster {
       connectionId: peer.id,
       connectionCount,
       role: peer.description?.role ?? 'sendrecv',
-      name: participant.connectionId === peer.id && participant.attributes === peer.attributes ? participant.name : displayName(peer, peer.attributes),
-      attributes: peer.attributes,
+      name: participant.connectionId === peer.id && participant.attributes === attributes ? participant.name : displayName(peer, attributes),
+      attributes,
       metadata: peer.description?.metadata,
       // Media that decrypts proves the key, whatever one message says.
       keyMismatch: this.#encrypts ? video ?? audio ?? message ?? false : peer.isEncrypted && !peer.hasMedia,

@@ -1,6 +1,6 @@
 // What the two ends of a byte stream send each other, as private messages with a reserved topic.
 
-import { join } from './envelope.js';
+import { join, MAX_RECEIVERS } from './envelope.js';
 import type { Room } from './room.js';
 
 export const CHUNK_BYTES = 32_768;
@@ -40,12 +40,16 @@ export function isValid({ name, type, topic, size }: StreamInfo): boolean {
   return [name, type, topic].every((text) => typeof text === 'string' && text.length <= 255) && Number.isSafeInteger(size) && size >= 0;
 }
 
-export function sendPacket(room: Room, to: { connectionId: string }[], { kind, stream, offset, payload = new Uint8Array() }: Packet): Promise<void> {
+export async function sendPacket(room: Room, to: { connectionId: string }[], { kind, stream, offset, payload = new Uint8Array() }: Packet): Promise<void> {
   const header = new DataView(new ArrayBuffer(HEADER_BYTES));
   header.setUint8(0, kind);
   header.setUint32(1, stream);
   header.setFloat64(5, offset);
-  return room.send(join(new Uint8Array(header.buffer), payload), { to, topic: TOPIC });
+  const packet = join(new Uint8Array(header.buffer), payload);
+  // Answers must not wait behind this client's own uploads, and a poll repairs a lost one.
+  const method = kind >= READ ? 'sendLossy' : 'send';
+  const groups = Array.from({ length: Math.ceil(to.length / MAX_RECEIVERS) }, (_, i) => to.slice(i * MAX_RECEIVERS, (i + 1) * MAX_RECEIVERS));
+  await Promise.all(groups.map((group) => room[method](packet, { to: group, topic: TOPIC })));
 }
 
 export function onPacket(room: Room, listener: (connectionId: string, packet: Required<Packet>) => void): () => void {

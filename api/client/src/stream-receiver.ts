@@ -114,7 +114,7 @@ class Reception {
       this.end(new StarlingError('aborted', 'the sender has aborted the stream'));
     } else if ((kind === POLL || kind === OPEN) && nowMs >= this.#polledMs + REST_MS) {
       this.#polledMs = nowMs;
-      this.#answer(READ, this.#read);
+      this.#answer(this.endMs < Infinity && this.#read < this.#size ? CANCEL : READ, this.#read);
       if (offset > this.#received) {
         this.#answer(GAP, this.#received);
       }

@@ -64,7 +64,7 @@ class Transfer {
     this.#options = options;
     for (const participant of to) {
       const connectionId = participant?.connectionId;
-      this.#recipients.set(connectionId, { participant, connectionId, sent: 0, read: -1, gaps: 0, deadlineMs: performance.now() + ACCEPT_MS });
+      this.#recipients.set(connectionId, { participant, connectionId, sent: 0, read: -1, gaps: 0, deadlineMs: Infinity });
     }
   }
 
@@ -166,11 +166,15 @@ class Transfer {
   }
 
   #send(to: Recipient[], kind: number, offset: number, payload?: Uint8Array): void {
-    if (to.length > 0) {
-      // A poll repairs what a failing or busy node has dropped.
-      sendPacket(this.#room, to, { kind, stream: this.#id, offset, payload })
-        .catch((error: StarlingError) => ['timeout', 'request-failed'].includes(error.code) || this.#fail(error));
-    }
+    // A poll repairs what a failing or busy node has dropped.
+    void sendPacket(this.#room, to, { kind, stream: this.#id, offset, payload })
+      .catch((error: StarlingError) => ['timeout', 'request-failed'].includes(error.code) || this.#fail(error))
+      .then(() => {
+        // Only now, because the packet may have waited behind other streams.
+        for (const recipient of to.filter(({ deadlineMs }) => deadlineMs === Infinity)) {
+          recipient.deadlineMs = performance.now() + ACCEPT_MS;
+        }
+      });
   }
 
   #fail(error: StarlingError): void {

@@ -48,6 +48,20 @@ for (const [name, end, code] of [
   }
 }
 
+test('sends a last message before leave()', async () => {
+  const [ada] = await meeting('ada');
+  const states = follow([ada.send('bye')]);
+  await outcome(ada.leave());
+  assert.deepEqual([ada.node.sent, states], [['bye'], ['not-connected']]);
+});
+
+test('takes no exception of the browser for the answer of an older node', async () => {
+  world.noReceipts = true;
+  const [ada] = await meeting('ada');
+  ada.node.channels.rpc.send = () => assert.fail(new DOMException('closed', 'InvalidStateError'));
+  assert.equal((await outcome(ada.send('lost'), 11_000)).code, 'timeout');
+});
+
 test('settles each message by its own receipt', async () => {
   const [ada] = await meeting('ada');
   const verdicts = { takeover: { lost: true }, forbidden: { outcome: 2 }, limit: { outcome: 3 } };
@@ -112,6 +126,25 @@ test('keeps its attributes if a change is refused', async () => {
     assert.equal((await outcome(room.setAttributes({ name: 'Eve' }))).code, expected);
   }
   assert.deepEqual(room.local.attributes, { hand: 'up' });
+});
+
+test('repeats a change of attributes that a migration has refused or a takeover has lost', async () => {
+  const room = await joined();
+  const answers = [{ error: { code: -32002, message: 'call again' } }, never()];
+  world.answer = (method) => (method === 'starling/SetAttributes' ? answers.shift() : undefined);
+  assert.ifError(await outcome(room.setAttributes({ hand: 'up' }), 11_000));
+  assert.deepEqual([answers, room.local.attributes], [[], { hand: 'up' }]);
+});
+
+test('keeps the attributes of others through a reconnection, until the node has had time to report them', async () => {
+  world.present = [describe('a', 'ada')];
+  const room = await joined();
+  world.node.notify('activity.changed', { attributes: [{ connection_id: 'a', attributes: { hand: 'up' } }] });
+  world.node.end('SERVER-SHUTDOWN');
+  await advance(2000);
+  assert.deepEqual([room.state, room.participants[0].attributes], ['connected', { hand: 'up' }]);
+  await advance(5000);
+  assert.deepEqual(room.participants[0].attributes, {});
 });
 
 test('shows the attributes of others, and a changed name', async () => {

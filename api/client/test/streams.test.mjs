@@ -30,7 +30,7 @@ test('streams a file once for all who accept it, with progress', async () => {
   const [ada, ben, cleo, dan] = await meeting('ada', 'ben', 'cleo', 'dan');
   const [atBen, atCleo, atDan, messages, progress] = [readAll(ben), readAll(cleo), accept(dan, { maxBytes: 1000 }), record(ben, 'message'), []];
   const sending = sendStream(ada, file(), { onProgress: (bytes) => progress.push(bytes) });
-  assert.ifError(await outcome(sending, 6000));
+  assert.ifError(await outcome(sending, 7000));
   const { delivered, failed } = await sending;
   assert.deepEqual([names(delivered), names(failed), await isFile(atBen), await isFile(atCleo), atDan, messages], [['ben', 'cleo'], ['dan'], true, true, [], []]);
   assert.deepEqual([progress.length, progress.at(-1), chunksOf(ada), atBen[0].type], [10, FILE.length, CHUNKS, 'application/octet-stream']);
@@ -79,7 +79,7 @@ test('takes 16 streams of a sender at once, and empty ones in any number', async
   await advance(3000);
   assert.deepEqual([empty, streams.splice(0).length], [Array(20).fill('ok'), 20]);
   const states = follow(Array.from({ length: 17 }, () => sendStream(ada, file(FILE.subarray(0, 10)))));
-  await advance(6000);
+  await advance(7000);
   assert.deepEqual([streams.length, states.at(-1)], [16, 'request-failed']);
   streams.forEach(({ readable }) => readable.cancel());
   await advance(100);

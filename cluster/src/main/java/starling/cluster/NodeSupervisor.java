@@ -266,7 +266,8 @@ final class NodeSupervisor implements ClusterPort, ClusterOperations {
 
     @Override
     public boolean carriesAttributes() {
-        return lives.current().map(life -> life.view().allSpeak(ProtocolLevel.PROMOTION)).orElse(true);
+        return lives.current().map(life -> life.view().table().nodes().stream()
+                .allMatch(node -> node.mayUnderstand(ProtocolLevel.PROMOTION))).orElse(true);
     }
 
     @Override

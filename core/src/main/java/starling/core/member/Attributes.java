@@ -56,7 +56,11 @@ public final class Attributes {
     private static Set<String> fixedKeys(Member client) {
         Set<String> fixed = new HashSet<>();
         client.metadata().authz().members().fieldNames().forEachRemaining(fixed::add);
-        client.metadata().ext().members().fieldNames().forEachRemaining(fixed::add);
+        ObjectNode own = client.metadata().signalingNotify().members();
+        // An edit by the API copies the client's own items into the extension.
+        client.metadata().ext().members().properties().stream()
+                .filter(item -> !item.getValue().equals(own.get(item.getKey())))
+                .forEach(item -> fixed.add(item.getKey()));
         if (MemberNames.USUAL.keys().stream().anyMatch(fixed::contains)) {
             fixed.addAll(MemberNames.USUAL.keys());
         }

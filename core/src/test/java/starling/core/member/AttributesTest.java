@@ -23,6 +23,7 @@ class AttributesTest {
             {'team':1}       | {}          | {'name':'Eve'}           | {name=Eve}
             {'team':1}       | {}          | {'team':'red'}           | attributes: team is fixed by the token or the auth webhook (expected: another key)
             {}               | {'team':1}  | {'team':'red'}           | attributes: team is fixed by the token or the auth webhook (expected: another key)
+            {}               | {'name':'own'} | {'name':'Eve'}        | {name=Eve}
             {'nickname':'A'} | {}          | {'name':'Eve'}           | attributes: name is fixed by the token or the auth webhook (expected: another key)
             {}               | {}          | {'hand':true}            | attributes: the value of hand has a wrong type (expected: text)
             {}               | {}          | ['hand']                 | attributes: a wrong type (expected: an object with text values)
