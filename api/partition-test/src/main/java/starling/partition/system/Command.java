@@ -58,7 +58,7 @@ public record Command(String channel, Step step, int via, long sent, long answer
         };
     }
 
-    private boolean locksOut(Client client) {
+    boolean locksOut(Client client) {
         return client.name.equals(LATE_JOINER) && client.started >= answered;
     }
 

@@ -114,13 +114,29 @@ record StoryPlayer(Scenario.Channel channel, Testbed cluster, History history) {
         };
     }
 
+    /** Whether the auth webhook tells this client to wait. Its wait can end without a fault. */
+    boolean tellsToWait(Client client) {
+        return client.channel.equals(channel.id()) && channel.story().tellsToWait()
+                && client.name.equals(Command.LATE_JOINER);
+    }
+
+    /** Whether it came after a confirmed {@code SetWaitingRoom}. That ends with its session, so an earlier client must still have been there. */
+    private boolean meetsWaitingRoom(Client guest) {
+        long at = Math.min(guest.informed, guest.joined);
+        return history.effective(channel.id())
+                .filter(command -> command.step() == Step.WAITING_ROOM && command.isConfirmed()
+                        && command.locksOut(guest) && !history.mayBeLost(command))
+                .anyMatch(command -> history.clients(channel.id())
+                        .anyMatch(other -> other.joined < command.sent() && history.isServed(other, at)));
+    }
+
     List<Finding> checkGuests() {
         long admitted = history.commands.stream()
                 .filter(command -> command.channel().equals(channel.id()) && command.step() == Step.ADMIT)
                 .mapToLong(Command::sent).min().orElse(History.NEVER);
         return history.clients(channel.id())
-                .filter(client -> channel.story().tellsToWait() && client.name.equals(Command.LATE_JOINER)
-                        && Math.min(client.informed, client.joined) < admitted)
+                .filter(client -> Math.min(client.informed, client.joined) < admitted
+                        && (tellsToWait(client) || meetsWaitingRoom(client)))
                 .map(client -> new Finding(Invariant.GUEST_LEARNS_NOTHING,
                         channel.id() + ": " + client + " got in at " + Math.min(client.informed, client.joined)
                                 + " ms, unadmitted"))

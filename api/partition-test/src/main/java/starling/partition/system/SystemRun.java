@@ -64,10 +64,10 @@ public final class SystemRun {
         int home = home();
         playAll(player -> player.begin(home));
         finishSteps();
-        history.clients.stream()
-                .filter(client -> client.ended != History.NEVER && !client.name.equals(Command.LATE_JOINER)).forEach(
-                        client -> violations
-                                .add(new Finding(Invariant.MEDIA_FLOWS, client.channel + ": " + client + " ended")));
+        history.clients.stream().filter(client -> client.ended != History.NEVER)
+                .filter(client -> players.stream().noneMatch(player -> player.tellsToWait(client)))
+                .forEach(client -> violations
+                        .add(new Finding(Invariant.MEDIA_FLOWS, client.channel + ": " + client + " ended")));
         if (!violations.isEmpty() || !expect(history.now(), AGREE_SECONDS, () -> continuity.silent(history.now()))
                 || !expect(history.now(), AGREE_SECONDS, () -> missingStandbys(client -> true))) {
             return List.of(new Finding(Invariant.CLUSTER_SERVES, "before any fault: " + violations.get(0).what()));
