@@ -199,10 +199,11 @@ final class ClusterSystem {
 
     /** The names of the nodes whose version does not know this request. */
     List<String> nodesWithout(CoordinatorRequest<?> request) {
-        return RequestMessages.typeOf(request, here)
-                .map(type -> NodeNames.without(NodeNames.requestRole(type.tag()),
-                        gossip.members()))
-                .orElse(List.of());
+        return RequestMessages.typeOf(request, here).map(type -> nodesWithout(type.tag())).orElse(List.of());
+    }
+
+    List<String> nodesWithout(String requestTag) {
+        return NodeNames.without(NodeNames.requestRole(requestTag), gossip.members());
     }
 
     /** Asks a channel's coordinator; fails if it does not answer. */

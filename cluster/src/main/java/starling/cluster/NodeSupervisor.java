@@ -188,6 +188,16 @@ final class NodeSupervisor implements ClusterPort, ClusterOperations {
     }
 
     @Override
+    public boolean isDraining() {
+        return local.chosenMode() == NodeMode.BLOCK_NEW_CONNECTION;
+    }
+
+    @Override
+    public boolean allKnow(String requestTag) {
+        return lives.current().map(life -> life.nodesWithout(requestTag).isEmpty()).orElse(true);
+    }
+
+    @Override
     public Optional<String> refusesMoves() {
         return switch (state()) {
             case READY -> local.mode() == NodeMode.BLOCK_NEW_CONNECTION

@@ -113,7 +113,7 @@ record Invitation(ObjectNode claims, ObjectNode items, Optional<ClientId> sub, L
         }
     }
 
-    private boolean opens(String channel) {
+    boolean opens(String channel) {
         return claims.has("channel_id") ? channel.equals(claims.path("channel_id").textValue()) : rules.opens(channel);
     }
 

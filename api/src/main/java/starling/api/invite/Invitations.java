@@ -135,8 +135,9 @@ public final class Invitations implements AuthPort {
         TokenClaims.checkScope(claims, settings.claims(), signer.strict());
         Invitation invitation = Invitation.read(claims, settings.claims());
         return ticket.redeem(token(fields)).handle((redeemed, failure) -> {
-            // A guest that joined without its ticket would lose its mute or ban.
-            if (failure != null && (invitation.sub().isEmpty() || invitation.isExpired(clock.instant()))) {
+            // A guest that joined without its ticket would lose its mute or ban. The others would be refused for good.
+            if (failure != null && (invitation.sub().isEmpty() || invitation.isExpired(clock.instant())
+                    || !invitation.opens(question.channelId().value()))) {
                 return refuse(question, client,
                         Refusal.of("BUSY the session ticket cannot be checked: try again in a moment"));
             }

@@ -169,6 +169,19 @@ class InvitationsTest {
     }
 
     @Test
+    void shouldAskToRetryIfOnlyAnUncheckedTicketCouldOpenTheChannel() {
+        AuthQuestion invited = Tokens.question(with("'sub':'ada'"));
+
+        AuthVerdict verdict = invitations.authorizeWithTicket(
+                new AuthQuestion(invited.connectionId(), new ChannelId("room/breakout/1"), invited.fields(),
+                        invited.counts()),
+                InetAddress.getLoopbackAddress(), token -> CompletableFuture.failedStage(new IllegalStateException()))
+                .toCompletableFuture().join();
+
+        assertTrue(verdict.toString().contains("INVITATION-BUSY"), verdict::toString);
+    }
+
+    @Test
     void shouldKeepOnlyTheIdentityIfTicketsMayNotLiftTheExpiry() throws Exception {
         configure("invitation_ticket_connections = 0");
         ClientId first = new ClientId("first");

@@ -14,11 +14,13 @@ import java.util.Optional;
  * @param recording that begins with it, as {@link RecordingOrder#text}; empty = none
  * @param spotlight in which all its members are; empty = none
  * @param audioStreaming whether that begins with it
+ * @param begunByGuest whether its first client had to wait. Nobody had admitted that client, so its spotlight options must keep nobody out
  */
 public record SessionTerms(int maxConnections, String metadata, String filters,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) String recording,
         @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<SessionSpotlight> spotlight,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean audioStreaming) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean audioStreaming,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean begunByGuest) {
     /** A session of which nothing was said. */
     public static final SessionTerms NONE = new SessionTerms(0, "");
     /** Longest {@link #metadata}: it crosses nodes together with other things, within 256 KiB. */
@@ -31,6 +33,11 @@ public record SessionTerms(int maxConnections, String metadata, String filters,
         requireNonNull(filters, "filters");
         recording = recording == null ? "" : recording; // from a node that records nothing yet
         spotlight = spotlight == null ? Optional.empty() : spotlight; // likewise
+    }
+
+    public SessionTerms(int maxConnections, String metadata, String filters, String recording,
+            Optional<SessionSpotlight> spotlight, boolean audioStreaming) {
+        this(maxConnections, metadata, filters, recording, spotlight, audioStreaming, false);
     }
 
     /** Without audio streaming. */
@@ -46,12 +53,17 @@ public record SessionTerms(int maxConnections, String metadata, String filters,
 
     /** The same, recorded from the beginning. */
     public SessionTerms recorded(RecordingOrder order) {
-        return new SessionTerms(maxConnections, metadata, filters, order.text(), spotlight, audioStreaming);
+        return new SessionTerms(maxConnections, metadata, filters, order.text(), spotlight, audioStreaming,
+                begunByGuest);
     }
 
     /** The same, with audio streaming from the beginning or without. */
     public SessionTerms streamed(boolean on) {
-        return new SessionTerms(maxConnections, metadata, filters, recording, spotlight, on);
+        return new SessionTerms(maxConnections, metadata, filters, recording, spotlight, on, begunByGuest);
+    }
+
+    public SessionTerms withBegunByGuest(boolean guest) {
+        return new SessionTerms(maxConnections, metadata, filters, recording, spotlight, audioStreaming, guest);
     }
 
     /**
@@ -90,7 +102,7 @@ public record SessionTerms(int maxConnections, String metadata, String filters,
 
     /** The same with this one. */
     public SessionTerms withSpotlight(Optional<SessionSpotlight> other) {
-        return new SessionTerms(maxConnections, metadata, filters, recording, other, audioStreaming);
+        return new SessionTerms(maxConnections, metadata, filters, recording, other, audioStreaming, begunByGuest);
     }
 
     /** Whether somebody must count the connections. */
@@ -105,6 +117,9 @@ public record SessionTerms(int maxConnections, String metadata, String filters,
 
     /** Why this member cannot be in the session, however many are; empty if it can. */
     public Optional<CloseReason> conflict(Member member) {
+        if (begunByGuest) {
+            return Optional.empty();
+        }
         boolean any = member.spotlight().number() == SpotlightTerms.ANY_SESSION;
         if (!any && member.capabilities().spotlight() != spotlight.isPresent()) {
             return Optional.of(CloseReason.SPOTLIGHT_CONFLICT);

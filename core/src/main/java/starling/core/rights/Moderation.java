@@ -96,7 +96,7 @@ public record Moderation(boolean locked, Map<ClientId, Ruling> rulings, boolean 
     /**
      * Whether a joining client has to wait. A lock's {@code enter: true} does not count, because it outlasts a kick.
      *
-     * @param chosen whether this very connection was admitted. A guest with an invalid ticket needs that
+     * @param chosen whether this very connection was admitted. A guest with an invalid ticket or an id of its own choice needs that
      */
     public boolean holds(ClientId client, Rights given, Identity identity, boolean chosen) {
         Optional<Boolean> claim = identity.waiting().claim();
@@ -104,7 +104,7 @@ public record Moderation(boolean locked, Map<ClientId, Ruling> rulings, boolean 
                 .orElse(admissions.isOn() && !given.hidden())) {
             return false;
         }
-        boolean known = chosen || !identity.isNewToLock(client);
+        boolean known = chosen || !(identity.waiting().ownId() || identity.isNewToLock(client));
         return !(known ? moderates(client, given) || admissions.admitted().contains(client) : given.moderate());
     }
 

@@ -214,10 +214,11 @@ final class Arrival {
         return List.of(new Effect.Open(member));
     }
 
-    WaitTerms waitTerms(String address) {
+    WaitTerms waitTerms(String address, long startNanos) {
         Duration limit = resume.map(said -> said.waits() ? WaitTerms.MAX_WAIT : RECONNECTOR_WAIT)
                 .or(member.quirks()::offerWait).orElse(WaitTerms.MAX_WAIT);
-        return new WaitTerms(terms.overrides().waitingRoom(), agent || byOffer ? Duration.ZERO : limit, address);
+        return new WaitTerms(terms.overrides().waitingRoom(), agent || byOffer ? Duration.ZERO : limit, startNanos,
+                terms.overrides().clientId().isEmpty(), address);
     }
 
     /** The channel has put the client into its waiting room, and will end the wait. Returns false if the client is not joining. */

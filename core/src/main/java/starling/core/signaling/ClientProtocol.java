@@ -118,8 +118,8 @@ public abstract class ClientProtocol {
     }
 
     /** Known from {@link Effect.Open} on. */
-    public WaitTerms waitTerms(String address) {
-        return arrival.waitTerms(address);
+    public WaitTerms waitTerms(String address, long startNanos) {
+        return arrival.waitTerms(address, startNanos);
     }
 
     /** The client is in a waiting room, and {@link #onOpened} may take long. {@code json} is the event that tells it so. */

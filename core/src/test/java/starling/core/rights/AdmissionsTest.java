@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -53,6 +54,13 @@ class AdmissionsTest {
         List<ClientId> kept = ON.admissions().admit(many).admitted();
 
         assertEquals(many.subList(500 - 159, 500), kept);
+    }
+
+    @Test
+    void shouldHoldAClientForAMomentEvenIfItsTimeIsUp() {
+        WaitTerms terms = new WaitTerms(Optional.empty(), Duration.ofSeconds(7), 0, false, "");
+
+        assertEquals(Duration.ofSeconds(1), terms.left(Duration.ofSeconds(9).toNanos()));
     }
 
     private static Identity ticket(boolean valid) {

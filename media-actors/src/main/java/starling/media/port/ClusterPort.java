@@ -52,6 +52,16 @@ public interface ClusterPort {
         return serves() ? Optional.empty() : Optional.of("it serves nobody at the moment");
     }
 
+    /** Whether an operator drains this node, or has blocked new connections in another way. */
+    default boolean isDraining() {
+        return false;
+    }
+
+    /** Whether the versions of all nodes know the channel request with this tag. Otherwise its operations fail. */
+    default boolean allKnow(String requestTag) {
+        return true;
+    }
+
     /** Empty while this node is no member of a cluster. */
     default Optional<StandbyNodes> standbys() {
         return Optional.empty();

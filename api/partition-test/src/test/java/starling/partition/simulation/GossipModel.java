@@ -86,7 +86,8 @@ final class GossipModel implements Gossip, Comparable<GossipModel> {
         NodeName name = new NodeName(cluster.name(node));
         this.self = new UniqueAddress(new Address("akka", "sfu-cluster", name.address(), 49010), serial);
         this.roles = CollectionConverters.asScala(Stream.concat(Stream.of("dc-default", NodeNames.role(name)),
-                Features.ALL.stream().flatMap(feature -> feature.requests().stream())
+                Features.ALL.stream().filter(feature -> !cluster.released.test(node) || LastRelease.has(feature))
+                        .flatMap(feature -> feature.requests().stream())
                         .map(type -> NodeNames.requestRole(type.tag())))
                 .toList()).toSet();
         transport.host.every(TICK, this::tick);

@@ -12,6 +12,8 @@ import starling.cluster.node.ProtocolLevel;
 import starling.core.media.NegotiatedMedia;
 import starling.core.srtp.SrtpState;
 import starling.media.engine.MediaState;
+import starling.media.feature.ChannelFeature;
+import starling.media.features.waiting.WaitingRoom;
 import starling.media.move.Handover;
 import starling.media.move.MoveForm;
 import starling.media.move.StandbyRequest;
@@ -28,6 +30,10 @@ final class LastRelease {
 
     static boolean knows(Object message) {
         return !(message instanceof ClusterMessage known) || LEVEL.includes(known.needs());
+    }
+
+    static boolean has(ChannelFeature feature) {
+        return !feature.equals(WaitingRoom.FEATURE);
     }
 
     /** A message from or to such a node. */

@@ -72,6 +72,8 @@ final class SimulatedCluster implements Testbed, AutoCloseable {
     /** What Raft has committed. */
     LedgerState ledger;
     Function<JsonNode, Answer> backend;
+    /** Added to the time that each webhook takes. */
+    long backendDelayNanos;
     /** Sees each removal of a member. */
     Consumer<GossipModel> onRemoval = member -> {};
     /** Whether the history gets {@link #DETAILS}. */

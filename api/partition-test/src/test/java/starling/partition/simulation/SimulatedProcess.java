@@ -101,7 +101,7 @@ final class SimulatedProcess implements NodePlatform {
     private CompletionStage<WebhookAnswer> post(JsonNode body) {
         CompletableFuture<WebhookAnswer> response = new CompletableFuture<>();
         if (host.isAlive()) {
-            cluster.queue.world.post(cluster.queue.between(MILLI, 20 * MILLI), () -> {
+            cluster.queue.world.post(cluster.backendDelayNanos + cluster.queue.between(MILLI, 20 * MILLI), () -> {
                 Testbed.Answer answer = cluster.backend.apply(Testbed.json(body.toString()));
                 host.post(cluster.queue.between(MILLI, 20 * MILLI), () -> response
                         .complete(new WebhookAnswer(answer.status(), answer.body().getBytes(StandardCharsets.UTF_8))));

@@ -12,9 +12,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -24,6 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import starling.cluster.drain.NodeDrain;
 import starling.core.signaling.Label;
 import starling.partition.system.Client;
 import starling.partition.system.History;
@@ -44,6 +48,8 @@ class WaitingRoomTest {
     private final Map<Client, String> rights = new HashMap<>();
     private final List<String> webhooks = new ArrayList<>();
     private String sessionReply = "{}";
+    /** Of the auth webhook's answer, by the client's name. */
+    private UnaryOperator<String> items = name -> "\"client_id\":\"" + name + "\",";
 
     @BeforeEach
     void start() {
@@ -57,8 +63,8 @@ class WaitingRoomTest {
             }
             Client client = cluster.history().clients.get(body.at("/metadata/access_token").asInt());
             client.connectionId = body.path("connection_id").asText();
-            return new Testbed.Answer(200, "{\"allowed\":true,\"client_id\":\"" + client.name
-                    + "\",\"starling_rights\":" + rights.get(client) + "}");
+            return new Testbed.Answer(200, "{\"allowed\":true," + items.apply(client.name) + "\"starling_rights\":"
+                    + rights.get(client) + "}");
         };
         cluster.sleep(20_000);
     }
@@ -198,8 +204,13 @@ class WaitingRoomTest {
 
     @ParameterizedTest
     @CsvSource({"Sora JavaScript SDK 2025.1.0, 55", "Sora iOS SDK 2025.1.0, 25", "Sora Android SDK 2025.1.0, 7",
-            "Sora Python SDK, 1800", "other, 25"})
+            "other, 25"})
     void shouldGiveAnSdkAReasonBeforeItsOwnTimeout(String sdk, int seconds) {
+        cluster.backendDelayNanos = 2 * EventQueue.SECOND;
+        assertHeldFor(sdk, seconds);
+    }
+
+    private void assertHeldFor(String sdk, int seconds) {
         ClientModel guest = connect("guest", GUEST, 1, Client.Kind.WEBSOCKET,
                 client -> client.options = connect -> connect.put("sora_client", sdk));
 
@@ -208,6 +219,100 @@ class WaitingRoomTest {
         cluster.sleep(2_000);
 
         assertEnded(guest, "4490 WAITING-ROOM-TIMEOUT");
+    }
+
+    /** Half an hour of three nodes takes long to simulate. */
+    @Test
+    @Tag("trial")
+    @Tag("cluster")
+    void shouldEndTheWaitOfAnSdkWithoutATimeout() {
+        assertHeldFor("Sora Python SDK", 1_800);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldLetAnEarlyGuestsSpotlightKeepNobodyOut(boolean spotlight) {
+        connect("early", GUEST, 1, Client.Kind.MOVABLE, spotlight(spotlight, 3));
+        cluster.sleep(3_000);
+
+        ClientModel host = connect("host", HOST, 2, Client.Kind.MOVABLE, spotlight(!spotlight, 1));
+        ClientModel guest = connect("guest", GUEST, 3, Client.Kind.MOVABLE, spotlight(true, 2));
+        cluster.sleep(3_000);
+        assertIn(host);
+        rpc(host, "AdmitGuests", "\"client_id\":\"guest\"");
+
+        assertIn(guest);
+    }
+
+    @Test
+    void shouldKeepTheSpotlightOfAHostWhoCameFirst() {
+        join("host", HOST, 1);
+        ClientModel guest = connect("guest", GUEST, 2, Client.Kind.MOVABLE, spotlight(true, 1));
+        cluster.sleep(3_000);
+
+        api("Starling_20261227.AdmitGuests", "\"all\":true");
+
+        assertEnded(guest, "SPOTLIGHT-CONFLICT");
+    }
+
+    @Test
+    void shouldHoldAClientThatChoosesTheIdOfAnother() {
+        join("member", PLAIN, 1);
+        api("Starling_20261227.SetWaitingRoom", "");
+        items = name -> "";
+
+        ClientModel copy = connect("copy", GUEST, 2, Client.Kind.MOVABLE,
+                client -> client.options = connect -> connect.put("client_id", "member"));
+        cluster.sleep(3_000);
+
+        assertWaits(copy);
+        api("Starling_20261227.AdmitGuests", "\"client_id\":\"member\"");
+        assertIn(copy);
+    }
+
+    @Test
+    void shouldSendGuestsToAnotherNodeWhenADrainStarts() {
+        ClientModel guest = join("guest", GUEST, 2);
+        ClientModel host = join("host", HOST, 1);
+        assertWaits(guest);
+        NodeDrain drain = cluster.process(2).orElseThrow().node.control().drain();
+
+        drain.move(Optional.empty());
+        cluster.sleep(2_000);
+
+        assertEnded(guest, "4490 CHANNEL-UNAVAILABLE");
+        assertFalse(drain.status().moves().moving());
+        assertEquals(List.of(), shown(host));
+    }
+
+    @Test
+    void shouldLetTheHostInAndHoldGuestsWithTheClaimWhileANodeIsOld() throws IOException, InterruptedException {
+        cluster.released = node -> node == 3;
+        cluster.kill(3).run();
+        cluster.sleep(30_000);
+
+        assertIn(join("host", HOST, 1));
+
+        assertIn(join("member", PLAIN, 2));
+        ClientModel guest = join("guest", GUEST, 2);
+        assertEquals("ClusterNodeOutdated",
+                api("Starling_20261227.AdmitGuests", "\"all\":true").path("error_type").asText());
+        assertWaits(guest);
+    }
+
+    @Test
+    void shouldCountTheWaitTowardsTheLifetimeButNotAsSetUpTime() {
+        items = items.andThen(id -> id + "\"connection_lifetime\":20,")::apply;
+        ClientModel guest = join("guest", GUEST, 1);
+        cluster.sleep(10_000);
+
+        api("Starling_20261227.AdmitGuests", "\"all\":true");
+
+        assertIn(guest);
+        long setupNanos = cluster.process(1).orElseThrow().node.control().statistics().counts().setupNanos();
+        assertTrue(setupNanos > 0 && setupNanos < 2 * EventQueue.SECOND, setupNanos + " ns");
+        cluster.sleep(7_000);
+        assertTrue(guest.signaling.endReason.contains("LIFETIME-EXPIRED"), guest.signaling.endReason);
     }
 
     @ParameterizedTest
@@ -278,7 +383,7 @@ class WaitingRoomTest {
                 ? cluster.kill(failing)
                 : cluster.cut(failing, Set.of(next, third), Testbed.Cut.ALL);
         cluster.sleep(35_000);
-        assertEnded(guest, crashes ? "connection reset" : "WAITING-ROOM-UNAVAILABLE");
+        assertEnded(guest, crashes ? "connection reset" : "4490 CHANNEL-UNAVAILABLE");
         assertEquals(List.of("steady"), shown(host));
         ClientModel again = join("guest", PLAIN, third);
         assertWaits(again);
@@ -313,6 +418,14 @@ class WaitingRoomTest {
         assertEquals("ClientNotFound",
                 api("Starling_20261227.TransferClient", "\"client_id\":\"nobody\",\"target_channel_id\":\"board\"")
                         .path("error_type").asText());
+    }
+
+    private static Consumer<SignalingModel> spotlight(boolean on, int number) {
+        return client -> client.options = connect -> {
+            if (on) {
+                connect.put("simulcast", true).put("spotlight", true).put("spotlight_number", number);
+            }
+        };
     }
 
     private ClientModel join(String name, String given, int node) {

@@ -12,6 +12,7 @@ import starling.core.member.CloseReason;
 import starling.core.member.Member;
 import starling.core.member.SessionTerms;
 import starling.core.rights.Identity;
+import starling.core.rights.Moderation;
 import starling.media.actor.command.BranchCommand;
 import starling.media.actor.command.ConnectionCommand;
 import starling.media.actor.roster.Roster;
@@ -83,6 +84,7 @@ final class SessionGate {
     private SessionTerms terms = SessionTerms.NONE;
     /** The first participant that still waits. It contributes to the terms if the session begins here. */
     private Optional<Member> first = Optional.empty();
+    private boolean firstIsGuest;
     private CompletionStage<Optional<SessionTerms>> asked;
     private long heardNanos;
     /** Whether this branch has failed to begin the session, and has not heard of the next one. */
@@ -349,8 +351,12 @@ final class SessionGate {
 
     /** Who waited first may have gone meanwhile. */
     private SessionTerms begunWith(SessionTerms given) {
-        first = waiting.values().stream().findFirst().map(BranchCommand.Join::member).or(() -> first);
-        return node.settings().signaling().defaults().sessionTerms(given, first);
+        waiting.values().stream().findFirst().ifPresent(join -> {
+            first = Optional.of(join.member());
+            firstIsGuest = Moderation.NONE.holds(join.member().clientId(), join.member().rights(), join.identity(),
+                    false);
+        });
+        return node.settings().signaling().defaults().sessionTerms(given, first).withBegunByGuest(firstIsGuest);
     }
 
     private void open(SessionTerms newTerms, boolean here) {

@@ -107,7 +107,7 @@ public final class ConnectionActor extends Receive<ConnectionCommand> {
                 .on(ConnectionMedia.IceStateChanged.class, ConnectionActor::onIceStateChanged)
                 .on(ConnectionMedia.MessagesUnread.class, ConnectionActor::onMessagesUnread)
                 .on(ConnectionCommand.Joined.class, (actor, joined) -> actor.effects().onJoined(joined))
-                .on(ConnectionCommand.Held.class, (actor, held) -> actor.protocol.onHeld(held.json(), actor.now()))
+                .on(ConnectionCommand.Held.class, (actor, held) -> actor.effects().onHeld(held.json()))
                 .on(ConnectionCommand.PeersChanged.class, (actor, to) -> actor.effects().onPeersChanged(to.wanted()))
                 .on(StreamChange.class, (actor, change) -> actor.effects().change(change))
                 .on(ConnectionCommand.Notified.class, ConnectionActor::onNotified)

@@ -7,6 +7,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -80,8 +81,9 @@ public final class ConnectionEffects {
     private Optional<ConnectionCommand.Joined> joined = Optional.empty();
     /** The question where this client belongs. */
     private CompletableFuture<Placement> placing = CompletableFuture.completedFuture(null);
-    /** Of the first placement. */
+    /** Of the first placement, plus the time in a waiting room. The set-up time counts from it. */
     private long placedNanos;
+    private OptionalLong heldNanos = OptionalLong.empty();
     private long connectedNanos;
     /** In the node's limit. */
     private Optional<FairPlaces.Place> place = Optional.empty();
@@ -135,6 +137,11 @@ public final class ConnectionEffects {
         return place.orElseThrow().keep() ? protocol.onMediaConnected(transport, now()) : List.of();
     }
 
+    List<Effect> onHeld(String json) {
+        heldNanos = OptionalLong.of(heldNanos.orElse(now()));
+        return protocol.onHeld(json, now());
+    }
+
     List<Effect> onJoined(ConnectionCommand.Joined answer) {
         if (!state.hasEnded()) {
             joined = Optional.of(answer);
@@ -146,6 +153,7 @@ public final class ConnectionEffects {
 
     private List<Effect> openMedia(SessionId session) {
         enter(ConnectionState.CONNECTING);
+        heldNanos.ifPresent(since -> placedNanos += now() - since);
         LocalTransport transport;
         try {
             transport = media.open(channel());
@@ -408,8 +416,9 @@ public final class ConnectionEffects {
         }
         member = Optional.of(open.member());
         streams.begin(open.member());
+        long startNanos = placedNanos - turnstile.queuedNanos(socket);
         nodeActor.tell(new NodeCommand.JoinChannel(open.member(), channelSession, context.getSelf(), media,
-                identity.with(protocol.waitTerms(socket.client().getHostAddress()))));
+                identity.with(protocol.waitTerms(socket.client().getHostAddress(), startNanos))));
     }
 
     /** Has the client's next statistics told there, too; who asks too many times at once hears nothing. */

@@ -68,7 +68,7 @@ public final class Turnstile {
                 ? question.get().toCompletableFuture()
                 : CompletableFuture.completedFuture(new Placement.Refused(CloseReason.NODE_OVERLOADED)));
         CompletableFuture<Placement> answer = asked.thenCompose(placement -> placement);
-        long leftNanos = JOIN_NANOS - socket.ticket().map(queue::waitedNanos).orElse(0L);
+        long leftNanos = JOIN_NANOS - queuedNanos(socket);
         if (leftNanos < SignalingLimits.STANDARD.placed().toNanos()) { // otherwise the protocol's own deadline comes first
             var unused = clocks.timers().completeOnTimeout(answer,
                     new Placement.Refused(CloseReason.CHANNEL_UNAVAILABLE),
@@ -80,6 +80,11 @@ public final class Turnstile {
             asked.minimalCompletionStage().thenAccept(placing -> placing.cancel(false));
         });
         return answer;
+    }
+
+    /** How long the client was in the queue before its WebSocket opened. */
+    long queuedNanos(SignalingSocket socket) {
+        return socket.ticket().map(queue::waitedNanos).orElse(0L);
     }
 
     private void wake() {

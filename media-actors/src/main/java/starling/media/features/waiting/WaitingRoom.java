@@ -17,6 +17,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import starling.core.id.ConnectionId;
 import starling.core.json.Json;
 import starling.core.json.JsonText;
@@ -42,10 +44,12 @@ import starling.media.port.ChannelReport;
 @NullMarked
 public final class WaitingRoom implements LocalPart {
 
+    private static final String REQUEST = "waiting-room.change";
     public static final ChannelFeature FEATURE = ChannelFeature.of(WaitingRoom::new, WaitingList.STATE)
             .withCoordinator(WaitingListKeeper::new)
-            .withRequest("waiting-room.change", ChangeWaitingRoom.class, ChangeWaitingRoom.Result.class);
+            .withRequest(REQUEST, ChangeWaitingRoom.class, ChangeWaitingRoom.Result.class);
 
+    private static final Logger LOG = LoggerFactory.getLogger(WaitingRoom.class);
     /** Between two reports, and two checks of the time limits. */
     private static final Duration TICK = Duration.ofMillis(500);
     /** Longer than the replacement of a coordinator takes. */
@@ -81,6 +85,7 @@ public final class WaitingRoom implements LocalPart {
     private final List<Participant.Local> arrived = new ArrayList<>(0);
     private Moderation seenModeration = Moderation.NONE;
     private WaitingList seenList = WaitingList.EMPTY;
+    private boolean warned;
 
     private WaitingRoom(LocalChannel channel) {
         this.channel = channel;
@@ -106,6 +111,15 @@ public final class WaitingRoom implements LocalPart {
                 && moderation.value().admissions().enabled().isEmpty()
                 && member.rights().moderate();
         ConnectionId id = member.connectionId();
+        if (enables && !channel.node().cluster().allKnow(REQUEST)) { // it could neither admit anybody nor turn it off
+            enables = false;
+            if (!warned) {
+                warned = true;
+                LOG.warn(
+                        "WAITING-ROOM | channel_id={}: a moderator's claim is ignored, and only guests with the claim wait. Upgrade all nodes",
+                        channel.id());
+            }
+        }
         if (!waits && !enables) {
             end(id, Outcome.ADMITTED);
         } else if (!held.containsKey(id)) {
@@ -126,10 +140,12 @@ public final class WaitingRoom implements LocalPart {
                 ? new WaitingList.Guest(id, member.clientId(), member.name(), terms.address(), now.toEpochMilli(),
                         channel.life())
                 : null;
-        held.put(id, new Held(member, guest, channel.node().clocks().nanos(), terms.limit()));
+        long nowNanos = channel.node().clocks().nanos();
+        Duration limit = terms.left(nowNanos);
+        held.put(id, new Held(member, guest, nowNanos, limit));
         if (asGuest) {
             connection.accept(new ConnectionCommand.Held(
-                    Json.write(Notify.event("waiting_room.waiting", now).put("timeout", terms.limit().toSeconds()))));
+                    Json.write(Notify.event("waiting_room.waiting", now).put("timeout", limit.toSeconds()))));
             List<WaitingList.Guest> surplus = WaitingList.surplus(guests());
             surplus.forEach(each -> requireNonNull(held.get(each.connection())).outcome = Outcome.FULL);
             if (!surplus.isEmpty()) {
@@ -196,7 +212,8 @@ public final class WaitingRoom implements LocalPart {
             }
             if (each.outcome == Outcome.LEFT) {
                 boolean late = listed && now - each.deadlineNanos >= 0;
-                boolean lost = now - each.seenNanos >= COORDINATOR_TIMEOUT.toNanos()
+                boolean lost = channel.node().cluster().isDraining()
+                        || now - each.seenNanos >= COORDINATOR_TIMEOUT.toNanos()
                         || (each.guest != null && verdict.isEmpty() && now - each.deadlineNanos >= 0);
                 each.outcome = verdict.filter(outcome -> outcome != Outcome.ADMITTED)
                         .orElse(late ? Outcome.TIMEOUT : lost ? Outcome.UNAVAILABLE : Outcome.LEFT);
