@@ -1,5 +1,5 @@
 // Generates the types and operations of a backend library from docs/openapi-typed.json.
-// usage: node generate.mjs java|typescript DIRECTORY
+// usage: node generate.mjs java|typescript|python DIRECTORY
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 
@@ -24,7 +24,7 @@ const lines = (items, line) => items.map(line).join('\n')
 
 function write(file, code) {
   const path = join(directory, file)
-  const text = `// Generated from docs/openapi-typed.json. Do not edit.\n${code}\n`
+  const text = `${language === 'python' ? '#' : '//'} Generated from docs/openapi-typed.json. Do not edit.\n${code}\n`
   mkdirSync(dirname(path), { recursive: true })
   // An unchanged file keeps its time, so Maven does not compile it again.
   if (!existsSync(path) || readFileSync(path, 'utf8') !== text) writeFileSync(path, text)
@@ -132,5 +132,35 @@ ${lines(Object.entries(webhook.discriminator.mapping), ([type, ref]) => `       
 }`)
 }
 
-const generators = { java, typescript }
+function pyType(schema) {
+  if (schema.$ref) return nameOf(schema.$ref)
+  if (schema.enum) return `Literal[${schema.enum.map((value) => `'${value}'`).join(', ')}]`
+  if (schema.type === 'array') return `list[${pyType(schema.items)}]`
+  if (schema.type === 'object') return `dict[str, ${pyType(schema.additionalProperties)}]`
+  return ({ string: 'str', integer: 'int', number: 'float', boolean: 'bool' }[schema.type] ?? 'Any') + (schema.nullable ? ' | None' : '')
+}
+
+/** The call syntax of TypedDict also takes keys that are Python keywords. */
+function python() {
+  const note = (text) => (text ? `  # ${text}` : '')
+  const field = ({ key, schema, required }) => `    "${key}": ${required ? '' : 'Not'}Required["${pyType(schema)}"],${note(schema.description)}`
+  const type = ([name, schema]) => `${name} = TypedDict("${name}", {${note(schema.description)}\n${lines(fieldsOf(schema), field)}\n})`
+  write('types.py', `from typing import Any, Literal, NotRequired, Required, TypedDict\n${lines(Object.entries(schemas), type)}\nWebhook = ${events.join(' | ')}`)
+  const client = (name, def, call) => `class ${name}:
+    ${def} _call(self, operation: Operation, request: Mapping[str, object]) -> Any:
+        raise NotImplementedError
+${lines(operations, ({ method, target, request, response, traits }) => `
+    ${def} ${method.replace(/[A-Z]/g, '_$&').toLowerCase()}(self, /${request ? `, **request: Unpack[${pyType(request)}]` : ''}) -> ${pyType(response)}:
+        """${target}"""
+        operation = Operation("${target}", ${Object.values(traits).map((trait) => (trait ? 'True' : 'False')).join(', ')})
+        return cast("${pyType(response)}", ${call}(operation, ${request ? 'request' : '{}'}))`)}`
+  write('_operations.py', `from collections.abc import Mapping
+from typing import Any, Literal, NamedTuple, Unpack, cast
+from .types import ${Object.keys(schemas).join(', ')}
+Operation = NamedTuple("Operation", [("target", str), ("read_only", bool), ("per_node", bool), ("slow", bool)])
+${client('Operations', 'def', 'self._call')}
+${client('AsyncOperations', 'async def', 'await self._call')}`)
+}
+
+const generators = { java, typescript, python }
 generators[language]()

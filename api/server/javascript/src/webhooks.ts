@@ -38,7 +38,8 @@ export class WebhookVerifier {
   /** For the auth webhook. Respond with an AuthReply. */
   auth(body: Uint8Array | string, headers: WebhookHeaders): AuthRequest {
     const json = this.#verify(body, headers)
-    if (json?.type) throw new WebhookError('BadBody', 'an event (expected: a request to auth_webhook_url; use event() for the others)')
+    if (typeof json !== 'object' || !json || Array.isArray(json)) throw new WebhookError('BadBody', 'not a JSON object (expected: a webhook of Starling)')
+    if (json.type) throw new WebhookError('BadBody', 'an event (expected: a request to auth_webhook_url; use event() for the others)')
     return json
   }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -27,6 +28,13 @@ final class Commands {
     static ProcessBuilder builder(Path directory, Object... command) {
         return new ProcessBuilder(Stream.of(command).map(String::valueOf).toList()).directory(directory.toFile())
                 .redirectErrorStream(true);
+    }
+
+    /** Generates the Python library's types, and returns a Python with its dependencies, if one can be installed. */
+    static Optional<String> python() throws Exception {
+        run(Path.of("."), "node", "generate.mjs", "python", "python/starling_server");
+        return run(Path.of("."), "../../scripts/python-tools").lines().filter(line -> line.matches("/.*/bin/python"))
+                .findFirst();
     }
 
     static void buildNpmPackage() throws Exception {

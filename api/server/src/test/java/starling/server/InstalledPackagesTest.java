@@ -24,7 +24,7 @@ import starling.server.junit.StarlingNode;
 import starling.server.model.Grant;
 import starling.server.model.PushChannelRequest;
 
-/** Installs both packages into empty projects outside the checkout, and kills one of three nodes while they call it. */
+/** Installs the three packages into empty projects outside the checkout, and kills one of three nodes while they call it. */
 @Tag("trial")
 @Tag("signaling")
 class InstalledPackagesTest {
@@ -49,15 +49,18 @@ class InstalledPackagesTest {
 
     @Test
     @Timeout(600)
-    void shouldRunEachCommandAtMostOnceWhileANodeIsKilled(@TempDir Path maven, @TempDir Path npm) throws Exception {
+    void shouldRunEachCommandAtMostOnceWhileANodeIsKilled(@TempDir Path maven, @TempDir Path npm, @TempDir Path pip)
+            throws Exception {
         String classPath = installJar(maven);
         installNpm(npm);
+        installWheel(pip);
         startCluster();
         StarlingNode owner = nodes.get(2);
         Agent agent = Agent.join(owner,
                 new TokenSigner(owner.invitationSecret()).sign(new Grant("room"), Duration.ofHours(1)));
         drive(maven, Path.of(System.getProperty("java.home"), "bin/java"), "-cp", classPath, DRIVER);
         drive(npm, "node", "driver.mjs");
+        drive(pip, pip.resolve("venv/bin/python"), "driver.py");
 
         awaitCalls(20);
         nodes.get(0).close();
@@ -141,6 +144,13 @@ class InstalledPackagesTest {
         Files.createDirectories(project.resolve(DRIVER).getParent());
         Files.copy(Path.of("src/test/java", DRIVER), project.resolve(DRIVER));
         return classPath;
+    }
+
+    private static void installWheel(Path project) throws Exception {
+        Path library = Path.of("python").toAbsolutePath();
+        Commands.run(project, Commands.python().orElseThrow(), "-m", "venv", "venv");
+        Commands.run(project, project.resolve("venv/bin/pip"), "install", library);
+        Files.copy(library.resolve("tests/driver.py"), project.resolve("driver.py"));
     }
 
     private static void installNpm(Path project) throws Exception {

@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -40,7 +41,7 @@ import starling.server.model.Rights;
 import starling.server.model.Session;
 import starling.server.model.SessionReply;
 
-/** Both libraries against a node of the JUnit extension. The libraries of Standard Webhooks verify its signatures, too. */
+/** All three libraries against a node of the JUnit extension. The libraries of Standard Webhooks verify its signatures, too. */
 @Tag("slow")
 class RealNodeTest {
     private static final List<String> SECRETS = List.of("whsec_" + "Abcd".repeat(8),
@@ -105,7 +106,7 @@ class RealNodeTest {
     }
 
     @Test
-    void shouldServeABackendInJavaAndOneInNodeJs() throws Exception {
+    void shouldServeABackendInEachLanguage() throws Exception {
         admitAndKick();
         for (Delivery delivery : deliveries) {
             Map<String, List<String>> headers = new HashMap<>();
@@ -114,7 +115,7 @@ class RealNodeTest {
                 new Webhook(secret).verify(delivery.body(), HttpHeaders.of(headers, (name, value) -> true));
             }
         }
-        runNpmPackage();
+        runOtherLibraries();
     }
 
     private void admitAndKick() throws Exception {
@@ -141,14 +142,20 @@ class RealNodeTest {
                 "read -r pid <pid; kill -USR1 $pid; kill -USR2 $pid; (: </dev/tty) || kill -HUP $pid");
     }
 
-    private void runNpmPackage() throws Exception {
+    private void runOtherLibraries() throws Exception {
         Commands.buildNpmPackage();
         Commands.run(Commands.NPM_PACKAGE, "node", "test/unit.mjs");
+        Commands.run(Commands.NPM_PACKAGE, "node", "test/vectors.mjs");
         Path input = dir.resolve("input.json");
         Json.MAPPER.writeValue(input.toFile(),
                 Map.of("urls", node.apiUrl(), "token", node.apiToken(), "secrets", SECRETS,
                         "keys", List.of(node.invitationSecret(), privateKey), "deliveries", deliveries));
-        for (String token : Commands.run(Commands.NPM_PACKAGE, "node", "test/live.mjs", input).split("\n")) {
+        String tokens = Commands.run(Commands.NPM_PACKAGE, "node", "test/live.mjs", input);
+        Optional<String> python = Commands.python();
+        if (python.isPresent()) {
+            tokens += Commands.run(Path.of("python"), python.get(), "-m", "tests.live", input);
+        }
+        for (String token : tokens.split("\n")) {
             Agent.join(node, token);
         }
     }
