@@ -2,7 +2,7 @@
 import { connect } from 'starling-agent';
 
 const [url, channel, token] = process.argv.slice(2);
-const agent = await connect(url, channel, { token, signaling_notify_metadata: { name: 'Echo' } });
+const agent = await connect(url, channel, { token, reconnect: true, signaling_notify_metadata: { name: 'Echo' } });
 console.log(agent.connectionId);
 let speaker;
 for await (const event of agent) {

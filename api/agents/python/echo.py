@@ -6,7 +6,7 @@ from starling_agent import connect
 
 
 async def main():
-    async with connect(*sys.argv[1:], signaling_notify_metadata={"name": "Echo"}) as agent:
+    async with connect(*sys.argv[1:], reconnect=True, signaling_notify_metadata={"name": "Echo"}) as agent:
         print(agent.connection_id, flush=True)
         speaker = None
         async for event in agent:

@@ -16,7 +16,7 @@ async def stop_when_interrupted(agent):
 
 
 async def main():
-    async with connect(*sys.argv[1:], sample_rate=ESPEAK_RATE, signaling_notify_metadata={"name": "eSpeak"}) as agent:
+    async with connect(*sys.argv[1:], reconnect=True, sample_rate=ESPEAK_RATE, signaling_notify_metadata={"name": "eSpeak"}) as agent:
         print(agent.connection_id, flush=True)
         listener = asyncio.create_task(stop_when_interrupted(agent))
         while line := await asyncio.to_thread(sys.stdin.readline):
