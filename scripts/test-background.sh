@@ -1,6 +1,7 @@
 #!/bin/sh
 # For scripts/test --ci: sh test-background.sh RELEASE MAVEN-COMMAND...
-# Runs Maven, and uses the CPU time that its tests leave idle to build RELEASE (unless empty), to train the start cache and to lint.
+# Runs Maven, and uses the CPU time that its tests leave idle to install the Python tools, to build RELEASE (unless empty), to train
+# the start cache and to lint.
 # All share a session, because with Linux's autogroups `nice` has no effect between sessions.
 set -eu
 release=$1
@@ -20,6 +21,8 @@ await_compiled() {
     done
 }
 
+# Tests and linter wait for this, and repeat it if it has failed.
+nice -n 10 scripts/python-tools >/dev/null 2>&1 &
 # If this build fails, UpgradeTest builds again and reports why.
 if [ -n "$release" ] && await_compiled cluster; then
     nice -n 19 scripts/build-release "$release" >/dev/null 2>&1 &
