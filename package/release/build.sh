@@ -1,6 +1,7 @@
 # `scripts/release build`: adds libraries, chart and bill of materials to what scripts/package makes. Sourced, POSIX sh.
 
 NPM_PACKAGES='api/client api/server/javascript api/agents/javascript'
+PYTHON_PACKAGES='server agents'
 version=$(sed -n 's#^  <version>\(.*\)</version>#\1#p' pom.xml)
 
 # File $1 must have the version in the line that starts with $2.
@@ -13,7 +14,9 @@ check_versions() {
     for package in $NPM_PACKAGES; do
         expect_version "$package/package.json" '  "version":'
     done
-    expect_version api/agents/python/pyproject.toml 'version ='
+    for package in $PYTHON_PACKAGES; do
+        expect_version "api/$package/python/pyproject.toml" 'version ='
+    done
     expect_version package/helm/starling/Chart.yaml version:
     expect_version package/helm/starling/Chart.yaml appVersion:
     tag=$(git describe --tags --exact-match 2>/dev/null) || tag=$version
@@ -46,9 +49,13 @@ pack_libraries() {
         scripts/npm-ci "$root/$package" "$root/$package"
         (cd "$package" && rm -rf dist && npm pack --loglevel=error --pack-destination "$1")
     done
-    # flit packs a licence only from the project's own directory.
-    install -D -m 644 -t "$built/wheel" LICENSE api/agents/python/pyproject.toml api/agents/python/starling_agent.py
-    "$python" -m flit_core.wheel --outdir "$1" "$built/wheel"
+    node api/server/generate.mjs python api/server/python/starling_server
+    for package in $PYTHON_PACKAGES; do
+        # flit packs a licence only from the project's own directory.
+        install -D -m 644 -t "$built/wheel/$package" LICENSE "api/$package/python/pyproject.toml"
+        cp -R "api/$package"/python/starling_*/ "$built/wheel/$package/"
+        "$python" -m flit_core.wheel --outdir "$1" "$built/wheel/$package"
+    done
     chmod 644 "$1"/*.whl
 }
 
