@@ -138,6 +138,7 @@ class Agent {
         .on('close', (code, reason) => {
           [watchdog, discovery].forEach(clearInterval);
           signal?.removeEventListener('abort', abort);
+          if (code !== 1006) heard();
           const cause = new Closed(code, failure || reason.toString());
           if (!joined) reject(cause);
           else this.#reconnect(cause).catch((error) => this.#end(error));

@@ -1,5 +1,5 @@
 // Runs the example and uses it in Chromium: login, call, webhooks, kick and ban. Needs a build of api/browser-test.
-// usage: node trial.mjs express|spring
+// usage: node trial.mjs express|spring|fastapi
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { createRequire } from 'node:module'
@@ -18,7 +18,7 @@ async function printed(pattern) {
 let browser
 try {
   const password = await printed(/Password: (.*)/)
-  const url = await printed(/^Open (.*)/)
+  const url = new URL(await printed(/(?:^Open|Uvicorn running on) (\S*)/)).href
   const post = (path, body) => fetch(url + path, { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) })
   const { session } = await (await post('login', { user: 'eve', password })).json()
   const refused = await Promise.all([post('login', { user: 'ada', password: 'x' }), post('token', {}), post('kick', { session, user: 'ada' }), post('webhook', {})])

@@ -93,9 +93,8 @@ class StarlingTransport(BaseTransport):
         except Exception as errors:
             error = errors.exceptions[0] if isinstance(errors, ExceptionGroup) else errors
             await self._input.push_error(f"the agent has ended: {error}", error)
-            # While an EndFrame is under way, the worker takes no further frame.
             await self._input.push_frame(frames.CancelWorkerFrame(reason=str(error)), FrameDirection.UPSTREAM)
-            if self._input.is_ending:
+            if self._input.is_ending:  # while an EndFrame is under way, the worker takes no further frame
                 await self._input.push_frame(frames.CancelFrame(reason=str(error)))
         finally:
             self._online.clear()
@@ -273,7 +272,8 @@ class _Output(BaseOutputTransport):
     async def _write_audio(self, frame: frames.OutputAudioRawFrame) -> bool:
         """Pauses while the agent reconnects, but not for so long that Pipecat gives the transport up."""
         interruptions = self._interruptions
-        if isinstance(frame, frames.TTSAudioRawFrame) and self.progress < math.inf:  # speech services hold frames back while the bot speaks
+        # Speech services hold frames back while the bot speaks. A mixer also writes when the pipeline has stalled.
+        if self.progress < math.inf and (isinstance(frame, frames.TTSAudioRawFrame) or not self._params.audio_out_mixer):
             self.progress = time.monotonic()
         with contextlib.suppress(TimeoutError):
             await asyncio.wait_for(self._transport._online.wait(), 5)

@@ -10,6 +10,7 @@ let connection;
 let context;
 let microphone;
 let packets = 0;
+let tracks = 0;
 
 const Native = window.RTCPeerConnection;
 window.RTCPeerConnection = class extends Native {
@@ -35,17 +36,18 @@ async function until(condition) {
   }
 }
 
-async function join({ url, channel }) {
+async function join({ url, channel, token }) {
   await navigator.mediaDevices.getUserMedia({ audio: { echoCancellation: false } }); // lets the page play audio
   context = new AudioContext({ sampleRate: 48000 });
   microphone = new MediaStreamAudioDestinationNode(context, { channelCount: 1 });
   const silence = new ConstantSourceNode(context, { offset: 0 });
   silence.connect(microphone);
   silence.start();
-  connection = Sora.connection(url).sendrecv(channel, undefined,
+  connection = Sora.connection(url).sendrecv(channel, token && { access_token: token },
     { audio: true, video: false, dataChannelSignaling: true, dataChannels: [{ label: '#agent', direction: 'sendrecv', compress: true }] });
   connection.on('message', ({ data }) => messages.push(new TextDecoder().decode(data)));
   connection.on('track', ({ track, receiver }) => {
+    tracks++;
     watch(receiver, times.arrived);
     const stream = new MediaStream([track]);
     document.body.append(Object.assign(new Audio(), { srcObject: stream, autoplay: true }));
@@ -71,6 +73,26 @@ function beep({ seconds }) {
   tone.start();
 }
 
+/** Says a WAV file, given in Base64. */
+async function say({ wav }) {
+  const buffer = await context.decodeAudioData(Uint8Array.from(atob(wav), (character) => character.charCodeAt(0)).buffer);
+  Object.values(times).forEach((list) => list.splice(0));
+  const speech = new AudioBufferSourceNode(context, { buffer });
+  speech.connect(microphone);
+  speech.start();
+}
+
+const untilTracks = ({ count }) => until(() => tracks >= count);
+
+/** Waits until the agent's connection with this number is heard. Returns the longest pause since the last call, in milliseconds. */
+async function pauseBefore({ count }) {
+  await untilTracks({ count });
+  const since = Date.now();
+  await until(() => times.played.at(-1) > since);
+  const played = times.played.splice(0, Infinity, times.played.at(-1));
+  return played.slice(1).reduce((longest, time, i) => Math.max(longest, time - played[i]), 0);
+}
+
 const untilHeard = () => until(() => times.played.length > 0);
 
 async function untilQuiet() {
@@ -93,14 +115,14 @@ async function ask({ text }) {
 }
 
 /** Lets the agent speak and then clear. Returns the milliseconds from its clear() to the last loud packet, and to the last loud output. */
-async function interrupt() {
+async function interrupt({ speak = 'speak', clear = 'clear' } = {}) {
   await untilQuiet();
-  await ask({ text: 'speak' });
+  await ask({ text: speak });
   await until(() => times.played.length > 60);
-  const { at, dropped, played } = JSON.parse(await ask({ text: 'clear' }));
+  const { at, dropped, played } = JSON.parse(await ask({ text: clear }));
   if (played || !(dropped > 0)) throw new Error(`played: ${played}, dropped: ${dropped}`);
   const quiet = await untilQuiet();
   return { arrived: Math.round(times.arrived.at(-1) - at), played: Math.round(quiet - at) };
 }
 
-window.participant = { join, beep, untilHeard, untilQuiet, click, interrupt };
+window.participant = { join, beep, say, untilTracks, pauseBefore, untilHeard, untilQuiet, click, interrupt };

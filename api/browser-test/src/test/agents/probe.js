@@ -1,7 +1,7 @@
 // For AgentTest: echoes Opus without coding it, until a message tells it to speak or to clear.
 import { connect } from 'starling-agent';
 
-const agent = await connect(process.argv[2], process.argv[3], { labels: ['#agent'], sampleRate: 16000 });
+const agent = await connect(process.argv[2], process.argv[3], { token: process.argv[4], labels: ['#agent'], sampleRate: 16000 });
 await agent.call('starling/Choose');
 console.log(agent.connectionId);
 let mark;

@@ -32,8 +32,8 @@ import starling.testing.Timing;
 @ExtendWith(Stage.Extension.class)
 class AgentTest {
     private static final Path LIBRARIES = Directories.root().resolve("api/agents");
-    private static final Path PROBES = Directories.module().resolve("src/test/agents");
-    private static final Path INSTALLED = Directories.module().resolve("target/agents");
+    static final Path PROBES = Directories.module().resolve("src/test/agents");
+    static final Path INSTALLED = Directories.module().resolve("target/agents");
 
     private static boolean hasPython;
 
@@ -44,7 +44,8 @@ class AgentTest {
         run("cp", library.resolve("starling-agent.js"), library.resolve("starling-agent.cjs"),
                 library.resolve("package.json"), library.resolve("echo.js"), PROBES.resolve("probe.js"),
                 LIBRARIES.resolve("python/echo.py"), LIBRARIES.resolve("python/speak.py"), PROBES.resolve("probe.py"),
-                PROBES.resolve("library-test.js"), PROBES.resolve("missed.js"), INSTALLED);
+                PROBES.resolve("library-test.js"), PROBES.resolve("reconnect-test.js"),
+                PROBES.resolve("probe_pipecat.py"), PROBES.resolve("missed.js"), INSTALLED);
     }
 
     private static synchronized String python() throws Exception {
@@ -62,6 +63,11 @@ class AgentTest {
     @Test
     void shouldConvertOrRefuseInputInJavaScript() throws Exception {
         run("node", INSTALLED.resolve("library-test.js"));
+    }
+
+    @Test
+    void shouldReconnectInJavaScript() throws Exception {
+        run("node", INSTALLED.resolve("reconnect-test.js"));
     }
 
     @Test
@@ -205,7 +211,7 @@ class AgentTest {
         return agent;
     }
 
-    private static String connectionId(Process agent) throws IOException {
+    static String connectionId(Process agent) throws IOException {
         String id = line(agent);
         assertTrue(ConnectionId.isValid(id), () -> id + agent.inputReader(StandardCharsets.UTF_8).lines().toList());
         return id;
@@ -215,7 +221,7 @@ class AgentTest {
         return String.valueOf(agent.inputReader(StandardCharsets.UTF_8).readLine());
     }
 
-    private static String run(Object... command) throws Exception {
+    static String run(Object... command) throws Exception {
         Process process = new ProcessBuilder(Stream.of(command).map(Object::toString).toList())
                 .redirectErrorStream(true).start();
         String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
