@@ -45,8 +45,8 @@ def whisper() -> Path:
     fill(spec.encoder.conv1, "encoder.conv1")
     fill(spec.encoder.conv2, "encoder.conv2")
     spec.decoder.embeddings.weight = spec.decoder.projection.weight = weights["model.decoder.embed_tokens.weight"]
-    vocabulary = Tokenizer.from_file(tokenizer)
-    spec.register_vocabulary([vocabulary.id_to_token(number) or f"<|{number}|>" for number in range(spec.get_vocabulary_size())])
+    vocabulary = {number: token for token, number in Tokenizer.from_file(tokenizer).get_vocab().items()}
+    spec.register_vocabulary([vocabulary.get(number, f"<|{number}|>") for number in range(spec.get_vocabulary_size())])
     spec.config.suppress_ids, spec.config.suppress_ids_begin = config["suppress_tokens"], config["begin_suppress_tokens"]
     spec.config.lang_ids = sorted(config["lang_to_id"].values())
     spec.validate()
