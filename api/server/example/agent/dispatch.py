@@ -5,24 +5,26 @@ import os
 
 import bot
 import meeting
-from fastapi import BackgroundTasks, FastAPI, Request
+from fastapi import FastAPI, Request
 from starling_server import ApiError, WebhookError
 
 AGENT = "agent"
 REJOIN_SECONDS = 5
 agents: dict[str, asyncio.Task[None]] = {}
+checks: set[asyncio.Task[None]] = set()  # asyncio does not keep its tasks alive
 
 app = FastAPI(exception_handlers={WebhookError: meeting.report})
 
 
 @app.post("/webhook")
-async def webhook(request: Request, after: BackgroundTasks) -> None:
+async def webhook(request: Request) -> None:
     event = meeting.webhooks.event(await request.body(), request.headers)
     if event["type"] == "connection.created" and event["client_id"] != AGENT and event["channel_id"] not in agents:
         agents[event["channel_id"]] = asyncio.create_task(run_agent(event["channel_id"]))
     # The agent's own connection counts too, because this event can be repeated, or arrive after the person has left.
     if event["type"] == "connection.created" or event["type"] == "connection.destroyed":
-        after.add_task(end_if_alone, event["channel_id"])
+        checks.add(check := asyncio.create_task(end_if_alone(event["channel_id"])))
+        check.add_done_callback(checks.discard)
 
 
 async def run_agent(channel: str) -> None:
