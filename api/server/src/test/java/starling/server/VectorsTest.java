@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -131,7 +132,7 @@ class VectorsTest {
                 ? api.getModeration(new GetModerationRequest("room"))
                 : api.pushChannel(new PushChannelRequest("room", Map.of()));
         if (!vector.has("code")) {
-            call.get();
+            assertNotNull(call.get());
             return;
         }
         ApiException thrown = refusal(ApiException.class, call);
