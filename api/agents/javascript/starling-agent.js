@@ -11,6 +11,7 @@ const SAMPLE_RATES = [8000, 12000, 16000, 24000, 48000];
 const MAX_AUDIO_EVENTS = 1000;
 const MAX_EVENTS = 10_000;
 const MAX_SECONDS = 120; // what a node queues
+const [LIVE_BACKLOG_MS, LIVE_WINDOW_MS] = [240, 500]; // a node skips live audio beyond a backlog that has stood for this long
 const MAX_DECODERS = 500;
 const MAX_FLOAT = 8; // mixing overshoots 1 and is clipped; a larger sample has another scale
 const FILE_MAGICS = ['RIFF', 'OggS', 'fLaC', 'ID3\x03', 'ID3\x04'];
@@ -77,8 +78,10 @@ class Agent {
   #leaving = new AbortController();
   /** When the node last sent anything. */
   #heardMs = 0;
-  /** For each packet: when it will have been played, and its duration. */
+  /** For each packet: when it will have been played, its duration, and `live`. */
   #queued = [];
+  /** When live audio last found no excess backlog. */
+  #caughtUpMs = 0;
   #unmarked = false;
   #hasGap = false;
 
@@ -233,7 +236,13 @@ class Agent {
   sayOpus(packet, level, { live = false } = {}) {
     this.#send(Buffer.of(AUDIO, Math.min(Math.abs(level), 127) | (live ? LIVE : 0)), packet);
     while (this.#queued[0]?.endMs <= this.#heardMs) this.#queued.shift();
-    this.#queued.push({ endMs: Math.max(performance.now(), this.#queued.at(-1)?.endMs ?? 0) + opusMs(packet), ms: opusMs(packet) });
+    const nowMs = performance.now();
+    const isBehind = () => this.#queued.at(-1)?.endMs > nowMs + LIVE_BACKLOG_MS;
+    if (live && (!isBehind() || nowMs - this.#caughtUpMs >= LIVE_WINDOW_MS)) {
+      while (isBehind() && this.#queued.at(-1).live) this.#queued.pop();
+      this.#caughtUpMs = nowMs;
+    }
+    this.#queued.push({ endMs: Math.max(nowMs, this.#queued.at(-1)?.endMs ?? 0) + opusMs(packet), ms: opusMs(packet), live });
     this.#unmarked = true;
   }
 

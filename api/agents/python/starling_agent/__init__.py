@@ -29,6 +29,7 @@ _FRAME_BYTES = 1920  # 20 ms
 _MAX_AUDIO_EVENTS = 1000
 _MAX_EVENTS = 10_000
 _MAX_SECONDS = 120  # what a node queues
+_LIVE_BACKLOG_SECONDS, _LIVE_WINDOW_SECONDS = 0.24, 0.5  # a node skips live audio beyond a backlog that has stood for this long
 _MAX_DECODERS = 500
 _MAX_FLOAT = 8  # mixing overshoots 1 and is clipped; a larger sample has another scale
 _MAX_CHANNELS = 8
@@ -113,7 +114,8 @@ class Agent:
         self._replies: dict[int, asyncio.Future[Any]] = {}
         self._clears: collections.deque[int] = collections.deque()
         self._warn_once = functools.cache(logging.getLogger(__name__).warning)
-        self._queued: collections.deque[tuple[float, float]] = collections.deque()  # for each packet: when it will have been played, and its ms
+        self._queued: collections.deque[tuple[float, float, bool]] = collections.deque()  # for each packet: when it will have been played, its ms, and `live`
+        self._caught_up = 0.0  # when live audio last found no excess backlog
         self._refusal: Closed | None = None
         self._use(socket, connected)
         self._reset()
@@ -132,7 +134,7 @@ class Agent:
 
     def _take_unplayed_ms(self) -> int:
         """Audio counts as played only if the node was heard after its time."""
-        unplayed = sum(ms for end, ms in self._queued if end > self._socket.heard)
+        unplayed = sum(ms for end, ms, _ in self._queued if end > self._socket.heard)
         self._queued.clear()
         return round(unplayed)
 
@@ -166,7 +168,11 @@ class Agent:
         """Queues one Opus packet. `level` is in -dBov, from 0 (loudest) to 127."""
         while self._queued and self._queued[0][0] <= self._socket.heard:
             self._queued.popleft()
-        self._queued.append((time.monotonic() + self.queued_seconds + _opus_ms(packet) / 1000, _opus_ms(packet)))
+        if live and (self.queued_seconds <= _LIVE_BACKLOG_SECONDS or time.monotonic() - self._caught_up >= _LIVE_WINDOW_SECONDS):
+            while self.queued_seconds > _LIVE_BACKLOG_SECONDS and self._queued[-1][2]:
+                self._queued.pop()
+            self._caught_up = time.monotonic()
+        self._queued.append((time.monotonic() + self.queued_seconds + _opus_ms(packet) / 1000, _opus_ms(packet), live))
         self._unmarked = True
         await self._send(bytes([_AUDIO, min(level, 127) | (_LIVE if live else 0)]) + packet)
 

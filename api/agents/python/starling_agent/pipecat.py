@@ -25,6 +25,7 @@ _EVENTS = ("on_connected", "on_disconnected", "on_reconnecting", "on_reconnected
            "on_first_participant_joined", "on_participant_joined", "on_participant_left", "on_app_message")
 _TICK_SECONDS = 0.1
 _REJOIN_SECONDS = 15  # for participants who lost the same node as the agent
+_OFFLINE_SECONDS = 5  # how long a frame waits for a connection; Pipecat gives up a transport that blocks for long
 _MAX_MESSAGE_BYTES = 255 << 10  # a larger one would end the connection
 
 
@@ -38,6 +39,7 @@ class StarlingParams(TransportParams):
     label: str | None = None
     stall_timeout_secs: float = 60
     end_on_error: bool = True
+    rejoin_timeout_secs: float = 5  # how long a departure is held back
 
 
 @dataclass
@@ -61,9 +63,10 @@ class StarlingTransport(BaseTransport):
         self._input, self._output = _Input(self, self._params, input_name), _Output(self, self._params, output_name)
         self.agent: Agent | None = None
         self._online = asyncio.Event()
+        self._opened = asyncio.Event()  # the first connection has succeeded or failed
         self._task: asyncio.Task[None] | None = None
         self._connections: dict[str, dict[str, Any]] = {}  # the participant of each connection
-        self._missing: dict[str, float] = {}  # connections that the new node has not listed, and when they count as gone
+        self._missing: dict[str, float] = {}  # connections that have ended or that the new node has not listed, and when they count as gone
         self._had_participant = False
         for event in _EVENTS:
             self._register_event_handler(event)
@@ -83,6 +86,7 @@ class StarlingTransport(BaseTransport):
     async def _run(self) -> None:
         try:
             async with self._connect(sample_rate=self._output.sample_rate or 48000, receive_rate=self._input.sample_rate) as self.agent:
+                self._opened.set()
                 self._online.set()
                 await self._call_event_handler("on_connected")
                 await self._input.push_frame(frames.BotConnectedFrame())
@@ -97,6 +101,7 @@ class StarlingTransport(BaseTransport):
             if self._input.is_ending:  # while an EndFrame is under way, the worker takes no further frame
                 await self._input.push_frame(frames.CancelFrame(reason=str(error)))
         finally:
+            self._opened.set()
             self._online.clear()
             if self.agent:
                 self.agent = None
@@ -131,8 +136,10 @@ class StarlingTransport(BaseTransport):
                 for entry in [*fields.get("data", []), fields]:
                     if entry.get("connection_id", agent.connection_id) != agent.connection_id and entry.get("client_id") != agent.client_id:
                         await self._add(entry)
-            case {"event_type": "connection.destroyed", "connection_id": connection}:
-                await self._remove(connection)
+            case {"event_type": "connection.destroyed", "connection_id": connection} if connection in self._connections:
+                # The event does not say whether the person has left, or has lost a node and will reconnect.
+                self._missing[connection] = time.monotonic() + self._params.rejoin_timeout_secs
+                self._input.speaking.discard(connection)
             case {"type": "reconnecting"}:
                 self._online.clear()
                 self._input.speaking.clear()
@@ -255,11 +262,15 @@ class _Output(BaseOutputTransport):
         await super().push_frame(frame, direction)
 
     async def write_frame(self, frame: frames.Frame) -> bool:
-        agent, label = self._transport.agent, self._transport._params.label
         with contextlib.suppress(Closed):
             if isinstance(frame, frames.OutputAudioRawFrame):
                 return await self._write_audio(frame)
-            if isinstance(frame, frames.OutputTransportMessageFrame | frames.OutputTransportMessageUrgentFrame) and agent and label:
+            if isinstance(frame, frames.OutputTransportMessageFrame | frames.OutputTransportMessageUrgentFrame) and (label := self._transport._params.label):
+                with contextlib.suppress(TimeoutError):
+                    await asyncio.wait_for(self._transport._opened.wait(), _OFFLINE_SECONDS)
+                if not (agent := self._transport.agent):
+                    logger.warning(f"{self}: dropping a message, because the agent is not connected")
+                    return False
                 data = (frame.message if isinstance(frame.message, str) else json.dumps(frame.message)).encode()
                 if len(data) <= _MAX_MESSAGE_BYTES:
                     return await agent.send(label, data)
@@ -276,7 +287,7 @@ class _Output(BaseOutputTransport):
         if self.progress < math.inf and (isinstance(frame, frames.TTSAudioRawFrame) or not self._params.audio_out_mixer):
             self.progress = time.monotonic()
         with contextlib.suppress(TimeoutError):
-            await asyncio.wait_for(self._transport._online.wait(), 5)
+            await asyncio.wait_for(self._transport._online.wait(), _OFFLINE_SECONDS)
         if not (agent := self._transport.agent) or interruptions != self._interruptions:
             return False
         self._is_interruptible = frame.interruptible

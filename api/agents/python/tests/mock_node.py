@@ -27,6 +27,8 @@ class MockNode:
     def __init__(self):
         self.connections, self.refusals, self.peers, self.requests = asyncio.Queue(), [], [], []
         self.answers_marks, self.greeting = True, None
+        self.admits = asyncio.Event()
+        self.admits.set()
 
     async def start(self, test):
         self.server = await test.enterAsyncContext(
@@ -40,6 +42,7 @@ class MockNode:
     async def serve(self, socket):
         connection = Connection(socket, json.loads(await socket.recv()))
         self.requests.append(connection.request)
+        await self.admits.wait()
         if self.refusals:
             await socket.close(4490, self.refusals.pop(0))
             return

@@ -50,7 +50,7 @@ class PipecatTest(NodeTest):
         for name in pipecat._EVENTS:
             self.transport.add_event_handler(name, lambda _, *arguments, name=name: self.events.put_nowait((name, *arguments)))
         self.worker = PipelineWorker(Pipeline([self.transport.input(), self.bot, self.transport.output()]), enable_rtvi=False)
-        self.worker.add_event_handler("on_pipeline_error", lambda _, frame: self.errors.append(frame.error))
+        self.worker.add_event_handler("on_pipeline_error", lambda _, frame: self.errors.append(frame))
         runner = WorkerRunner(handle_sigint=False)
         await runner.add_workers(self.worker)
         self.running = asyncio.create_task(runner.run())
@@ -74,7 +74,7 @@ class PipecatTest(NodeTest):
         await self.running
         await connection.ended.wait()
         await self.event("on_disconnected")
-        self.assertRegex(self.errors[-1], error)
+        self.assertRegex(self.errors[-1].error, error)
 
     async def test_mixes_speakers_and_fills_their_pauses(self):
         connection = await self.start()
@@ -146,6 +146,30 @@ class PipecatTest(NodeTest):
             (left := await self.events.get())[0], {key: left[1][key] for key in ("connection_id", "id")}))
         self.assertEqual(["ada"], self.transport.get_participants())
 
+    async def test_keeps_a_participant_who_comes_back(self):
+        connection = await self.start(rejoin_timeout_secs=600)
+        await connection.notify("connection.created", connection_id=ADA, client_id="ada")
+        await connection.notify("connection.destroyed", connection_id=ADA, client_id="ada")
+        await connection.notify("connection.created", connection_id="A2", client_id="ada")
+        await connection.notify("connection.created", connection_id=BOB, client_id="bob")
+        self.assertEqual(["ada", "bob"], [(await self.event("on_client_connected"))[0]["id"] for _ in range(2)])
+
+        self.transport._params.rejoin_timeout_secs = self.transport._missing[ADA] = 0
+        await connection.notify("connection.destroyed", connection_id=BOB, client_id="bob")
+        self.assertEqual("bob", (await self.event("on_client_disconnected"))[0]["id"])
+        self.assertEqual(["ada"], self.transport.get_participants())
+
+    async def test_sends_messages_that_were_queued_before_it_joined(self):
+        for kind in frames.OutputTransportMessageFrame, frames.OutputTransportMessageUrgentFrame:
+            self.node.admits.clear()
+            await self.run_bot(label="#bot")
+            await self.worker.queue_frames([kind("early"), frames.EndFrame()])
+            await self.bot.next(frames.EndFrame)
+            self.node.admits.set()
+            await self.running
+            self.assertEqual(1, self.node.connections.qsize())
+            self.assertEqual(b"\4\4#botearly", await self.node.connections.get_nowait().others.get())
+
     async def test_ends_when_a_processor_throws(self):
         connection = await self.start()
         await self.worker.queue_frame(frames.TextFrame("throw"))
@@ -163,7 +187,8 @@ class PipecatTest(NodeTest):
         connection = await self.start()
         await connection.socket.close(1000, "REMOVED")
         await self.assert_ends(connection, "1000 REMOVED")
+        self.assertFalse(self.errors[-1].exception.temporary)
         self.node.refusals = ["INVITATION-EXPIRED"]
         await self.run_bot()
         await self.running
-        self.assertRegex(self.errors[-1], "4490 INVITATION-EXPIRED")
+        self.assertRegex(self.errors[-1].error, "4490 INVITATION-EXPIRED")

@@ -56,6 +56,18 @@ class ReconnectTest(NodeTest):
             self.assertEqual([False, False, True], [await mark, await agent.mark(), await agent.mark()])
             self.assertEqual(("C2", "bot"), (agent.connection_id, agent.client_id))
 
+    async def test_estimates_a_live_backlog_as_the_node_skips_it(self):
+        # Two chunks of 6 s: the second finds a standing backlog, or comes when the first has ended.
+        for live, pause, queued in (True, 0.61, 6.23), (False, 0.61, 11.39), (True, 6, 6):
+            async with connect(self.node.url, "room") as agent:
+                with mock.patch("starling_agent.time") as clock:
+                    clock.monotonic.return_value = time.monotonic() - pause
+                    for _ in range(2):
+                        clock.monotonic.return_value += pause
+                        for _ in range(100):
+                            await agent.say_opus(b"\x18", 30, live=live)
+                    self.assertAlmostEqual(queued, agent.queued_seconds, 3)
+
     async def test_answers_clear_and_calls_across_a_reconnection(self):
         async with connect(self.node.url, "room", reconnect=True) as agent:
             (await self.node.connections.get()).socket.transport.abort()

@@ -78,6 +78,22 @@ test('reports the audio that a crash has lost', async (t) => {
   assert.deepEqual([await mark, await agent.mark(), await agent.mark(), agent.connectionId, agent.clientId], [false, false, true, 'C2', 'bot']);
 });
 
+test('estimates a live backlog as the node skips it', async (t) => {
+  // Two chunks of 6 s: the second finds a standing backlog, or comes when the first has ended.
+  for (const [live, pauseMs, unplayedMs] of [[true, 610, 6840], [false, 610, 12_000], [true, 6000, 12_000]]) {
+    const node = await mock(t);
+    const agent = await join(t, node.url);
+    const start = performance.now();
+    for (const now of [start, start + pauseMs]) {
+      const { mock: clock } = t.mock.method(performance, 'now', () => now);
+      for (let i = 0; i < 100; i++) agent.sayOpus(PACKET, 30, { live });
+      clock.restore();
+    }
+    node.socket.terminate();
+    assert.equal((await until(agent, 'reconnected')).unplayedMs, unplayedMs);
+  }
+});
+
 test('leaves a silent node, and answers clear and calls afterwards', async (t) => {
   const { mock: intervals } = t.mock.method(globalThis, 'setInterval');
   const agent = await join(t, (await mock(t)).url);
