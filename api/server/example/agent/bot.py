@@ -12,6 +12,7 @@ from pipecat.processors.frame_processor import FrameDirection, FrameProcessor
 from pipecat.services.piper.tts import PiperTTSService
 from pipecat.services.whisper.stt import WhisperSTTService
 from pipecat.workers.runner import WorkerRunner
+from starling_agent import Closed
 from starling_agent.pipecat import StarlingParams, StarlingTransport
 
 WHISPER, VOICE = models.whisper(), models.voice()
@@ -29,11 +30,18 @@ class Answer(FrameProcessor):
 
 
 async def run(url: str, channel: str, token: str) -> None:
+    """Raises Closed if the node has refused or ended the connection."""
     transport = StarlingTransport(url, channel, token, StarlingParams(audio_in_enabled=True, audio_out_enabled=True))
     # Loading a model would block the agents of other channels.
     stt = await asyncio.to_thread(WhisperSTTService, device="cpu", compute_type="int8", settings=WhisperSTTService.Settings(model=str(WHISPER)))
     tts = await asyncio.to_thread(PiperTTSService, download_dir=VOICE.parent, settings=PiperTTSService.Settings(voice=VOICE.stem))
     pipeline = Pipeline([transport.input(), VADProcessor(vad_analyzer=SileroVADAnalyzer()), stt, Answer(), tts, transport.output()])
     runner = WorkerRunner(handle_sigint=False)
-    await runner.add_workers(PipelineWorker(pipeline, idle_timeout_secs=None))
+    worker = PipelineWorker(pipeline, idle_timeout_secs=None)
+    errors: list[Exception | None] = []
+    worker.add_event_handler("on_pipeline_error", lambda _, frame: errors.append(frame.exception))
+    await runner.add_workers(worker)
     await runner.run()
+    for error in errors:
+        if isinstance(error, Closed):
+            raise error
