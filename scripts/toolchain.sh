@@ -14,7 +14,7 @@ node_major() {
 }
 
 # What of the tools named in the arguments (jdk mvn npm curl ip iptables chromium firefox
-# promtool nginx nginx-stream haproxy tayga ffmpeg mkvmerge shellcheck pyflakes debootstrap systemd-nspawn certutil) is missing, as Debian's package names.
+# promtool nginx nginx-stream haproxy tayga ffmpeg mkvmerge shellcheck pyflakes pip debootstrap systemd-nspawn certutil) is missing, as Debian's package names.
 missing_packages() {
     for tool; do
         case $tool in
@@ -36,6 +36,10 @@ missing_packages() {
             mkvmerge) command -v mkvmerge >/dev/null 2>&1 || printf ' mkvtoolnix' ;;
             shellcheck) command -v shellcheck >/dev/null 2>&1 || printf ' shellcheck' ;;
             pyflakes) command -v pyflakes3 >/dev/null 2>&1 || printf ' pyflakes3' ;;
+            pip)
+                python3 -c 'import pip' 2>/dev/null || printf ' python3-pip'
+                python3 -c 'import ensurepip' 2>/dev/null || printf ' python3-venv'
+                ;;
             npm)
                 [ "$(node_major)" -ge 18 ] || printf ' nodejs'
                 command -v npm >/dev/null 2>&1 || printf ' npm'

@@ -3,6 +3,7 @@ package starling.server;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -148,7 +149,9 @@ class InstalledPackagesTest {
 
     private static void installWheel(Path project) throws Exception {
         Path library = Path.of("python").toAbsolutePath();
-        Commands.run(project, Commands.python().orElseThrow(), "-m", "venv", "venv");
+        String python = Commands.python().orElse("");
+        assumeTrue(!python.isEmpty(), "scripts/python-tools could not install the tools");
+        Commands.run(project, python, "-m", "venv", "venv");
         Commands.run(project, project.resolve("venv/bin/pip"), "install", library);
         Files.copy(library.resolve("tests/driver.py"), project.resolve("driver.py"));
     }
