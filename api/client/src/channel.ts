@@ -1,7 +1,8 @@
 import type { RoomModel } from './model.js';
-import type { Notify } from './notify.js';
+import type { GuestDescription, Notify } from './notify.js';
+import { isSame } from './update.js';
 
-/** Follows the channel's lock, recording indicator and state. */
+/** Follows the channel's lock, recording indicator, waiting room and state. */
 export class Channel {
   readonly #room: RoomModel;
   #stateVersion = 0;
@@ -14,6 +15,17 @@ export class Channel {
   reset(): void {
     this.#stateVersion = 0;
     this.#room.set({ locked: false, recording: false, channelState: {} });
+    this.setGuests(false, []);
+  }
+
+  setGuests(waitingRoomEnabled: boolean, listed: GuestDescription[]): void {
+    const room = this.#room;
+    const guests = listed.map(({ client_id: clientId, connection_id: connectionId, name, since }) => ({ clientId, connectionId, name, since }));
+    room.set({ waitingRoomEnabled });
+    if (!isSame(guests, room.guests)) {
+      room.set({ guests });
+      room.emit('guestsChanged', guests);
+    }
   }
 
   onNotify(event: Notify): void {
@@ -21,6 +33,9 @@ export class Channel {
     switch (event.event_type) {
       case 'lock.changed':
         room.set({ locked: event.locked });
+        break;
+      case 'waiting_room.changed':
+        this.setGuests(event.enabled, event.guests);
         break;
       case 'recording.started':
       case 'recording.stopped':

@@ -1,6 +1,7 @@
 export type ErrorCode =
   | 'aborted' | 'invalid-call' | 'unsupported' | 'timeout' | 'not-connected' | 'not-permitted' | 'request-failed'
   | 'token' | 'unreachable' | 'refused' | 'removed' | 'disconnected' | 'offline' | 'encryption'
+  | 'waiting-refused' | 'waiting-timeout' | 'waiting-full'
   | 'device-denied' | 'device-missing' | 'device-lost' | 'device-failed' | 'processor';
 
 /** Every error of this package. */

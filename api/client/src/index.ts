@@ -10,7 +10,7 @@ export type { ScreenTrack } from './screen.js';
 export { type IncomingStream, receiveStreams } from './stream-receiver.js';
 export { type StreamOptions, type StreamResult, sendStream } from './stream-sender.js';
 export type { Kind, Source, Track } from './track.js';
-export type { Message, Processor, RoomEvents, RoomOptions, RoomState, ScreenOptions, SendOptions } from './types.js';
+export type { Guest, Message, Processor, RoomEvents, RoomOptions, RoomState, ScreenOptions, SendOptions } from './types.js';
 
 /** Whether this browser and page support end-to-end encryption. */
 export const canEncrypt: boolean = e2ee.isSupported;

@@ -11,6 +11,9 @@ export const MAX_OFFLINE_MS = 120_000;
 const REQUEST_TIMEOUT_MS = 10_000;
 const MAX_SPOTLIGHT_SWITCHES = 2;
 const RPC_ERRORS: Record<number, ErrorCode> = { [-32000]: 'not-permitted', [-32601]: 'unsupported' };
+const WAITING_ERRORS = new Map<string | undefined, ErrorCode>([
+  ['WAITING-ROOM-REFUSED', 'waiting-refused'], ['WAITING-ROOM-TIMEOUT', 'waiting-timeout'], ['WAITING-ROOM-FULL', 'waiting-full'],
+]);
 
 export interface LinkOptions extends RoomOptions {
   /** Random, and the same for all connections of one `Room`. */
@@ -35,6 +38,9 @@ export interface LinkOwner {
   prepare(connection: ConnectionBase): Promise<void>;
   onTicket(ticket: string): void;
   onOffer(offer: Offer): void;
+  /** A link without these two neither stays in a waiting room nor follows a transfer. */
+  onWaiting?(isWaiting: boolean): void;
+  onTransfer?(channel: string, ticket: string | undefined): void;
   onConnected?(): void;
   onLost?(): void;
   onEnded(error: StarlingError): void;
@@ -52,7 +58,8 @@ function errorOf(cause: Cause): StarlingError {
     return new StarlingError('unreachable', `no connection to ${urls.join(', ')} (${error ?? 'closed'}): check the URL and the network`, cause);
   }
   const isToken = reason.startsWith('INVITATION-') && !reason.startsWith('INVITATION-BUSY');
-  const code = isToken ? 'token' : reason.startsWith('REMOVED') ? 'removed' : error ? 'refused' : 'disconnected';
+  const code = WAITING_ERRORS.get(reason.split(' ')[0])
+    ?? (isToken ? 'token' : reason.startsWith('REMOVED') ? 'removed' : error ? 'refused' : 'disconnected');
   return new StarlingError(code, `the server ${error ? 'refused' : 'ended'} the connection: ${reason}`, cause, reason);
 }
 
@@ -91,6 +98,8 @@ export class Link {
       },
       shouldRetry: ({ reason }) => this.#adjustTo(reason),
       onTicket: owner.onTicket,
+      onWaiting: owner.onWaiting,
+      onTransfer: owner.onTransfer,
       onConnected: ({ pc }) => {
         this.#spotlightSwitches = 0;
         pc?.addEventListener('signalingstatechange', () => this.refresh(), { signal: this.#attempt.signal });

@@ -23,6 +23,13 @@ export interface Activity {
   encodings?: { rid: string; height: number }[];
 }
 
+export interface GuestDescription {
+  client_id: string;
+  connection_id: string;
+  name: string;
+  since: string;
+}
+
 type About = { connection_id: string };
 
 export type Notify =
@@ -34,5 +41,6 @@ export type Notify =
   | { event_type: 'activity.changed'; initial?: boolean; speakers?: string[]; connections?: (Activity & About)[]; paused_video?: About[]; attributes?: ({ attributes: Attributes } & About)[] }
   | { event_type: 'network.status'; unstable_level: number }
   | { event_type: 'lock.changed'; locked: boolean }
+  | { event_type: 'waiting_room.changed'; enabled: boolean; guests: GuestDescription[] }
   | { event_type: 'recording.started' | 'recording.stopped' }
   | { event_type: 'channel_state.changed'; version: number; state: Record<string, unknown> };

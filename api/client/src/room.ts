@@ -29,6 +29,7 @@ export class Room extends RoomModel {
     super();
     this.#options = options;
     this.local = new LocalParticipant(this, options);
+    update<RoomModel>(this, { channel: options.channel });
   }
 
   /** For statistics. Undefined unless the room is connected. */
@@ -46,7 +47,7 @@ export class Room extends RoomModel {
     return this.local.startDevices();
   }
 
-  /** Resolves when the client is connected. A device that fails does not prevent that. */
+  /** Resolves when the client is connected, so not while it is `waiting`. A device that fails does not prevent that. */
   async join(options: Partial<RoomOptions> = {}): Promise<void> {
     if (this.session) {
       throw new StarlingError('invalid-call', `join() in the state '${this.state}' (expected: leave() first)`);
@@ -66,7 +67,7 @@ export class Room extends RoomModel {
     this.#randomId ??= crypto.getRandomValues(new BigUint64Array(2)).reduce((id, part) => id + part.toString(36), '');
     const { channel, ticket } = this.#options;
     this.session = new Session(this, { ...this.#options, instance: this.#randomId, ticket: this.#tickets.get(channel) ?? ticket });
-    this.set({ state: 'joining', error: undefined });
+    this.set({ state: 'joining', error: undefined, channel });
     await this.session.joined;
   }
 
@@ -78,12 +79,12 @@ export class Room extends RoomModel {
 
   /** Sends a message reliably and in order. Resolves when the node has accepted it. */
   async send(content: string | Uint8Array, options: SendOptions = {}): Promise<void> {
-    await this.#session().send(content, options, false);
+    await this.#admitted().send(content, options, false);
   }
 
   /** For data that the next message outdates, such as a pointer's position. It is never repeated or confirmed, and can overtake others. */
   async sendLossy(content: string | Uint8Array, options: SendOptions = {}): Promise<void> {
-    await this.#session().send(content, options, true);
+    await this.#admitted().send(content, options, true);
   }
 
   /** Changes the local participant's attributes until it leaves. `null` removes one. Resolves when the node has them. */
@@ -127,13 +128,33 @@ export class Room extends RoomModel {
     return this.#moderate('LockChannel', { locked });
   }
 
+  /** Turning it off admits all guests. */
+  setWaitingRoom(enabled: boolean): Promise<void> {
+    return this.#moderate('SetWaitingRoom', { enabled });
+  }
+
+  /** Returns the client ids that this call has admitted: none if another moderator has decided first, or the guest has left. */
+  admit(guest: Client | 'all'): Promise<string[]> {
+    return this.#decide('AdmitGuests', guest);
+  }
+
+  /** Returns the client ids that this call has refused. */
+  refuse(guest: Client | 'all'): Promise<string[]> {
+    return this.#decide('RefuseGuests', guest);
+  }
+
+  /** Sends a participant to `MAIN/breakout/NAME`, or from there to `MAIN`. */
+  transfer({ clientId }: Client, channel: string): Promise<void> {
+    return this.#moderate('TransferClient', { client_id: clientId, target_channel_id: channel });
+  }
+
   setRecording(recording: boolean): Promise<void> {
     return this.#moderate(recording ? 'StartRecording' : 'StopRecording', {});
   }
 
   /** Calls any RPC method. A refusal has the server's text. */
   async rpc(method: string, parameters: object = {}): Promise<unknown> {
-    return this.#session().link.rpc(method, parameters);
+    return this.#admitted().link.rpc(method, parameters);
   }
 
   /** @internal Only `join()` may change those that make a new room in `useRoom`. */
@@ -161,7 +182,20 @@ export class Room extends RoomModel {
   /** @internal */
   setTicket(channel: string, ticket: string): void {
     this.#tickets.set(channel, ticket);
-    this.emit('ticket', ticket);
+    // Applications store one ticket, and pass it with the option `channel` after a reload.
+    if (channel === this.#options.channel) {
+      this.emit('ticket', ticket);
+    }
+  }
+
+  /** @internal */
+  onTransfer(channel: string, ticket: string | undefined): void {
+    // An application may answer the event by joining that channel itself.
+    if (ticket && channel !== this.#options.channel) {
+      this.#tickets.set(channel, ticket);
+    }
+    this.set({ channel });
+    this.emit('transferred', channel);
   }
 
   /** @internal */
@@ -172,6 +206,9 @@ export class Room extends RoomModel {
     local.stopDevices();
     update(local, { speaking: false, focused: false, quality: 'unknown', permissions: DEFAULT_PERMISSIONS, attributes: NO_ATTRIBUTES });
     this.set({ state: 'idle', error: error ?? this.error, channelState: {}, locked: false, recording: false, canSend: false, audioBlocked: false });
+    if (this.set({ waiting: false })) {
+      this.emit('waitingChanged', false);
+    }
     if (error && state !== 'joining') {
       this.emit('ended', error);
     }
@@ -180,6 +217,19 @@ export class Room extends RoomModel {
 
   async #moderate(operation: string, parameters: object): Promise<void> {
     await this.rpc(`starling/${operation}`, parameters);
+  }
+
+  async #decide(operation: string, guest: Client | 'all'): Promise<string[]> {
+    const result = await this.rpc(`starling/${operation}`, guest === 'all' ? { all: true } : { client_id: guest.clientId });
+    return (result as { client_ids: string[] }).client_ids;
+  }
+
+  /** A request of a waiting client could only time out. */
+  #admitted(): Session {
+    if (this.waiting) {
+      throw notConnected();
+    }
+    return this.#session();
   }
 
   #session(): Session {

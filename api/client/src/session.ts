@@ -32,6 +32,7 @@ interface Host extends RoomModel {
   readonly local: LocalParticipant;
   readonly session: Uplink | undefined;
   setTicket(channel: string, ticket: string): void;
+  onTransfer(channel: string, ticket: string | undefined): void;
   end(error: StarlingError): Promise<void>;
 }
 
@@ -95,6 +96,8 @@ export class Session implements Uplink {
         message: ({ label, data }: { label: string; data: ArrayBuffer }) => this.#messages.receive(label, data),
       },
       onOffer: (offer) => this.#onOffer(offer),
+      onWaiting: (waiting) => this.#onWaiting(waiting),
+      onTransfer: (channel, ticket) => this.#onTransfer(channel, ticket),
       onConnected: () => this.#onConnected(),
       onLost: () => this.#onLost(),
       onEnded: (error) => void room.end(error),
@@ -114,7 +117,7 @@ export class Session implements Uplink {
     clearTimeout(this.#trackTimer);
     this.#messages.close();
     this.#attributes.reject(notConnected());
-    this.#roster.update([], 0);
+    this.#forgetChannel();
     this.playback.close();
     this.#blanks.close();
     await this.link.close();
@@ -204,6 +207,30 @@ export class Session implements Uplink {
     this.#room.set({ canSend: this.#messages.canSend });
   }
 
+  #onWaiting(waiting: boolean): void {
+    if (waiting) {
+      this.#forgetChannel();
+    }
+    if (this.#room.set({ waiting })) {
+      this.#room.emit('waitingChanged', waiting);
+    }
+  }
+
+  /** The link connects again by itself, with these options. */
+  #onTransfer(channel: string, ticket: string | undefined): void {
+    Object.assign(this.#options, { channel, ticket });
+    // The user has chosen to show it to the old channel's participants.
+    this.#room.local.screen.stop();
+    this.#forgetChannel();
+    this.#room.onTransfer(channel, ticket);
+  }
+
+  /** A mere reconnection keeps all this until the new connection has its own. */
+  #forgetChannel(): void {
+    this.#roster.update([], 0);
+    this.#channel.reset();
+  }
+
   #onConnected(): void {
     this.#frozenUntilMs = Math.min(this.#frozenUntilMs, performance.now() + ANNOUNCE_MS);
     this.#room.set({ state: 'connected' });
@@ -238,6 +265,11 @@ export class Session implements Uplink {
       case 'activity.changed':
         if (event.initial) {
           this.#declarations.forget(['SetMuted', 'SetAttributes', 'LimitSubscription']);
+        }
+        break;
+      case 'rights.changed':
+        if (event.connection_id === this.#self.id && !this.#self.permissions.moderate) {
+          this.#channel.setGuests(false, []);
         }
         break;
       case 'network.status':

@@ -19,6 +19,8 @@ declare module '*/shared/reconnect.js' {
       stream(): MediaStream;
       shouldRetry(cause: Cause): boolean | undefined;
       onTicket(ticket: string): void;
+      onWaiting?(isWaiting: boolean): void;
+      onTransfer?(channel: string, ticket: string | undefined): void;
       onConnected(connection: Connection): void;
       onReconnecting(): void;
       onEnded(cause: Cause): void;

@@ -61,6 +61,16 @@ export interface RoomOptions {
 
 export type RoomState = 'idle' | 'joining' | 'connected' | 'reconnecting';
 
+/** A client in the waiting room. */
+export interface Guest {
+  readonly clientId: string;
+  readonly connectionId: string;
+  /** Empty if there is none. Never use it as HTML. */
+  readonly name: string;
+  /** When it began to wait, in RFC 3339. */
+  readonly since: string;
+}
+
 export interface SendOptions {
   /** Only these participants get the message. Default: all. */
   to?: readonly Pick<Participant, 'connectionId'>[];
@@ -85,6 +95,12 @@ export interface RoomEvents {
   /** A property of the room, a participant or a track has changed. */
   change: undefined;
   stateChanged: RoomState;
+  /** This client has begun or ceased to wait in a waiting room. */
+  waitingChanged: boolean;
+  /** For moderators. */
+  guestsChanged: readonly Guest[];
+  /** The client was sent to this channel, and is `reconnecting` until it has arrived. */
+  transferred: string;
   /** The call has ended after a successful `join()`, and not by `leave()`. */
   ended: StarlingError;
   /** A device, a processor, the screen share or encryption has failed, or a changed option was refused. The call continues. */
@@ -103,6 +119,7 @@ export interface RoomEvents {
   moderated: Track;
   /** The browser needs a click or `startAudio()` before it plays audio or video. */
   audioBlocked: undefined;
+  /** For the option `channel`, and never for a channel that the client was sent to. */
   ticket: string;
   /** Each notify event of the server, including those that this version does not know. */
   notify: { event_type: string; [field: string]: unknown };

@@ -2,6 +2,7 @@
 
 import './room.test.mjs';
 import './participants.test.mjs';
+import './waiting.test.mjs';
 import './messages.test.mjs';
 import './streams.test.mjs';
 import './devices.test.mjs';

@@ -13,6 +13,7 @@ export const describe = (id, client = id, metadata = {}) => ({ connection_id: id
 
 class WebSocket extends Resource {
   readyState = 1;
+  pongs = 0;
 
   constructor(url) {
     super();
@@ -38,6 +39,7 @@ class WebSocket extends Resource {
       const channels = [{ label: 'signaling' }, { label: 'notify' }, { label: 'push' }, { label: 'rpc' }, ...(!world.noMessaging && message.data_channels) || []];
       world.sockets[id] = this;
       await delay(STEP_MS);
+      await world.hold?.(this, message);
       refusal ? this.end(refusal) : this.reply({
         ...message, type: 'offer', connection_id: id, config: { id, channels }, data_channels: channels, mid: { video: 'video' }, encodings: RIDS.map((rid) => ({ rid })),
         ...world.offer,
@@ -45,6 +47,8 @@ class WebSocket extends Resource {
     } else if (message.type === 'answer') {
       await delay(STEP_MS);
       world.open.has(this) && this.pc.open(this);
+    } else if (message.type === 'pong') {
+      this.pongs++;
     } else {
       await delay(STEP_MS);
       this.end('TYPE-DISCONNECT');

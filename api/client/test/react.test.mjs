@@ -47,6 +47,24 @@ for (const change of [{ channel: 'other' }, { url: 'ws://127.0.0.2/signaling' },
   });
 }
 
+testHook('stays where a transfer has sent it, until the option channel changes', async (render, page) => {
+  await render({ token: 'first' });
+  const { room } = page;
+  world.node.push('push', { starling_transfer_channel_id: 'test/breakout/1', starling_transfer_token: 'pass' });
+  await advance(500);
+  await render({ token: 'second' }, 2000);
+  assert.deepEqual([page.room === room, room.state, room.channel, world.connects.length], [true, 'connected', 'test/breakout/1', 2]);
+  await render({ token: 'second', channel: 'test/breakout/1' });
+  assert.deepEqual([page.room.state, world.connects[2].starling_resume.session_token], ['connected', 'pass']);
+});
+
+testHook('does not ask again by itself after a moderator has refused it', async (render, page) => {
+  world.refuse = () => 'WAITING-ROOM-REFUSED';
+  await render({ token: 'first' });
+  await render({ token: 'second' }, 2000);
+  assert.deepEqual([page.room.error.code, tokens()], ['waiting-refused', ['first']]);
+});
+
 testHook('follows the options camera and microphone, whose constraints turn nothing on', async (render, page) => {
   await render({});
   await render({ camera: false, microphone: { deviceId: 'headset' } });

@@ -37,7 +37,7 @@ const MAX_DISCOVERED = 10;
 
 /** Close reasons after which another node, or a later attempt, may succeed. */
 const FAILURES = ['SERVER-SHUTDOWN', 'CLUSTER-NO-MAJORITY', 'CHANNEL-UNAVAILABLE', 'BLOCKED-NEW-SESSION', 'BLOCKED-NEW-CONNECTION', 'NODE-OVERLOADED',
-  'REGION-UNAVAILABLE',
+  'REGION-UNAVAILABLE', 'WAITING-ROOM-UNAVAILABLE',
   'MEDIA-NOT-REACHED', 'SIGNALING-TIMEOUT', 'ICE-CONNECTION-STATE-FAILED', 'DATA-CHANNEL-FAILED', 'DATA-CHANNEL-UNREAD', 'INVITATION-BUSY'];
 /** Refusals that a crash can cause: the client's old connection holds the last place, or all clients reach the backend at once. */
 const TRANSIENT = ['CONNECTION-LIMIT', 'AUTH-WEBHOOK-ERROR', 'SESSION-WEBHOOK-ERROR'];
@@ -68,7 +68,10 @@ export class Reconnector {
   #nodes;
   #watchdog;
   #timer;
+  /** Also true after a wait in a waiting room: the node has accepted the client, so a failure is worth a retry. */
   #wasConnected = false;
+  /** Three pings at the default interval. It doubles whenever it expires, because a node can be set to ping more rarely. */
+  #waitSilenceMs = CONNECT_TIMEOUT_MS;
   #attempts = 0;
   #refusals = 0;
   /** Changes when an attempt or connection ends, so that its late results are ignored. */
@@ -103,7 +106,7 @@ export class Reconnector {
   }
 
   async #connect() {
-    const { create, stream, on = {}, onConnected, onEnded, onTicket } = this.#options;
+    const { create, stream, on = {}, onConnected, onEnded, onTicket, onTransfer, onWaiting } = this.#options;
     const urls = this.#nodes.urls();
     const generation = this.#generation;
     const lost = (cause) => this.#generation === generation && this.#lost({ ...cause, urls });
@@ -124,7 +127,8 @@ export class Reconnector {
       onEnded?.({ error, urls });
       return;
     }
-    this.#timer = setTimeout(() => lost({ error: new Error('Signaling connection timeout') }), CONNECT_TIMEOUT_MS);
+    const onTimeout = () => lost({ error: new Error('Signaling connection timeout') });
+    this.#timer = setTimeout(onTimeout, CONNECT_TIMEOUT_MS);
     // A token cannot be fetched while the network is down, so a rejection is a failed attempt.
     connection = await Promise.resolve(connection).catch((error) => lost({ error }));
     if (!mayContinue()) {
@@ -133,7 +137,7 @@ export class Reconnector {
     const watchdog = new Watchdog(connection, this.#nodes, (details) => lost({ silence: true, ...details }));
     this.connection = connection;
     this.#watchdog = watchdog;
-    resume(connection, { previous_connection_id: this.#previousId, session_token: this.#ticket });
+    resume(connection, { previous_connection_id: this.#previousId, session_token: this.#ticket, waiting_room: onWaiting && true, transfer: onTransfer && true });
     // The SDK's disconnect() compresses its message asynchronously, which a closing page never finishes.
     const onPageHide = () => {
       lost({ error: new Error('The page was unloaded') });
@@ -158,13 +162,24 @@ export class Reconnector {
     // Wrapped, because the application may have set its own callback in create().
     const onPush = connection.callbacks.push;
     connection.callbacks.push = (message, ...rest) => {
-      if (!message.starling_session_token) {
+      if (onTransfer && message.starling_transfer_channel_id) {
+        if (this.connection === connection) {
+          this.#ticket = message.starling_transfer_token;
+          this.#previousId = undefined;
+          this.#wasConnected = true;
+          onTransfer(message.starling_transfer_channel_id, this.#ticket);
+          lost({ transfer: true });
+        }
+      } else if (!message.starling_session_token) {
         onPush?.(message, ...rest);
       } else if (this.connection === connection) {
         this.#ticket = message.starling_session_token;
         onTicket?.(this.#ticket);
       }
     };
+    if (onWaiting) {
+      this.#allowWaiting(connection, mayContinue, onTimeout);
+    }
     try {
       const media = await stream?.();
       if (mayContinue()) {
@@ -189,6 +204,52 @@ export class Reconnector {
     this.#nodes.follow(connection.connectedSignalingUrl);
     watchdog.start();
     onConnected?.(connection);
+  }
+
+  /** From the event that begins a wait until the offer, the node's pings take the place of both timeouts for connecting. */
+  #allowWaiting(connection, mayContinue, onTimeout) {
+    const { callbacks, signalingOnMessageTypePing: answerPing } = connection;
+    const { notify, signaling } = callbacks;
+    let isWaiting = false;
+    const onSilence = () => {
+      this.#waitSilenceMs *= 2;
+      onTimeout();
+    };
+    const heard = (onExpired, timeoutMs) => {
+      this.#lastOnlineMs = Date.now();
+      clearTimeout(this.#timer);
+      this.#timer = setTimeout(onExpired, timeoutMs);
+    };
+    callbacks.notify = (event, ...rest) => {
+      if (event.event_type === 'waiting_room.waiting' && mayContinue()) {
+        isWaiting = true;
+        this.#wasConnected = true;
+        connection.clearConnectionTimeout();
+        this.#nodes.follow(connection.ws.url);
+        heard(onSilence, this.#waitSilenceMs);
+        this.#options.onWaiting(true);
+      }
+      notify?.(event, ...rest);
+    };
+    // The SDK has no callback for pings.
+    connection.signalingOnMessageTypePing = (ping) => {
+      if (isWaiting && mayContinue()) {
+        this.#attempts = 0;
+        heard(onSilence, this.#waitSilenceMs);
+      }
+      return answerPing.call(connection, ping);
+    };
+    callbacks.signaling = (event) => {
+      if (event.type === 'onmessage-offer' && mayContinue()) {
+        if (isWaiting) {
+          isWaiting = false;
+          heard(onTimeout, CONNECT_TIMEOUT_MS);
+        }
+        // Also if the wait was on an earlier connection.
+        this.#options.onWaiting(false);
+      }
+      signaling(event);
+    };
   }
 
   #isOfflineTooLong() {
@@ -220,7 +281,7 @@ export class Reconnector {
     }
     if (retries ?? (isTemporary && this.#wasConnected)) {
       const ceilingMs = Math.min(FIRST_BACKOFF_MS * 2 ** this.#attempts++, MAX_BACKOFF_MS);
-      this.#timer = setTimeout(() => this.#connect(), cause.addressChanged ? 0 : ceilingMs * (0.25 + 0.75 * Math.random()));
+      this.#timer = setTimeout(() => this.#connect(), cause.addressChanged || cause.transfer ? 0 : ceilingMs * (0.25 + 0.75 * Math.random()));
       onReconnecting?.(cause);
     } else {
       onEnded?.(cause);
@@ -437,6 +498,7 @@ class Nodes {
         source = urls[(urls.indexOf(source) + 1) % urls.length];
       }
     };
+    this.unfollow();
     this.#timer = setInterval(discover, DISCOVER_EVERY_MS);
     discover();
   }
