@@ -2,7 +2,9 @@
 
 import { client } from './client.js';
 import { label } from './icons.js';
+import { withLinks } from './links.js';
 import { toast } from './notices.js';
+import * as panels from './panels.js';
 import { byId, h } from './shared/dom.js';
 import { locale, t } from './shared/words.js';
 
@@ -15,21 +17,21 @@ function mark() {
   label(button, 'chat', t('Chat'), ...(unread > 0 ? [h('span', { class: 'unread' }, Math.min(unread, 99))] : []));
 }
 
-function toggle(open) {
-  panel.hidden = !open;
-  button.setAttribute('aria-expanded', open);
+function onToggled(isOpen) {
   if (unread > 0) {
     toast('');
   }
   unread = 0;
   mark();
   list.scrollTop = list.scrollHeight;
-  (open && !byId('say').hidden ? field : button).focus();
+  if (isOpen) {
+    (byId('say').hidden ? list : field).focus();
+  }
 }
 
 export function add(who, text, own = false) {
   const atEnd = list.scrollHeight - list.scrollTop - list.clientHeight < 40;
-  list.append(h('p', {}, h('small', {}, h('b', {}, who), ' ', new Date().toLocaleTimeString(locale, { timeStyle: 'short' })), text));
+  list.append(h('p', {}, h('small', {}, h('b', {}, who), ' ', new Date().toLocaleTimeString(locale, { timeStyle: 'short' })), withLinks(text)));
   if (list.childElementCount > KEPT) {
     list.firstElementChild.remove();
   }
@@ -50,8 +52,7 @@ function offer(offered) {
 }
 
 client.on('stateChanged', (state) => state === 'connected' && offer(client.canSend));
-button.addEventListener('click', () => toggle(panel.hidden));
-panel.addEventListener('keydown', (event) => event.key === 'Escape' && !event.isComposing && toggle(false));
+panels.add('chat', button, onToggled);
 byId('say').addEventListener('submit', async (event) => {
   event.preventDefault();
   const text = field.value.trim();
@@ -59,13 +60,15 @@ byId('say').addEventListener('submit', async (event) => {
     toast(t('Only a host can allow that.'));
     return;
   }
+  // At once, because the user may type on, or press Enter again, before the node has confirmed it.
+  field.value = '';
   try {
     if (text !== '') {
       await client.send(JSON.stringify({ chat: text }));
       add(t('You'), text, true);
     }
-    field.value = '';
   } catch {
+    field.value = `${text} ${field.value}`.trim();
     toast(t('Your message was not sent because you are disconnected. Try again in a moment.'));
   }
 });

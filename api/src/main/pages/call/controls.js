@@ -1,11 +1,12 @@
 // The buttons, as things are now.
 
 import { client, devices } from './client.js';
-import { label } from './icons.js';
+import * as hands from './hands.js';
+import { icon, label } from './icons.js';
 import { toast } from './notices.js';
 import { link, room } from './room.js';
 import * as settings from './settings.js';
-import { byId } from './shared/dom.js';
+import { byId, render } from './shared/dom.js';
 import { confirmed } from './shared/question.js';
 import { t } from './shared/words.js';
 
@@ -26,22 +27,25 @@ export function show() {
   }
   label(byId('screen'), 'screen', screen.enabled ? t('Stop sharing') : t('Share screen'));
   byId('screen').toggleAttribute('data-on', screen.enabled);
+  label(byId('hand'), 'hand', hands.isRaised(client.local) ? t('Lower hand') : t('Raise hand'));
+  byId('hand').toggleAttribute('data-on', hands.isRaised(client.local));
   label(byId('record'), ...(client.recording ? ['stop', t('Stop recording')] : ['record', t('Record')]));
   byId('record').hidden = room.encrypted || !mayRecord();
   byId('encrypted').hidden = !room.encrypted;
+  byId('locked').hidden = !client.locked;
   byId('recording').hidden = !client.recording;
 }
 
-async function invite() {
+export async function invite() {
   const url = link();
   try {
     if (navigator.share && matchMedia('(pointer: coarse)').matches) {
       await navigator.share({ url });
     } else {
       await navigator.clipboard.writeText(url);
-      toast(room.isPersonal
-        ? t('Link copied without your personal invitation. Others may need their own.')
-        : t('Link copied. Send it to the people you want to invite.'));
+      toast(room.canInvite
+        ? t('Link copied. Send it to the people you want to invite.')
+        : t('Link copied without your personal invitation. Others may need their own.'));
     }
   } catch (e) {
     if (e.name !== 'AbortError') {
@@ -79,6 +83,8 @@ export function wire() {
   }
   byId('screen').hidden = !navigator.mediaDevices?.getDisplayMedia || room.role === 'recvonly';
   byId('screen').addEventListener('click', () => toggle(screen));
+  byId('hand').addEventListener('click', hands.toggle);
+  render(byId('locked'), [icon('lock', t('The call is locked'))]);
   byId('record').addEventListener('click', toggleRecording);
   label(byId('invite'), 'invite', t('Invite'));
   byId('invite').addEventListener('click', invite);

@@ -1,5 +1,6 @@
 // From the lobby, where one sees oneself, into the call and out of it.
 
+import * as banners from './banners.js';
 import { client } from './client.js';
 import * as controls from './controls.js';
 import * as encryption from './encryption.js';
@@ -12,18 +13,30 @@ import { canEncrypt } from './shared/starling-client.js';
 import { offerOther, t } from './shared/words.js';
 import * as stage from './stage.js';
 import { ofError } from './trouble.js';
+import * as viewing from './viewing.js';
 
 /** Between two looks at who speaks, in ms. */
 const TICK = 200;
 const watches = room.role === 'recvonly';
 
 const name = () => room.name ?? byId('name').value.trim();
-/** Of the call: 'connecting', 'connected' or 'lost'; undefined outside it. */
+/** Of the call: 'connecting', 'waiting', 'connected', 'moving' or 'lost'; undefined outside it. */
 const setState = (state) => (state ? document.body.setAttribute('data-state', state) : document.body.removeAttribute('data-state'));
+
+/** A host whose tab is in the background sees there that guests wait. */
+function showTitle() {
+  const title = `${client.guests.length > 0 ? `(${client.guests.length}) ` : ''}${client.channel} · Starling`;
+  if (document.title !== title) {
+    document.title = title;
+    byId('room').textContent = client.channel;
+  }
+}
 
 function show() {
   const others = stage.show(name());
   controls.show();
+  banners.show();
+  showTitle();
   if (watches && document.body.dataset.state === 'connected') {
     if (others > 0) {
       clearNotice();
@@ -44,17 +57,37 @@ function end(head, text, more) {
 }
 
 function up() {
-  const first = document.body.dataset.state === 'connecting';
+  const before = document.body.dataset.state;
   setState('connected');
   // The first participant has decided on spotlight, whatever this page's link said.
   setSpotlight(client.connection?.spotlight ?? room.spotlight);
   clearNotice();
-  if (!byId('toast').hasChildNodes() || byId('toast').textContent === t('Joining…')) {
-    toast(first ? t('You are in the call.') : t('You are back in the call.'), 2500);
+  if (before === 'waiting' && [byId('waiting-head'), document.body].includes(document.activeElement)) {
+    byId('stage').focus();
+  }
+  if (before === 'moving') {
+    toast(t('You are now in {channel}.', { channel: client.channel }), 10_000);
+  } else if (!byId('toast').hasChildNodes() || byId('toast').textContent === t('Joining…')) {
+    toast(before !== 'lost' ? t('You are in the call.') : t('You are back in the call.'), 2500);
   }
 }
 
+function wait() {
+  setState('waiting');
+  clearNotice();
+  toast('');
+  byId('waiting-head').focus();
+}
+
+function move(channel) {
+  setState('moving');
+  notice(t('Moving to {channel}…', { channel }), t('A host has sent you to another room.'));
+}
+
 function lost() {
+  if (document.body.dataset.state === 'moving') {
+    return;
+  }
   setState('lost');
   notice(t('Reconnecting…'), t('The connection was lost. You will rejoin automatically when the network is back.'));
 }
@@ -85,8 +118,6 @@ function leave() {
   end(t('You have left the call'), t('Camera and microphone are off.'), { again: t('Join again') });
 }
 
-byId('room').textContent = room.channel;
-document.title = `${room.channel} · Starling`;
 Object.assign(byId('name'), { value: room.name ?? kept('name') ?? '', hidden: room.name !== undefined });
 byId('large-meeting').hidden = !room.isNew;
 byId('spotlight').checked = room.spotlight;
@@ -109,7 +140,10 @@ offerOther(byId('language'));
 controls.wire();
 client.on('change', show);
 client.on('stateChanged', (state) => ({ connected: up, reconnecting: lost })[state]?.());
+client.on('waitingChanged', (isWaiting) => isWaiting && wait());
+client.on('transferred', move);
 client.on('ended', fail);
+viewing.onChange(show);
 setInterval(show, TICK);
 if (!('RTCPeerConnection' in window)) {
   end(t('This browser cannot make calls'), t('Open the link in Chrome, Edge, Firefox or Safari.'));

@@ -20,6 +20,8 @@ let hasList = false;
 /** The SDK's connection, for tests and the browser's console. */
 export const connection = () => client.connection;
 
+export const knowsParticipants = () => hasList;
+
 function announce(participant, text) {
   if (hasList && client.state === 'connected' && client.participants.length < ANNOUNCED && !isShare(participant)) {
     toast(text);

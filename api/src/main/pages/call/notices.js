@@ -10,6 +10,11 @@ export function toast(text, milliseconds = 5000) {
   timer = setTimeout(() => byId('toast').replaceChildren(), milliseconds);
 }
 
+/** For screen readers only. */
+export function speak(text) {
+  byId('spoken').textContent = text;
+}
+
 /** @param more `detail` for whoever is asked for help, and the text of the button that joins `again` */
 export function notice(head, text, { detail = '', again } = {}) {
   byId('notice').hidden = false;

@@ -1,4 +1,5 @@
 // What the page's address says: /call/?channel=NAME, or /call/#token=INVITATION. With neither it makes up a channel that nobody can guess.
+// A host's link can add &guest=INVITATION, which the page passes on in place of the host's own.
 // An encrypted meeting is at /call/encrypted/, with #key=SECRET in the fragment, which browsers never send to a server.
 
 import { randomSecret } from './shared/starling-client.js';
@@ -8,6 +9,8 @@ import './shared/words.js'; // it reads the address before that is written anew 
 const LETTERS = 'abcdefghjkmnpqrstuvwxyz23456789';
 /** Claims that tell nothing of a person. */
 const OF_GUESTS = ['channel_id', 'exp', 'nbf', 'iat', 'role', 'rights', 'connection_lifetime'];
+/** Those that `starling invite --meeting` can add to them. */
+const OF_SERVERS = ['iss', 'aud', 'starling_regions'];
 
 const random = (length) => [...crypto.getRandomValues(new Uint32Array(length))].map((number) => LETTERS[number % LETTERS.length]).join('');
 
@@ -19,6 +22,12 @@ function claimsOf(token) {
   } catch {
     return {}; // none, or one that only the auth webhook understands
   }
+}
+
+/** Whether a token has no other claims than these, and gives no more than any guest has. */
+function isForGuests(claims, allowed) {
+  const { moderate, hidden, waiting_room: waits } = claims.rights ?? {};
+  return claims.channel_id !== undefined && Object.keys(claims).every((claim) => allowed.includes(claim)) && !moderate && !hidden && waits !== false;
 }
 
 /** What this tab keeps over a reload, if it may. @param value to be kept; undefined: what was kept */
@@ -40,12 +49,17 @@ export const HOME = new URL(hasEncryptedPath ? '..' : '.', address);
 const pageFor = (encrypted) => new URL(encrypted ? 'encrypted/' : '.', HOME);
 const behind = new URLSearchParams(address.hash.slice(1));
 const asked = address.searchParams.get('channel');
-const token = behind.get('token') || ofTab(`token ${asked}`);
+/** A host's address bar shows the guests' token, which must not make the host a guest after a reload. */
+const isOwnAddress = !behind.get('token') || behind.get('token') === ofTab(`guest ${asked}`);
+const token = isOwnAddress ? ofTab(`token ${asked}`) : behind.get('token');
 const claims = claimsOf(token);
 const named = asked || claims.channel_id;
 const roles = claims.rights?.hidden ? ['recvonly'] : [claims.role ?? ['sendrecv', 'sendonly']].flat();
-const isGuests = claims.channel_id !== undefined && Object.keys(claims).every((claim) => OF_GUESTS.includes(claim))
-  && !claims.rights?.moderate && !claims.rights?.hidden;
+const isGuests = isForGuests(claims, OF_GUESTS);
+const attached = isOwnAddress ? ofTab(`guest ${asked}`) : behind.get('guest');
+const fitsGuests = claimsOf(attached).channel_id === claims.channel_id && isForGuests(claimsOf(attached), [...OF_GUESTS, ...OF_SERVERS]);
+/** The only token that the page ever passes on. */
+const guestToken = isGuests ? token : fitsGuests ? attached : undefined;
 
 export const room = {
   channel: String(named ?? (token ? 'invitation' : [4, 4, 4].map(random).join('-'))),
@@ -63,13 +77,15 @@ export const room = {
   person: ofTab('person') ?? ofTab('person', random(20)),
   /** A token that says who one is, or gives more than a guest has, is not for passing on. */
   isPersonal: token !== undefined && !isGuests,
+  /** Whether `link()` has all that others need. */
+  canInvite: token === undefined || guestToken !== undefined,
 };
 
 /** The address is the link for somebody else, too: people copy it from there, and a shared screen shows it. */
 export function link() {
   const shared = pageFor(room.encrypted);
   shared.search = new URLSearchParams({ channel: room.channel, ...(room.spotlight && { spotlight: 1 }) });
-  shared.hash = new URLSearchParams({ ...(token && isGuests && { token }), ...(room.encrypted && room.secret && { key: room.secret }) });
+  shared.hash = new URLSearchParams({ ...(guestToken && { token: guestToken }), ...(room.encrypted && room.secret && { key: room.secret }) });
   return shared.href;
 }
 
@@ -93,6 +109,7 @@ export function setEncrypted(on) {
 
 if (room.isPersonal) {
   ofTab(`token ${room.channel}`, token);
+  ofTab(`guest ${room.channel}`, guestToken ?? '');
 }
 history.replaceState(null, '', link());
 if (room.encrypted && !hasEncryptedPath) {

@@ -1,11 +1,13 @@
 // The pictures: shared screens and who has the focus large, everybody else beside them.
 
+import { keepingFocus } from './focus.js';
 import { icon } from './icons.js';
 import * as layout from './layout.js';
 import { byId, h, render } from './shared/dom.js';
 import { t } from './shared/words.js';
+import { buttonsFor } from './viewing.js';
 
-const MARKS = { speaking: t('speaking'), muted: t('muted'), noCamera: t('no camera'), badLine: t('poor connection') };
+const MARKS = { hand: t('hand raised'), speaking: t('speaking'), muted: t('muted'), noCamera: t('no camera'), badLine: t('poor connection') };
 const COLOURS = 5;
 const CROWD = 12;
 const areas = [byId('large'), byId('small')];
@@ -16,14 +18,20 @@ const tiles = new Map();
 function make(id) {
   const video = Object.assign(h('video', { 'aria-hidden': 'true' }), { disablePictureInPicture: true });
   video.addEventListener('resize', () => video.toggleAttribute('data-upright', video.videoHeight > video.videoWidth));
-  const [over, caption] = [h('div'), h('figcaption')];
-  return { figure: h('figure', { class: 'tile', 'data-id': id }, video, over, caption), video, over, caption };
+  const [view, over, buttons, caption] = [h('div', { class: 'view' }, video), h('div'), h('div', { class: 'buttons' }), h('figcaption')];
+  return { figure: h('figure', { class: 'tile', 'data-id': id }, view, over, buttons, caption), view, video, over, buttons, caption };
 }
 
-function draw({ figure, over, caption }, { name, title, screen, mirrored, problem, marks }, picture) {
-  for (const [flag, on] of Object.entries({ screen, mirrored, picture, speaking: marks.speaking })) {
+function draw({ figure, view, over, buttons, caption }, seen, picture) {
+  const { name, title, screen, mirrored, pinned, full, zoomed, problem, marks } = seen;
+  for (const [flag, on] of Object.entries({ screen, mirrored, picture, pinned, full, zoomed, speaking: marks.speaking })) {
     figure.toggleAttribute(`data-${flag}`, Boolean(on));
   }
+  // The arrow keys scroll a zoomed screen.
+  for (const [attribute, value] of Object.entries({ tabindex: 0, role: 'img', 'aria-label': title })) {
+    zoomed ? view.setAttribute(attribute, value) : view.removeAttribute(attribute);
+  }
+  render(buttons, buttonsFor(seen));
   const letters = [...name];
   const colour = letters.reduce((sum, letter) => sum + letter.codePointAt(0), 0) % COLOURS;
   const words = Boolean(problem) && h('p', { class: 'problem', role: 'alert' }, problem);
@@ -51,8 +59,7 @@ function update({ track, ...seen }) {
   return tile;
 }
 
-/** @param all each with `id`, `name`, `title`, `track`, `marks`, and perhaps `large`, `screen`, `mirrored`, a `problem` in words */
-export function show(all) {
+function arrange(all) {
   const ids = new Set(all.map(({ id }) => id));
   let moved = false;
   for (const [id, { figure, video, track }] of [...tiles].filter(([each]) => !ids.has(each))) {
@@ -75,5 +82,8 @@ export function show(all) {
     areas.forEach(layout.fit);
   }
 }
+
+/** @param all each with `id`, `name`, `title`, `track`, `marks`, and perhaps `large`, `screen`, `mirrored`, a `problem` in words, and what viewing.js adds */
+export const show = (all) => keepingFocus(byId('stage'), () => arrange(all));
 
 areas.forEach(layout.follow);

@@ -33,6 +33,11 @@ final class InviteLink {
         return server(node) + "/call/#token=" + token;
     }
 
+    /** Ends a host's {@link #call} link. The page invites others with this token, and never with the host's. */
+    static String forGuests(String token) {
+        return "&guest=" + token;
+    }
+
     static String devtools(String node, ObjectNode claims, String token) {
         String role = claims.at("/rights/hidden").asBoolean() ? "recvonly" : claims.at("/role/0").asText("sendrecv");
         return server(node)

@@ -91,11 +91,13 @@ record InviteMain(Path root, PrintStream out, PrintStream err, Instant now) {
         Path keys = options.path("--keys").or(() -> configured).orElse(conf.resolveSibling("invitation.keys"))
                 .toAbsolutePath();
         if (options.text(InviteOptions.MEETING).isPresent()) {
-            invite(options, options.meetingClaims(now, true), "To join as the host", keys, loaded);
-            invite(options, options.meetingClaims(now, false), "For guests, who wait until the host admits them", keys,
-                    loaded);
+            Signed guests = sign(options, options.meetingClaims(now, false), keys, loaded);
+            Signed host = sign(options, options.meetingClaims(now, true), keys, loaded);
+            print(options, host, "To join as the host (do not pass this link on)",
+                    InviteLink.forGuests(guests.token()), loaded);
+            print(options, guests, "For guests, who wait until the host admits them", "", loaded);
         } else if (options.channel().isPresent()) {
-            invite(options, options.claims(now), "To join", keys, loaded);
+            print(options, sign(options, options.claims(now), keys, loaded), "To join", "", loaded);
         } else {
             newKey(options, keys, root.resolve(settings.dataDir()));
         }
@@ -105,20 +107,27 @@ record InviteMain(Path root, PrintStream out, PrintStream err, Instant now) {
         }
     }
 
-    private void invite(InviteOptions options, ObjectNode claims, String purpose, Path keys, LoadedSettings loaded)
+    private record Signed(ObjectNode claims, String token) {}
+
+    private static Signed sign(InviteOptions options, ObjectNode claims, Path keys, LoadedSettings loaded)
             throws CommandException, IOException {
-        NodeSettings settings = loaded.settings();
         if (Files.notExists(keys)) {
             throw new IOException(
                     keys + ": does not exist (expected: keys; starling invite --new-key makes the first)");
         }
-        String token = Inviter.token(claims, settings.invitations().claims(), keys, options.text("--key"),
-                options.path("--private-key"));
+        return new Signed(claims, Inviter.token(claims, loaded.settings().invitations().claims(), keys,
+                options.text("--key"), options.path("--private-key")));
+    }
+
+    private void print(InviteOptions options, Signed signed, String purpose, String linkSuffix, LoadedSettings loaded) {
+        NodeSettings settings = loaded.settings();
+        ObjectNode claims = signed.claims();
+        String token = signed.token();
         out.println(token);
         String node = options.text("--url").orElseGet(() -> InviteLink.node(withOwnUrl(loaded)));
         err.println("Valid until " + Instant.ofEpochSecond(claims.path("exp").longValue()) + ". " + purpose
                 + (settings.callPage() ? "" : ", once the node has call_page = true") + ":\n"
-                + InviteLink.call(node, token));
+                + InviteLink.call(node, token) + linkSuffix);
         if (settings.devtools()) {
             err.println("With the devtools:\n" + InviteLink.devtools(node, claims, token));
         }

@@ -74,8 +74,9 @@ class InviteMainTest {
         assertEquals(
                 "{'channel_id':'room','role':['recvonly'],'rights':{'send_messages':false,'waiting_room':true},'exp':3600}",
                 part(3));
-        assertEquals(2, out.toString(UTF_8).lines()
-                .filter(token -> err.toString(UTF_8).contains("/call/#token=" + token)).count());
+        List<String> tokens = out.toString(UTF_8).lines().toList();
+        assertEquals(List.of(tokens.get(0) + "&guest=" + tokens.get(1), tokens.get(1)), err.toString(UTF_8).lines()
+                .filter(line -> line.contains("/call/#token=")).map(link -> link.split("#token=", -1)[1]).toList());
     }
 
     @Test
