@@ -7,7 +7,8 @@ import { byId, h, render } from './shared/dom.js';
 import { confirmed } from './shared/question.js';
 import { t } from './shared/words.js';
 
-const isHost = () => Boolean(client.local.permissions.moderate);
+/** A client that became a moderator during the call, or is on an older node, may lack the method. */
+const may = (method) => Boolean(client.local.permissions.moderate && client.connection?.rpcMethods.includes(`starling/${method}`));
 const request = (call) => call.catch(() => toast(t('The request failed. Try again.')));
 const button = (key, text, label, onclick) => h('button', { type: 'button', 'data-key': key, class: key === 'admit' && 'primary', 'aria-label': label, onclick }, text);
 
@@ -25,7 +26,7 @@ async function remove(participant) {
 /** The buttons beside another participant. */
 export function actionsFor(participant) {
   const name = nameOf(participant);
-  return isHost() ? [
+  return may('RemoveClient') ? [
     !participant.microphone.muted && iconButton('mute', 'microphone', t('Mute {name}', { name }), () => request(client.mute(participant))),
     iconButton('remove', 'remove', t('Remove {name}', { name }), () => remove(participant)),
   ] : [];
@@ -33,7 +34,8 @@ export function actionsFor(participant) {
 
 export function show() {
   const { guests } = client;
-  byId('switches').hidden = !isHost();
+  byId('switches').hidden = !may('LockChannel');
+  byId('waiting-room').parentElement.hidden = !may('SetWaitingRoom');
   byId('waiting-room').checked = client.waitingRoomEnabled;
   byId('lock').checked = client.locked;
   byId('guests').hidden = guests.length === 0;
