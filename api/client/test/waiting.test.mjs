@@ -52,7 +52,7 @@ test('waits beyond all timeouts while pings arrive, in a state that released app
 
 for (const [failure, fail] of Object.entries({
   closes: () => world.held.end(''),
-  'has lost the coordinator': () => world.held.end('WAITING-ROOM-UNAVAILABLE try another node'),
+  'has lost the coordinator': () => world.held.end('CHANNEL-UNAVAILABLE try another node'),
   'falls silent': () => advance(15_000),
 })) {
   test(`goes on waiting on a discovered node when its own ${failure}`, async () => {

@@ -1,6 +1,7 @@
 // What has gone wrong, for people: what it is, and what they can do.
 
-import { devices } from './client.js';
+import { client, devices } from './client.js';
+import { room } from './room.js';
 import * as endings from './shared/endings.js';
 import { t } from './shared/words.js';
 
@@ -36,6 +37,9 @@ function ofEnding({ word, normal, text }) {
   }
   if (word === 'APPLICATION' && normal) {
     return ENDINGS['DISCONNECTED-API'];
+  }
+  if (word === 'INVITATION-OTHER-CHANNEL' && client.channel !== room.channel) {
+    return [t('This room has closed'), t('Try again to return to the main call.')];
   }
   if (word in ENDINGS) {
     return ENDINGS[word];

@@ -22,10 +22,7 @@ const SERVER = {
   'DATA-CHANNEL-UNREAD': [t('Messages arrived faster than this browser could receive them on the data channel'), true],
   'CONNECTION-LIMIT': [t('The connection limit is reached: max_connections of the node, or the limit that your application set for the session.'), false],
   'CHANNEL-LOCKED': [t('A moderator or your application has locked the channel. Ask them to unlock it.'), false],
-  'WAITING-ROOM-REFUSED': [t('A moderator or your application has refused this guest'), false],
-  'WAITING-ROOM-TIMEOUT': [t('Nobody has admitted this guest in time'), false],
-  'WAITING-ROOM-FULL': [t('The waiting room has no free place'), false],
-  'WAITING-ROOM-UNAVAILABLE': [t('The node cannot reach the waiting room'), true],
+  'WAITING-ROOM': [t('This client was not admitted from the waiting room'), false],
   'LICENSE-EXPIRED': [t('The node accepts no new connections: license_expired_at in its sora.conf has passed.'), false],
   'AUTH-WEBHOOK-ERROR': [t('Your application gave no usable answer at auth_webhook_url. See auth_webhook_error.jsonl on the node.'), false],
   'SESSION-WEBHOOK-ERROR': [t('Your application gave no usable answer at session_webhook_url. See session_webhook_error.jsonl on the node.'), false],
@@ -43,6 +40,9 @@ const SERVER = {
 function ofClose(code, reason) {
   const normal = code === 1000;
   const [word, ...detail] = reason.split(' ');
+  if (word.startsWith('WAITING-ROOM-')) {
+    return { word, text: `${SERVER['WAITING-ROOM'][0]}: ${reason}`, again: false, normal };
+  }
   if (Object.hasOwn(SERVER, word)) {
     const [text, again] = SERVER[word];
     return { word, text: detail.length === 0 ? text : `${text}: ${detail.join(' ')}`, again, normal, unreached: word === 'MEDIA-NOT-REACHED' };

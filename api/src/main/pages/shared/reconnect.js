@@ -37,7 +37,7 @@ const MAX_DISCOVERED = 10;
 
 /** Close reasons after which another node, or a later attempt, may succeed. */
 const FAILURES = ['SERVER-SHUTDOWN', 'CLUSTER-NO-MAJORITY', 'CHANNEL-UNAVAILABLE', 'BLOCKED-NEW-SESSION', 'BLOCKED-NEW-CONNECTION', 'NODE-OVERLOADED',
-  'REGION-UNAVAILABLE', 'WAITING-ROOM-UNAVAILABLE',
+  'REGION-UNAVAILABLE',
   'MEDIA-NOT-REACHED', 'SIGNALING-TIMEOUT', 'ICE-CONNECTION-STATE-FAILED', 'DATA-CHANNEL-FAILED', 'DATA-CHANNEL-UNREAD', 'INVITATION-BUSY'];
 /** Refusals that a crash can cause: the client's old connection holds the last place, or all clients reach the backend at once. */
 const TRANSIENT = ['CONNECTION-LIMIT', 'AUTH-WEBHOOK-ERROR', 'SESSION-WEBHOOK-ERROR'];
