@@ -1,11 +1,13 @@
 package starling.browser;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -94,6 +96,70 @@ class CallPageTest {
         for (Guest each : List.of(ada, grace)) {
             each.reader().use("#leave").assertNoErrors();
         }
+    }
+
+    @Test
+    void shouldLinkOnlyToPlainWebAddresses(Stage stage) {
+        Page page = stage.page(link(stage, 1, stage.channel()));
+
+        String html = page.call("""
+                async () => {
+                  (await import('/call/chat.js')).add('Eve', '(see https://a.example/x_(y)), http://b.example/?q=1。'
+                    + 'javascript:alert(1) https://bank.example@c.example <a href="ftp://d.example">');
+                  said.querySelector('small').remove();
+                  return said.firstChild.innerHTML.replaceAll(' target="_blank" rel="noopener noreferrer"', ' safe');
+                }""").textValue();
+
+        assertEquals("(see <a href=\"https://a.example/x_(y)\" safe>https://a.example/x_(y)</a>), "
+                + "<a href=\"http://b.example/?q=1\" safe>http://b.example/?q=1</a>。"
+                + "javascript:alert(1) https://bank.example@c.example &lt;a href=\"ftp://d.example\"&gt;", html);
+    }
+
+    /** The page only decodes tokens, so these need no signature. */
+    @Test
+    void shouldPassOnOnlyAGuestsTokenAndStayTheHostAfterAReload(Stage stage) {
+        String host = token("'rights':{'moderate':true}");
+        String guest = token("'rights':{'waiting_room':true},'iss':'me'");
+        String page = link(stage, 1, "room");
+        String tokens = "async () => { const { room, link } = await import('/call/room.js'); return [room.token, link(), location.href].join(' '); }";
+
+        for (String other : List.of(host, token("'sub':'ada'"), token("'rights':{'waiting_room':false}"), "opaque")) {
+            assertEquals(String.join(" ", host, page, page),
+                    stage.page(page + "#token=" + host + "&guest=" + other).call(tokens).textValue());
+        }
+        Page tab = stage.page(page + "#token=" + host + "&guest=" + guest);
+        tab.call(tokens);
+        tab.call("() => { window.isOld = true; setTimeout(() => location.reload()); }");
+        new Reader(tab).until("!window.isOld && document.getElementById('audio')?.textContent");
+        assertEquals(String.join(" ", host, page + "#token=" + guest, page + "#token=" + guest),
+                tab.call(tokens).textValue());
+    }
+
+    private static String token(String claims) {
+        return "e30." + Base64.getUrlEncoder().withoutPadding()
+                .encodeToString(("{'channel_id':'room'," + claims + "}").replace('\'', '"').getBytes(UTF_8)) + ".x";
+    }
+
+    @Test
+    void shouldOfferAButtonForPausedAudioAndForAnInterruptedMicrophone(Stage stage) throws Exception {
+        Browser browser = Guest.browser(stage, dir);
+        String channel = stage.channel();
+        Reader ada = Guest.at(browser, link(stage, 1, channel)).join("Ada").reader().reads("#banners", "only one here");
+        Guest grace = Guest.at(browser, link(stage, 1, channel)).join("Grace");
+        ada.page().call("async () => { window.client = (await import('/call/client.js')).client; }");
+        ada.until("client.participants[0]?.microphone.elements[0]?.currentTime > 0").page()
+                .call("() => (window.voice = client.participants[0].microphone.elements[0]).pause()");
+        ada.use("#banners [data-key=play]").until("!voice.paused && !banners.hasChildNodes()");
+
+        ada.page()
+                .call("""
+                        () => {
+                          Object.defineProperty(MediaStreamTrack.prototype, 'muted', { get() { return this.kind === 'audio'; } });
+                          client.local.microphone.mediaStreamTrack.dispatchEvent(new Event('mute'));
+                        }""");
+        ada.reads("#banners", "has interrupted your microphone").assertUsable().use("#banners [data-key=reopen]")
+                .sees("#banners [data-key=reload]");
+        List.of(ada, grace.reader()).forEach(each -> each.use("#leave").assertNoErrors());
     }
 
     @Test

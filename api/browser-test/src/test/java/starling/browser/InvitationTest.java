@@ -69,6 +69,8 @@ class InvitationTest {
         node.operation("Starling_20261226.RemoveClient", "{\"channel_id\": \"other\", \"client_id\": \"eve\"}");
         viewer.reader().reads("#notice", "You were removed from the call");
 
+        admitAGuest(stage, node);
+
         Path logs = node.directory().resolve("log");
         node.await("write the refusal",
                 () -> Files.readString(logs.resolve("auth_webhook_error.jsonl")).contains("INVITATION-EXPIRED"));
@@ -78,6 +80,20 @@ class InvitationTest {
                 assertFalse(secrets.stream().anyMatch(Files.readString(log)::contains), log::toString);
             }
         }
+    }
+
+    private static void admitAGuest(Stage stage, NodeProcess node) throws Exception {
+        List<String> links = meetingLinks(node, "meeting", "--name", "Ada", "--role", "recvonly");
+        Reader host = new Reader(stage.page(links.get(0))).use("#video").use("#join");
+        String passedOn = host.sees("#banners [data-key=invite]").page()
+                .call("async () => (await import('/call/room.js')).link()").textValue();
+        assertEquals(links.get(1).replace("#", "?channel=meeting#"), passedOn, "the guests' link, not the host's");
+
+        Reader guest = new Reader(stage.page(passedOn)).write("#name", "Grace").sees("#waiting");
+        host.reads("#banners", "Grace is waiting to join.").use("#banners [data-key=admit]");
+
+        guest.sees("body[data-state=connected]").reads("#count", "2").page().close();
+        host.page().close();
     }
 
     /** With a link that has no {@code sub}, as {@code starling setup} prints it. */
@@ -119,6 +135,12 @@ class InvitationTest {
     static List<String> invite(NodeProcess node, String... arguments) throws Exception {
         assertEquals(0, node.command("invite", arguments).waitFor());
         return Files.readAllLines(node.directory().resolve("invite.log"));
+    }
+
+    /** The host's link to the call page, and the guests'. */
+    static List<String> meetingLinks(NodeProcess node, String... arguments) throws Exception {
+        return invite(node, Stream.concat(Stream.of(arguments), Stream.of("--meeting")).toArray(String[]::new)).stream()
+                .filter(line -> line.contains("/call/#")).toList();
     }
 
     private static Participant.Join with(NodeProcess node, String token) {
