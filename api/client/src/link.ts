@@ -18,6 +18,8 @@ const WAITING_ERRORS = new Map<string | undefined, ErrorCode>([
 export interface LinkOptions extends RoomOptions {
   /** Random, and the same for all connections of one `Room`. */
   instance: string;
+  /** Other nodes' URLs, which each link adds to. */
+  discovered: string[];
 }
 
 export interface Offer {
@@ -85,6 +87,7 @@ export class Link {
     this.#reconnector = new Reconnector<ConnectionBase>({
       urls: options.url,
       nodesPath: options.nodesPath,
+      discovered: options.discovered,
       get maxOfflineMs() {
         return options.maxOfflineMs ?? MAX_OFFLINE_MS;
       },

@@ -8,7 +8,7 @@ import { DEFAULT_PERMISSIONS, NO_ATTRIBUTES, type Participant, type Permissions 
 import { Session } from './session.js';
 import type { Kind } from './track.js';
 import type { RoomOptions, SendOptions } from './types.js';
-import { update } from './update.js';
+import { isSame, update } from './update.js';
 
 type Client = Pick<Participant, 'clientId'>;
 
@@ -24,6 +24,8 @@ export class Room extends RoomModel {
   #randomId: string | undefined;
   /** The latest for each channel. They outlast every end of a call, because a guest's mute, ban and place in a locked channel depend on them. */
   #tickets = new Map<string, string>();
+  /** Other nodes' URLs. A later join needs them if the node of the option `url` has failed. */
+  #discovered: string[] = [];
 
   constructor(options: RoomOptions) {
     super();
@@ -66,7 +68,7 @@ export class Room extends RoomModel {
     }
     this.#randomId ??= crypto.getRandomValues(new BigUint64Array(2)).reduce((id, part) => id + part.toString(36), '');
     const { channel, ticket } = this.#options;
-    this.session = new Session(this, { ...this.#options, instance: this.#randomId, ticket: this.#tickets.get(channel) ?? ticket });
+    this.session = new Session(this, { ...this.#options, instance: this.#randomId, discovered: this.#discovered, ticket: this.#tickets.get(channel) ?? ticket });
     this.set({ state: 'joining', error: undefined, channel });
     await this.session.joined;
   }
@@ -161,6 +163,9 @@ export class Room extends RoomModel {
   setOptions(changes: Partial<RoomOptions>): void {
     if (changes.ticket && changes.ticket !== this.#options.ticket) {
       this.#tickets.delete(changes.channel ?? this.#options.channel);
+    }
+    if (changes.url && !isSame(changes.url, this.#options.url)) {
+      this.#discovered = [];
     }
     this.#options = { ...this.#options, ...changes };
     this.local.setOptions(this.#options);

@@ -12,6 +12,7 @@ declare module '*/shared/reconnect.js' {
     constructor(options: {
       urls: string | string[];
       nodesPath?: string;
+      discovered?: string[];
       maxOfflineMs?: number;
       ticket?: string;
       on: Record<string, (event: never) => void>;

@@ -68,6 +68,18 @@ for (const [failure, fail] of Object.entries({
   });
 }
 
+test('remembers discovered nodes for its screen share and its next join, but not for another url', async () => {
+  globalThis.fetch = async () => ({ json: () => [OTHER_NODE] });
+  const [room, urls] = [await joined(), []];
+  globalThis.WebSocket = new Proxy(WebSocket, { construct: (type, [url]) => urls.push(url) && new type(url) });
+  await outcome(room.local.screen.setEnabled(true));
+  for (const options of [{}, { url: 'ws://127.0.0.3/signaling' }]) {
+    await outcome(room.leave());
+    await outcome(room.join(options));
+  }
+  assert.deepEqual(urls, [OPTIONS.url, OTHER_NODE, OPTIONS.url, OTHER_NODE, 'ws://127.0.0.3/signaling']);
+});
+
 test('ends the wait if the next node admits it at once', async () => {
   const { room, join } = await waiting();
   world.hold = undefined;

@@ -85,7 +85,7 @@ export class Reconnector {
   constructor(options) {
     this.#options = options;
     this.#ticket = options.ticket;
-    this.#nodes = new Nodes([options.urls].flat(), options.nodesPath ?? 'nodes.json');
+    this.#nodes = new Nodes([options.urls].flat(), options.nodesPath ?? 'nodes.json', options.discovered ?? []);
     // Deferred, so that no callback runs before the application has this object.
     this.#timer = setTimeout(() => this.#connect());
   }
@@ -473,12 +473,14 @@ class Watchdog {
 class Nodes {
   #given;
   #path;
-  #discovered = [];
+  /** The application may share it between several clients. */
+  #discovered;
   #timer;
 
-  constructor(given, path) {
+  constructor(given, path, discovered) {
     this.#given = given;
     this.#path = path;
+    this.#discovered = discovered;
   }
 
   urls() {
@@ -491,7 +493,7 @@ class Nodes {
       try {
         const reported = await (await this.#fetch(source)).json();
         // Earlier URLs stay, because a node that is cut off reports no others.
-        this.#discovered = [...new Set([...reported, ...this.#discovered])].slice(0, MAX_DISCOVERED);
+        this.#discovered.splice(0, Infinity, ...[...new Set([...reported, ...this.#discovered])].slice(0, MAX_DISCOVERED));
       } catch {
         // The call may have migrated, and its first node stopped.
         const urls = this.urls();
