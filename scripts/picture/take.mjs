@@ -1,9 +1,10 @@
-// Takes the pictures of scripts/pictures. Arguments: the directory of the npm packages, and that for the pictures.
+// Takes the pictures of scripts/pictures. Arguments: the directory of the npm packages, that for the pictures, and the secret for invitations.
 
+import { createHmac } from 'node:crypto';
 import { createRequire } from 'node:module';
 import { drawnCamera, PEOPLE } from './camera.mjs';
 
-const [packages, output] = process.argv.slice(2);
+const [packages, output, secret] = process.argv.slice(2);
 const { chromium } = createRequire(`${packages}/`)('playwright-core');
 const DESKTOP = { viewport: { width: 1200, height: 700 }, locale: 'en-GB' };
 const PHONE = { viewport: { width: 360, height: 700 }, isMobile: true, hasTouch: true, locale: 'ja-JP' };
@@ -24,19 +25,19 @@ async function open(url, options, look) {
   return page;
 }
 
-async function join(name, node, options) {
-  const page = await open(`http://127.0.0.${node}:5000/call/?channel=standup`, options, PEOPLE[name]);
-  await page.fill('#name', name);
-  await page.click('#join');
-  await page.waitForSelector('body[data-state=connected]');
-  return page;
+function invitation(rights) {
+  const signed = [{ alg: 'HS256' }, { channel_id: 'standup', exp: Math.floor(Date.now() / 1000) + 3600, rights }]
+    .map((part) => Buffer.from(JSON.stringify(part)).toString('base64url')).join('.');
+  return `${signed}.${createHmac('sha256', secret).update(signed).digest('base64url')}`;
 }
 
-async function write(page, text) {
-  await page.click('#chat-button');
-  await page.fill('#say-text', text);
-  await page.press('#say-text', 'Enter');
-  await page.click('#chat-button');
+async function join(name, node, options, rights = { waiting_room: false }) {
+  const page = await open(`http://127.0.0.${node}:5000/call/#token=${invitation(rights)}`, options, PEOPLE[name] ?? PEOPLE.Amara);
+  await page.click('#video'); // until all have joined, which running videos slow down on a small machine
+  await page.fill('#name', name);
+  await page.click('#join');
+  await page.waitForSelector('body:is([data-state=connected], [data-state=waiting])');
+  return page;
 }
 
 async function take(page, name) {
@@ -51,16 +52,21 @@ const settled = (page) => page.waitForFunction(() => [...document.querySelectorA
   && document.querySelector('[data-speaking]') && !document.getElementById('toast').textContent);
 
 try {
-  const ada = await join('Ada', 1, { ...DESKTOP, colorScheme: 'dark' });
+  const ada = await join('Ada', 1, { ...DESKTOP, colorScheme: 'dark' }, { moderate: true, waiting_room: true });
   const kenji = await join('Kenji', 2, PHONE);
   const amara = await join('Amara', 2, PHONE);
   const tomas = await join('Tomas', 3, PHONE);
   await amara.click('#audio');
-  await write(tomas, 'Node 2 is upgraded. Did anybody notice?');
-  await write(amara, 'Not here.');
-  await ada.click('#chat-button');
+  await tomas.click('#hand');
+  const lena = await join('Lena', 3, PHONE, {});
+  await ada.click('#count');
+  await ada.waitForSelector('#guest-list li');
+  for (const page of [ada, kenji, amara, tomas]) {
+    await page.click('#video');
+  }
   await settled(ada);
   await take(ada, 'call');
+  await lena.close();
   await settled(kenji);
   await take(kenji, 'call-phone');
 
