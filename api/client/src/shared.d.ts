@@ -12,6 +12,7 @@ declare module '*/shared/reconnect.js' {
     constructor(options: {
       urls: string | string[];
       nodesPath?: string;
+      discovered?: string[];
       maxOfflineMs?: number;
       ticket?: string;
       on: Record<string, (event: never) => void>;
@@ -19,6 +20,8 @@ declare module '*/shared/reconnect.js' {
       stream(): MediaStream;
       shouldRetry(cause: Cause): boolean | undefined;
       onTicket(ticket: string): void;
+      onWaiting?(isWaiting: boolean): void;
+      onTransfer?(channel: string, ticket: string | undefined): void;
       onConnected(connection: Connection): void;
       onReconnecting(): void;
       onEnded(cause: Cause): void;

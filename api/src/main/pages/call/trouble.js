@@ -1,6 +1,7 @@
 // What has gone wrong, for people: what it is, and what they can do.
 
-import { devices } from './client.js';
+import { client, devices } from './client.js';
+import { room } from './room.js';
 import * as endings from './shared/endings.js';
 import { t } from './shared/words.js';
 
@@ -12,6 +13,9 @@ const ENDINGS = {
   'MEDIA-NOT-REACHED': [t('Audio and video cannot connect'), t('A firewall or VPN may be blocking them. Try another network, such as mobile data.')],
   'CONNECTION-LIMIT': [t('The call is full'), t('Try again when somebody has left.')],
   'CHANNEL-LOCKED': [t('The call is locked'), t('Ask the host to unlock it, and try again.')],
+  'WAITING-ROOM-REFUSED': [t('The host did not let you in'), t('If that is a mistake, contact the person who invited you.')],
+  'WAITING-ROOM-TIMEOUT': [t('Nobody has let you in yet'), t('The host may be late. Try again to go on waiting.')],
+  'WAITING-ROOM-FULL': [t('The waiting room is full'), t('Try again in a few minutes.')],
   'REMOVED': [t('You were removed from the call'), t('A host removed you.')],
   'DISCONNECTED-API': [t('The call has ended for you'), t('The host or the operator of the server has ended it.')],
   'LIFETIME-EXPIRED': [t('Time is up'), t('The call has reached its time limit.')],
@@ -33,6 +37,9 @@ function ofEnding({ word, normal, text }) {
   }
   if (word === 'APPLICATION' && normal) {
     return ENDINGS['DISCONNECTED-API'];
+  }
+  if (word === 'INVITATION-OTHER-CHANNEL' && client.channel !== room.channel) {
+    return [t('This room has closed'), t('Try again to return to the main call.')];
   }
   if (word in ENDINGS) {
     return ENDINGS[word];
