@@ -15,7 +15,7 @@ export interface Uplink {
 }
 
 /** What local tracks need of the room. */
-export interface TrackHost extends Pick<RoomModel, 'emit' | 'changed'> {
+export interface TrackHost extends Pick<RoomModel, 'emit' | 'changed' | 'waiting'> {
   readonly local: Pick<Participant, 'role'>;
   readonly session: Uplink | undefined;
 }

@@ -18,6 +18,8 @@ const WAITING_ERRORS = new Map<string | undefined, ErrorCode>([
 export interface LinkOptions extends RoomOptions {
   /** Random, and the same for all connections of one `Room`. */
   instance: string;
+  /** Replaces `token` after a transfer, whose ticket is valid only with the invitation that it was made for. */
+  transferredToken?: string;
   /** Other nodes' URLs, which each link adds to. */
   discovered: string[];
 }
@@ -168,7 +170,7 @@ export class Link {
     const { channel, token, authMetadata, instance, name, metadata, spotlight, videoCodec = 'VP8', videoBitRate, audioBitRate } = this.#options;
     const clientId = this.#options.clientId ?? instance;
     const { screen, sdkOptions } = this.#owner;
-    const accessToken = await (async () => (typeof token === 'function' ? token() : token))().catch((cause) => {
+    const accessToken = await (async () => this.#options.transferredToken ?? (typeof token === 'function' ? token() : token))().catch((cause) => {
       throw wrap('token', 'the token function failed', cause);
     });
     signal.throwIfAborted();

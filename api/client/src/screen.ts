@@ -54,7 +54,7 @@ export class ScreenTrack extends Track {
 
   async #start(original?: MediaStream): Promise<void> {
     const { session } = this.#room;
-    if (!session) {
+    if (!session || this.#room.waiting) {
       throw notConnected();
     }
     // The second connection has its own role, so a viewer can share unless its invitation forbids that.

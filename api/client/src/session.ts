@@ -44,6 +44,7 @@ export class Session implements Uplink {
   readonly rights = new Rights(() => this.#self, (method, parameters) => this.link.rpc(method, parameters));
   readonly #room: Host;
   readonly #options: LinkOptions;
+  readonly #firstChannel: string;
   readonly #peers = new Peers();
   readonly #blanks = new Blanks();
   readonly #audience = { participants: 1, camerasInFull: 0 };
@@ -68,6 +69,7 @@ export class Session implements Uplink {
   constructor(room: Host, options: LinkOptions) {
     this.#room = room;
     this.#options = options;
+    this.#firstChannel = options.channel;
     this.joined = new Promise((resolve, reject) => {
       this.#join = { resolve, reject };
     });
@@ -218,21 +220,24 @@ export class Session implements Uplink {
 
   /** The link connects again by itself, with these options. */
   #onTransfer(channel: string, ticket: string | undefined): void {
-    Object.assign(this.#options, { channel, ticket });
-    // The user has chosen to show it to the old channel's participants.
-    this.#room.local.screen.stop();
+    Object.assign(this.#options, { channel, ticket, transferredToken: ticket && this.link.token });
     this.#forgetChannel();
     this.#room.onTransfer(channel, ticket);
   }
 
   /** A mere reconnection keeps all this until the new connection has its own. */
   #forgetChannel(): void {
+    // The user has chosen to show it to the participants who were there.
+    this.#room.local.screen.stop();
     this.#roster.update([], 0);
     this.#channel.reset();
   }
 
   #onConnected(): void {
     this.#frozenUntilMs = Math.min(this.#frozenUntilMs, performance.now() + ANNOUNCE_MS);
+    if (this.#options.channel === this.#firstChannel) {
+      this.#options.transferredToken = undefined;
+    }
     this.#room.set({ state: 'connected' });
     this.#join.resolve();
     this.#tick();

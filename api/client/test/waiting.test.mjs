@@ -105,6 +105,16 @@ test('limits the time for connecting again once it is admitted', async () => {
   assert.equal(world.connects.length, 2);
 });
 
+test('gives up if its media does not connect after a second admission', async () => {
+  const { join } = await waiting();
+  for (const ms of [16_000, 0]) {
+    world.held.send = () => {};
+    world.admit();
+    await advance(ms);
+  }
+  assert.deepEqual([(await outcome(join, 20_000)).code, world.connects.length], ['unreachable', 2]);
+});
+
 test('does not go live when it is admitted after a long sleep', async () => {
   const { room, join } = await waiting();
   const { now } = Date;
@@ -131,13 +141,17 @@ test('leaves while it waits', async () => {
   assert.deepEqual([(await outcome(join)).code, room.waiting], ['aborted', false]);
 });
 
-test('forgets the participants if it has to wait after a reconnection', async () => {
+test('forgets the participants and its screen share if it has to wait after a reconnection', async () => {
   const room = await joined();
+  const main = world.node;
+  await outcome(room.local.screen.setEnabled(true));
+  world.node = main;
   await world.node.add('a1');
   holdGuests();
   world.node.end('SERVER-SHUTDOWN');
   await advance(1000);
-  assert.deepEqual([room.state, room.waiting, room.participants], ['reconnecting', true, []]);
+  assert.deepEqual([room.state, room.waiting, room.participants, room.local.screen.enabled], ['reconnecting', true, [], false]);
+  assert.equal((await outcome(room.local.screen.setEnabled(true))).code, 'not-connected');
 });
 
 test('shares a screen with the ticket of its admission, on a connection that neither waits nor moves', async () => {
@@ -217,6 +231,17 @@ test('reconnects in the new channel, and joins its own one again with the ticket
   await outcome(room.join());
   assert.deepEqual(world.connects.slice(2).map((connect) => [connect.channel_id, connect.starling_resume.session_token]), [[BREAKOUT, 'breakout'], ['test', 'main']]);
   assert.deepEqual([room.channel, tickets], ['test', ['main']]);
+});
+
+test('keeps the invitation that a transfer was signed for, until it is back', async () => {
+  let count = 0;
+  await joined({ token: () => `token ${++count}` });
+  for (const channel of [BREAKOUT, 'test']) {
+    await transfer(channel, 'pass');
+    world.node.end('SERVER-SHUTDOWN');
+    await advance(6000);
+  }
+  assert.deepEqual(world.connects.map(({ metadata }) => metadata.access_token.at(-1)), ['1', '1', '1', '1', '2']);
 });
 
 test('ends if the new channel refuses it', async () => {

@@ -21,10 +21,10 @@ function isPlain(link) {
   }
 }
 
-/** Returns texts and `a` elements, each of which shows its own address. */
+/** Returns texts and `a` elements, each of which shows its own address. `dir` keeps a direction mark before it from reversing that. */
 export function withLinks(text) {
   return text.split(LINK).flatMap((part, i) => {
     const link = i % 2 === 1 && trimmed(part);
-    return link && isPlain(link) ? [h('a', { href: link, target: '_blank', rel: 'noopener noreferrer' }, link), part.slice(link.length)] : part;
+    return link && isPlain(link) ? [h('a', { href: link, dir: 'ltr', target: '_blank', rel: 'noopener noreferrer' }, link), part.slice(link.length)] : part;
   });
 }

@@ -72,6 +72,8 @@ export class Reconnector {
   #wasConnected = false;
   /** Three pings at the default interval. It doubles whenever it expires, because a node can be set to ping more rarely. */
   #waitSilenceMs = CONNECT_TIMEOUT_MS;
+  /** A guest whose media never connects gets one more try. Otherwise its host would have to admit it again and again. */
+  #offersLeft = 2;
   #attempts = 0;
   #refusals = 0;
   /** Changes when an attempt or connection ends, so that its late results are ignored. */
@@ -203,6 +205,7 @@ export class Reconnector {
     this.isConnected = true;
     this.#nodes.follow(connection.connectedSignalingUrl);
     watchdog.start();
+    this.#offersLeft = Infinity;
     onConnected?.(connection);
   }
 
@@ -245,6 +248,7 @@ export class Reconnector {
           isWaiting = false;
           heard(onTimeout, CONNECT_TIMEOUT_MS);
         }
+        this.#wasConnected &&= --this.#offersLeft > 0;
         // Also if the wait was on an earlier connection.
         this.#options.onWaiting(false);
       }
