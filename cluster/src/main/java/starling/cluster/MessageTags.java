@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import starling.cluster.channel.ChannelActor;
 import starling.cluster.members.ConnectionEntity;
 import starling.cluster.members.MembersActor;
+import starling.cluster.members.NodeCalls;
 import starling.cluster.move.MovesActor;
 import starling.cluster.node.TaggedMessage;
 
@@ -36,6 +37,8 @@ public final class MessageTags extends SerializerWithStringManifest {
             Map.entry("connection.epoch", MembersActor.Epoch.class),
             Map.entry("ends.ask", MembersActor.AskEnds.class),
             Map.entry("ends.answer", MembersActor.Ends.class),
+            Map.entry("node.request", NodeCalls.Request.class),
+            Map.entry("node.response", NodeCalls.Response.class),
             Map.entry("orders.ask", MembersActor.AskOrders.class),
             Map.entry("orders.answer", MembersActor.Orders.class),
             Map.entry("standby.request", MovesActor.StandBy.class),

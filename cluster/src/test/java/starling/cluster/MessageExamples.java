@@ -21,6 +21,7 @@ import starling.cluster.journal.LostSession;
 import starling.cluster.journal.PurgeReportActor;
 import starling.cluster.members.ConnectionEntity;
 import starling.cluster.members.MembersActor;
+import starling.cluster.members.NodeCalls;
 import starling.cluster.membership.MembershipActor;
 import starling.cluster.membership.NodeFacts;
 import starling.cluster.membership.NodeRef;
@@ -284,6 +285,8 @@ final class MessageExamples {
                         StandbyRequest.Step.COPY, new byte[]{'{', '}'}), asker()),
                 new MovesActor.FindArrivals(List.of(MEMBER.connectionId()), asker()),
                 new MovesActor.Arrivals(Map.of(MEMBER.connectionId().value(), 2), true),
+                new NodeCalls.Request("{\"operation\":\"list\"}", asker()),
+                new NodeCalls.Response(new byte[]{'{', '}'}, "why"),
                 new MoveTally(3, Map.of("it needs its WebSocket", 2)),
                 new MembersActor.Locate(MEMBER.connectionId(), asker()),
                 new MembersActor.AskEpoch(MEMBER.connectionId(), asker()), new MembersActor.Epoch(Optional.of(2), true),

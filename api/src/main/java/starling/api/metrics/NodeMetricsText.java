@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import starling.api.disk.DiskRoom;
+import starling.api.jobs.Job;
 import starling.api.log.LogCounts;
 import starling.api.tls.CertificatePeriod;
 import starling.api.upload.UploadCounts;
@@ -34,7 +36,8 @@ public final class NodeMetricsText {
     private NodeMetricsText() {}
 
     public static String of(StarlingNode node, WebhookCounters webhooks, LogCounts logs, List<DiskRoom> disks,
-            EntranceCounts entrance, UploadCounts uploads, List<CertificatePeriod> certificates) {
+            EntranceCounts entrance, UploadCounts uploads, Map<Job.State, Long> jobs,
+            List<CertificatePeriod> certificates) {
         PrometheusText text = new PrometheusText();
         NodeStatistics statistics = node.control().statistics();
         status(text, node.status(), statistics.version());
@@ -50,6 +53,7 @@ public final class NodeMetricsText {
         relay(text, statistics.media().relay());
         recordings(text, statistics.recording());
         uploads(text, uploads);
+        jobs(text, jobs);
         cluster(text, node.cluster().listNodes(), node.cluster().ledger());
         text.single("starling_cluster_open",
                 "1 if cluster_secret is unset, so that anyone who can reach the cluster ports is trusted as a node.",
@@ -190,6 +194,16 @@ public final class NodeMetricsText {
         text.single(PREFIX + "upload_files_total", "Files that have arrived in the bucket.", counts.files());
         text.single(PREFIX + "upload_bytes_total", "Size of the uploaded files.", counts.bytes());
         text.single(PREFIX + "upload_failures_total", "Attempts to upload that have failed.", counts.failures());
+    }
+
+    private static void jobs(PrometheusText text, Map<Job.State, Long> counts) {
+        text.metric("starling_jobs", "Jobs of this node that are queued or running.");
+        Stream.of(Job.State.QUEUED, Job.State.RUNNING)
+                .forEach(state -> text.sample("starling_jobs", "state", state.text(), counts.getOrDefault(state, 0L)));
+        text.metric("starling_jobs_ended_total", "Jobs that have ended on this node.");
+        Stream.of(Job.State.SUCCEEDED, Job.State.FAILED, Job.State.CANCELED).forEach(
+                state -> text.sample("starling_jobs_ended_total", "state", state.text(),
+                        counts.getOrDefault(state, 0L)));
     }
 
     private static void cluster(PrometheusText text, List<ClusterNode> nodes, LedgerStatus ledger) {

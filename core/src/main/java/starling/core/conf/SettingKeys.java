@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import starling.core.media.MediaOptions.SenderRed;
+import starling.core.member.ComposeLayout;
 import starling.core.member.RecordingFormat;
 import starling.core.member.SpeechTerms;
 import starling.core.settings.AddressRange;
@@ -343,6 +344,9 @@ final class SettingKeys {
     static final SettingKey<RecordingFormat> DEFAULT_RECORDING_FORMAT = key("default_recording_format",
             SettingTypes.choice(RecordingFormat.class), "webm",
             "Container of recordings that are started without a format. Only mp4 holds H.265.");
+    static final SettingKey<ComposeLayout> DEFAULT_RECORDING_COMPOSE = key("default_recording_compose",
+            SettingTypes.choice(ComposeLayout.class), "none",
+            "Layout of the one video that a job makes of a recording that is started without compose. Needs a node with job_compositions.");
     static final SettingKey<String> ARCHIVE_UPLOAD_BUCKET = key("archive_upload_bucket",
             SettingTypes.matching("[A-Za-z0-9][A-Za-z0-9._-]{2,254}",
                     "name of a bucket, 3 to 255 of A-Z a-z 0-9 . _ - without s3:// and path"),
@@ -386,6 +390,23 @@ final class SettingKeys {
             SettingTypes.integer(1, 100_000), "200", "Bandwidth limit for uploads in Mbit/s, to leave room for calls.");
     static final SettingKey<Boolean> ARCHIVE_UPLOAD_DELETE = key("archive_upload_delete", SettingTypes.bool(), "false",
             "Deletes files from archive_dir after their upload is verified.");
+    static final SettingKey<Integer> JOB_COMPOSITIONS = key("job_compositions", SettingTypes.integer(0, 64), "0",
+            "Number of recordings that this node composes at once. Needs FFmpeg.");
+    static final SettingKey<Integer> JOB_STREAMS = key("job_streams", SettingTypes.integer(0, 200), "0",
+            "Number of hls, restream and ingest jobs that this node runs at once. Needs FFmpeg.");
+    static final SettingKey<Boolean> JOB_DEDICATED = key("job_dedicated", SettingTypes.bool(), "false",
+            "Starts the node in the mode block_new_connection, so that it runs jobs and serves no calls.");
+    static final SettingKey<Integer> JOB_NICE = key("job_nice", SettingTypes.integer(0, 19), "19",
+            "Nice value of the programs of jobs. 19 is the lowest priority.");
+    static final SettingKey<Duration> JOB_INPUT_WAIT = key("job_input_wait",
+            SettingTypes.interval(Duration.ZERO, Duration.ofMinutes(60)), "120 s",
+            "How long a composition waits for the files of a node that does not answer. It then continues without them.");
+    static final SettingKey<List<String>> JOB_STREAM_URLS = key("job_stream_urls", SettingTypes.streamOrigins(), "",
+            "Schemes, hosts and ports that restream and ingest jobs may use. If unset, none.");
+    static final SettingKey<String> JOB_INPUT_DIR = key("job_input_dir", SettingTypes.path("directory"), "",
+            "Directory of the files that ingest jobs may read. If unset, they read none.");
+    static final SettingKey<String> JOB_HLS_DIR = key("job_hls_dir", SettingTypes.path("directory"), "",
+            "Directory in which each hls job gets a subdirectory. If unset, there are no such jobs.");
     static final SettingKey<List<AddressRange>> RTP_FORWARDING_ADDRESSES = key("rtp_forwarding_addresses",
             SettingTypes.addressRanges(), "",
             "Allowed destinations of StartForwardingRtp. If unset, any unicast address is allowed.");

@@ -28,6 +28,7 @@ public enum RpcMethod {
     SET_CHANNEL_STATE("starling/SetChannelState", "Starling_20261227.SetChannelState"), //
     START_RECORDING("starling/StartRecording", "Sora_20231220.StartRecording"), //
     STOP_RECORDING("starling/StopRecording", "Sora_20231220.StopRecording"), //
+    LIST_VIDEOS("starling/ListVideos", "Starling_20270101.ListVideos"), //
     OBSERVE("starling/Observe", Access.OPEN), //
     SET_MUTED("starling/SetMuted", Access.OPEN), //
     LIMIT_SUBSCRIPTION("starling/LimitSubscription", Access.OPEN);
