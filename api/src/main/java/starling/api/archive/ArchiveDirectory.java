@@ -2,19 +2,22 @@ package starling.api.archive;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.TreeMap;
 
 /**
  * The recordings in {@code archive_dir}, as their files tell. Whoever records writes them, tools move and delete them, and anybody may have
  * put something else there: what is not understood is left out. Reads the disk, which may take its time.
  */
-public final class ArchiveDirectory {
+public final class ArchiveDirectory implements RecordingShelf {
     private final Path directory;
 
     private record Found(RecordingDirectory recording, long modifiedMillis) {}
@@ -55,7 +58,27 @@ public final class ArchiveDirectory {
 
     /** A media file that lies in the recording's directory; no link leads anywhere else. */
     public Optional<StoredFile> file(String recording, String name) {
-        if (!ArchiveNames.isRecording(recording) || !ArchiveNames.isMedia(name)) {
+        return ArchiveNames.isMedia(name) ? finished(recording, name) : Optional.empty();
+    }
+
+    @Override
+    public NavigableMap<String, Long> list(String recording) throws IOException {
+        NavigableMap<String, Long> sizes = new TreeMap<>();
+        if (ArchiveNames.isRecording(recording)) {
+            Entries.names(directory.resolve(recording), any -> true)
+                    .forEach(name -> finished(recording, name).ifPresent(file -> sizes.put(name, file.sizeBytes())));
+        }
+        return sizes;
+    }
+
+    @Override
+    public byte[] read(String recording, String name, long position, int length) throws IOException {
+        return finished(recording, name).orElseThrow(() -> new NoSuchFileException(name)).read(position, length);
+    }
+
+    /** A media file or a .json. */
+    public Optional<StoredFile> finished(String recording, String name) {
+        if (!ArchiveNames.isRecording(recording) || !(ArchiveNames.isMedia(name) || ArchiveNames.isInput(name))) {
             return Optional.empty();
         }
         try {

@@ -1,5 +1,6 @@
 package starling.api.archive;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.regex.Pattern;
 
 /** What files are called that belong to a recording. Names from elsewhere are held against these before they become a path. */
@@ -8,6 +9,11 @@ public final class ArchiveNames {
     public static final String STAY = "[0-9A-Z]{26}(?:-move[0-9]{1,9})?";
     /** One for each of those, or for each part of what it sent. */
     private static final String ARCHIVE = "(?:archive-" + STAY + "|split-archive-" + STAY + "_[0-9]{4,9})";
+    public static final String COMPOSED = "composed.mp4";
+    /** Only a job writes it, and only with it is the video uploaded. */
+    public static final String COMPOSED_METADATA = "composed.json";
+    private static final Pattern INPUT = Pattern
+            .compile(ARCHIVE + "\\.(?:webm|mp4|json)|(?:split-archive-end-|report-)" + STAY + "\\.json");
     private static final Pattern RECORDING = Pattern.compile("[0-9A-Z]{26}");
     private static final Pattern REPORT = Pattern.compile("report-([0-9A-Z]{26})\\.json");
     private static final Pattern METADATA = Pattern.compile(ARCHIVE + "\\.json");
@@ -19,6 +25,17 @@ public final class ArchiveNames {
     /** The directory is called as the recording. */
     public static boolean isRecording(String name) {
         return RECORDING.matcher(name).matches();
+    }
+
+    /** Whether the recorder writes such a file. */
+    public static boolean isInput(String name) {
+        return INPUT.matcher(name).matches();
+    }
+
+    /** The {@link #STAY} of an entry of a report. */
+    public static String stay(JsonNode entry) {
+        int moves = entry.path("moves").asInt();
+        return entry.path("connection_id").asText() + (moves == 0 ? "" : "-move" + moves);
     }
 
     static boolean isMetadata(String name) {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** The files of one recording, as far as they are here. */
@@ -62,7 +63,7 @@ public final class RecordingDirectory {
     }
 
     /** The same for all files that one node has written of a connection while it was there. */
-    public static String stay(JsonNode file) {
+    private static String stay(JsonNode file) {
         return file.path("connection_id").asText() + " " + file.path("moves").asInt();
     }
 
@@ -70,14 +71,15 @@ public final class RecordingDirectory {
         return path.resolve(ArchiveNames.report(recording));
     }
 
-    private Optional<JsonNode> report() {
+    public Optional<JsonNode> report() {
         return JsonFiles.read(reportPath());
     }
 
-    /** Of a recording that goes on, or that another node reports. */
+    /** Of a recording that goes on, that another node reports, or that was only composed here. */
     private Optional<JsonNode> anyMetadata() {
         try {
             return Entries.names(path, ArchiveNames::isMetadata).stream().min(Comparator.naturalOrder())
+                    .or(() -> Optional.of(ArchiveNames.COMPOSED_METADATA))
                     .flatMap(name -> JsonFiles.read(path.resolve(name)));
         } catch (IOException e) {
             return Optional.empty(); // deleted meanwhile
@@ -106,11 +108,39 @@ public final class RecordingDirectory {
     }
 
     /**
+     * For each connection and node, the whole file or else its parts. Describes everything that is left out, truncated or missing.
+     *
+     * @param named whether the descriptions may have people's names, which webhooks never get
+     */
+    public List<ObjectNode> playable(boolean named, Consumer<String> problems) throws IOException {
+        List<ObjectNode> files = files(Integer.MAX_VALUE);
+        files.stream().filter(file -> !file.has("filename")).forEach(file -> problems.accept(who(file, named)
+                + " is left out: the file lies on " + file.path("node_name").asText()
+                + " (copy it into the directory)"));
+        files.stream().filter(file -> !file.has("connection_id")).map(file -> file.path("filename").asText())
+                .filter(name -> name.contains("archive-")).forEach(name -> problems.accept(name
+                        + " is left out: its .json is missing or unreadable (copy it into the directory)"));
+        List<ObjectNode> media = files.stream()
+                .filter(file -> file.has("connection_id") && file.has("filename")).toList();
+        Set<String> whole = media.stream().filter(RecordingDirectory::isWhole).map(RecordingDirectory::stay)
+                .collect(Collectors.toSet());
+        List<ObjectNode> used = media.stream().filter(file -> isWhole(file) || !whole.contains(stay(file))).toList();
+        missingMedia(used).forEach(problems);
+        return used;
+    }
+
+    private static String who(ObjectNode file, boolean named) {
+        String id = file.path("client_id").asText();
+        String name = file.path("name").asText(id);
+        return !named || name.equals(id) ? id : name + " (" + id + ")";
+    }
+
+    /**
      * Compares media files with the metadata and the report, and describes what is truncated or missing.
      *
      * @param used of {@link #files}: for each connection and node, either the whole file or the split files
      */
-    public List<String> missingMedia(List<ObjectNode> used) throws IOException {
+    private List<String> missingMedia(List<ObjectNode> used) throws IOException {
         List<String> problems = new ArrayList<>();
         Map<String, List<ObjectNode>> byStay = used.stream().collect(Collectors.groupingBy(RecordingDirectory::stay));
         for (String name : Entries.names(path, ArchiveNames::isMetadata).stream().sorted().toList()) {
@@ -137,13 +167,15 @@ public final class RecordingDirectory {
         }
         for (JsonNode failed : report.path("failed_archives")) {
             problems.add("the recording of " + failed.path("client_id").asText() + " failed on "
-                    + failed.path("node_name").asText() + " (see that node's log and archive_dir)");
+                    + failed.path("node_name").asText() + (byStay.containsKey(stay(failed))
+                            ? "; what it has written is used"
+                            : " (see that node's log and archive_dir)"));
         }
         return problems;
     }
 
     /** Whether an entry of {@link #files} is a connection's whole file, not a split file. */
-    public static boolean isWhole(JsonNode file) {
+    private static boolean isWhole(JsonNode file) {
         return file.path("filename").asText().startsWith("archive-");
     }
 
@@ -152,7 +184,7 @@ public final class RecordingDirectory {
         return JsonFiles.read(path.resolve(ArchiveNames.metadataOf(name)))
                 .map(archive -> copy(archive, json, "name", "client_id", "connection_id", "start_time_offset",
                         "start_timestamp", "media_start_timestamp", "stop_time_offset", "video", "video_codec_type",
-                        "moves"))
+                        "moves", "screen"))
                 .orElse(json);
     }
 

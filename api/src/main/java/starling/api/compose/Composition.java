@@ -1,110 +1,131 @@
 package starling.api.compose;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.NullMarked;
+import starling.api.archive.RecordingDirectory;
+import starling.core.text.TerminalText;
 
-/**
- * What FFmpeg is asked for: one picture with everybody in it, and all they say. Each file is opened once for its pictures and once for each
- * stretch of its sound, so that none of them waits in memory for the other.
- */
-final class Composition {
-    private static final int FRAMES_PER_SECOND = 25;
-    private static final double HAND_OVER_SECONDS = 0.5;
+/** Makes one video of a recording's files: renders each {@link Scene}, then joins them without encoding the video again. Blocks. */
+@NullMarked
+public final class Composition {
+    /** By the result's suffix. */
+    static final Map<String, Format> FORMATS = Map.of("mp4",
+            new Format("-c:v libx264 -preset veryfast -crf 23", "-c:a aac -b:a 128k -movflags +faststart"), "webm",
+            new Format("-c:v libvpx-vp9 -deadline realtime -cpu-used 8 -row-mt 1 -crf 33 -b:v 0",
+                    "-c:a libopus -b:a 96k"));
+    /** More tiles at once get 1080p. */
+    private static final int FEW_TILES = 9;
+    /** The rest is for joining the scenes. */
+    private static final int SCENES_PERCENT = 95;
 
-    private final List<String> inputs = new ArrayList<>();
-    private final List<String> filters = new ArrayList<>();
-    private final List<String> sounds = new ArrayList<>();
-    private final Grid grid;
-    private final double endSeconds;
-    private String picture = "[empty]";
-    private int opened;
+    private final Ffmpeg ffmpeg;
+    private final Consumer<String> problems;
+    private final List<Clip> clips = new ArrayList<>();
 
-    private Composition(List<Clip> clips) {
-        List<Clip> inOrder = clips.stream().sorted(Comparator.comparingDouble(Clip::beginSeconds)).toList();
-        grid = Grid.of(inOrder);
-        endSeconds = clips.stream().mapToDouble(Clip::endSeconds).max().orElse(0);
-        filters.add("color=black:s=" + grid.width() + "x" + grid.height() + ":r=" + FRAMES_PER_SECOND + ":d="
-                + number(endSeconds) + picture);
-        for (int i = 0; i < inOrder.size(); i++) {
-            Clip clip = inOrder.get(i);
-            show(clip, inOrder.subList(i + 1, inOrder.size()).stream()
-                    .filter(later -> later.connection().equals(clip.connection())).findFirst());
-            clip.facts().sounds().forEach(sound -> mix(clip, sound));
+    record Format(String video, String audio) {}
+
+    /**
+     * Examines the files.
+     *
+     * @param named whether those lines may have people's names
+     * @param problems takes a line for each thing that the result will lack
+     */
+    public Composition(Path directory, Ffmpeg ffmpeg, boolean named, Consumer<String> problems) throws IOException {
+        this.ffmpeg = ffmpeg;
+        this.problems = problem -> problems.accept(TerminalText.line(problem));
+        List<ObjectNode> files = RecordingDirectory.at(directory).playable(named, this.problems);
+        if (files.isEmpty()) {
+            throw new IOException(
+                    directory + ": no recording (expected: a directory with archive-*.webm or .mp4 and their .json)");
         }
-        if (!sounds.isEmpty()) {
-            filters.add(String.join("", sounds) + "amix=inputs=" + sounds.size()
-                    + ":normalize=0:dropout_transition=0,alimiter=level=0[sound]");
+        TimeLine line = new TimeLine();
+        for (ObjectNode file : files) {
+            add(directory.toAbsolutePath(), file, line.beginSeconds(file));
+        }
+        if (clips.isEmpty()) {
+            throw new IOException(directory + ": nothing in it can be played");
         }
     }
 
-    /** Of at least one file. */
-    static Composition of(List<Clip> clips) {
-        return new Composition(clips);
-    }
-
-    double endSeconds() {
-        return endSeconds;
-    }
-
-    /** The arguments up to those that say how the result is stored. */
-    List<String> arguments() {
-        List<String> all = new ArrayList<>(inputs);
-        all.addAll(List.of("-filter_complex", String.join(";", filters), "-map", picture));
-        if (!sounds.isEmpty()) {
-            all.addAll(List.of("-map", "[sound]"));
+    private void add(Path directory, ObjectNode file, double beginSeconds) throws InterruptedIOException {
+        String name = file.path("filename").asText();
+        String connection = file.path("connection_id").asText();
+        try {
+            MediaFacts facts = ffmpeg.look(directory.resolve(name));
+            if (facts.damaged()) {
+                problems.accept(name + " is damaged, and is used as far as it can be read");
+            }
+            clips.add(new Clip(directory.resolve(name), file.path("client_id").asText(connection), connection,
+                    file.path("name").asText(), file.path("screen").asBoolean(), beginSeconds, facts));
+        } catch (InterruptedIOException e) {
+            throw e;
+        } catch (IOException e) {
+            problems.accept(name + " is left out: " + e.getMessage());
         }
-        all.addAll(List.of("-t", number(endSeconds)));
-        return all;
     }
 
-    /** Who sends no pictures is shown by the sound. Pictures may change their size at any time, which must not begin all anew. */
-    private void show(Clip clip, Optional<Clip> next) {
-        boolean seen = clip.facts().hasVideo();
-        if (!seen && clip.facts().sounds().isEmpty()) {
-            return;
+    int files() {
+        return clips.size();
+    }
+
+    public double seconds() {
+        return clips.stream().mapToDouble(Clip::endSeconds).max().orElseThrow();
+    }
+
+    /**
+     * Returns the finished file, which the caller moves to its final name.
+     *
+     * @param work an empty directory, which needs room for twice the result and for lossless audio
+     * @param percent takes the progress, on any thread
+     */
+    public Path render(Path work, String suffix, boolean withVideo, IntConsumer percent) throws IOException {
+        Format format = FORMATS.get(suffix);
+        List<Scene> scenes = Scene.of(clips, withVideo ? Source.of(clips) : List.of());
+        int most = scenes.stream().mapToInt(scene -> scene.sources().size()).max().orElse(0);
+        if (most > Scene.MAX_TILES) {
+            problems.accept(most + " senders were present at once; only " + Scene.MAX_TILES + " have a tile");
         }
-        Grid.Tile tile = grid.tile(clip.connection());
-        String size = tile.width() + ":" + tile.height();
-        String input = open(clip, "-itsoffset", number(clip.beginSeconds() + clip.facts().firstSeconds()),
-                "-reinit_filter", "0", "-threads", "1", seen ? "-an" : "-vn");
-        String shown = "[picture" + opened + "]";
-        filters.add(seen
-                ? input + "scale=" + size + ":force_original_aspect_ratio=decrease,pad=" + size
-                        + ":-1:-1:eval=frame,setsar=1" + shown
-                : input + "aformat=channel_layouts=mono,showwaves=s=" + tile.width() + "x" + tile.height() + ":r="
-                        + FRAMES_PER_SECOND + ":mode=cline:colors=white,format=yuv420p,setsar=1" + shown);
-        String with = "[with" + opened + "]";
-        filters.add(picture + shown + "overlay=" + tile.x() + ":" + tile.y() + ending(next) + with);
-        picture = with;
-    }
-
-    /** Between two files of a connection its last picture stays, else there would be nothing for a moment. */
-    private static String ending(Optional<Clip> next) {
-        return next.map(clip -> clip.beginSeconds() + clip.facts().firstSeconds() + HAND_OVER_SECONDS)
-                .map(until -> ":eof_action=repeat:enable='lt(t," + number(until) + ")'").orElse(":eof_action=pass");
-    }
-
-    private void mix(Clip clip, MediaFacts.Span sound) {
-        double from = Math.max(0, sound.from() - clip.facts().firstSeconds());
-        String input = open(clip, "-ss", number(from), "-t", number(sound.to() - sound.from() + 1), "-vn");
-        String mixed = "[sound" + opened + "]";
-        long delayMillis = Math.round(1000 * (clip.beginSeconds() + clip.facts().firstSeconds() + from));
-        // Older WebM files have gaps in their audio. By default FFmpeg lets these add up to 100 ms before it fills them.
-        filters.add(input + "aresample=48000:async=1:min_hard_comp=0.015:first_pts=0,adelay=" + delayMillis + ":all=1"
-                + mixed);
-        sounds.add(mixed);
-    }
-
-    private String open(Clip clip, String... options) {
-        inputs.addAll(List.of(options));
-        inputs.addAll(List.of("-i", "file:" + clip.file()));
-        return "[" + opened++ + "]";
-    }
-
-    private static String number(double seconds) {
-        return String.format(Locale.ROOT, "%.3f", seconds);
+        int height = most > FEW_TILES ? 1080 : 720;
+        Labels labels = new Labels(ffmpeg, work);
+        StringBuilder list = new StringBuilder();
+        for (Scene scene : scenes) {
+            SceneGraph graph = new SceneGraph(scene);
+            String outputs = "-map [audio] -sample_fmt s16 -compression_level 0 " + scene.from() + ".flac";
+            graph.addAudio(clips);
+            if (withVideo) {
+                graph.addVideo(height * 16 / 9, height, labels);
+                outputs += " -map [video] -r " + Frames.PER_SECOND + " " + format.video() + " " + scene.from()
+                        + "." + suffix;
+            }
+            List<String> arguments = new ArrayList<>(graph.inputs());
+            arguments.addAll(List.of("-filter_complex_threads", "1", "-filter_complex", graph.filters()));
+            arguments.addAll(List.of(outputs.split(" ")));
+            ffmpeg.write(arguments, work, done -> percent
+                    .accept((int) (SCENES_PERCENT * Math.min(1, (Frames.seconds(scene.from()) + done) / seconds()))));
+            list.append("file ").append(scene.from()).append(".SUFFIX\nduration ")
+                    .append(SceneGraph.number(Frames.seconds(scene.frames()))).append('\n');
+        }
+        labels.problems().forEach(problems);
+        Files.writeString(work.resolve("audio.txt"), list.toString().replace("SUFFIX", "flac"));
+        Files.writeString(work.resolve("video.txt"), list.toString().replace("SUFFIX", suffix));
+        String join = "-f concat -i audio.txt " + (withVideo ? "-f concat -i video.txt -c:v copy " : "")
+                + "-af asetpts=N/SR/TB,alimiter=level_in=4:level=0 " + format.audio() + " result." + suffix;
+        ffmpeg.write(List.of(join.split(" ")), work, done -> {});
+        Path result = work.resolve("result." + suffix);
+        try (FileChannel file = FileChannel.open(result, StandardOpenOption.WRITE)) {
+            file.force(true);
+        }
+        return result;
     }
 }

@@ -1,66 +1,76 @@
 package starling.api.compose;
 
-import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import starling.api.child.ChildProcess;
 
-/** Runs the programs of FFmpeg. What they complain of goes to this process's standard error. */
-final class Ffmpeg {
-    private static final Pattern FACT = Pattern.compile("([a-z_]+)=([a-z0-9.]+)");
-    private static final Pattern PACKET = Pattern.compile("([0-9.]+).*");
+/**
+ * Runs the programs of FFmpeg.
+ *
+ * @param prefix comes before each command, such as {@code nice}
+ * @param canceled once true, the running program is killed and an {@link InterruptedIOException} is thrown
+ */
+@NullMarked
+public record Ffmpeg(List<String> prefix, BooleanSupplier canceled) {
+    private static final Pattern FACT = Pattern.compile("(packet|format),(\\w+|-?[0-9.]+),(-?[0-9.]+).*");
     private static final Pattern PROGRESS = Pattern.compile("out_time_us=([0-9]+)");
+    private static final Pattern PROGRESS_FIELD = Pattern.compile("\\w+=.*");
+    /** FFmpeg 5 exits with 0 after these. */
+    private static final Pattern UNWRITTEN = Pattern.compile("No space left|Error writing trailer|Error closing file");
 
-    private Ffmpeg() {}
+    /** Fails with the remedy if FFmpeg is not installed. */
+    public void check() throws IOException {
+        try {
+            run(List.of("ffmpeg", "-version"), Path.of(""), line -> {});
+        } catch (IOException e) {
+            throw new IOException(e.getMessage() + " (expected: FFmpeg; on Debian: apt install ffmpeg)", e);
+        }
+    }
 
-    /** What is in a file that the recorder has written. */
-    static MediaFacts look(Path file) throws IOException {
-        List<String> kinds = new ArrayList<>();
+    /** Reads all packets of a file, without decoding them. */
+    MediaFacts look(Path file) throws IOException {
+        List<MediaFacts.Span> video = new ArrayList<>();
+        List<MediaFacts.Span> audio = new ArrayList<>();
         double[] times = new double[2];
-        run(List.of("ffprobe", "-v", "error", "-show_entries", "stream=codec_type:format=start_time,duration", "-of",
-                "default=noprint_wrappers=1", "file:" + file), line -> {
+        AtomicBoolean damaged = new AtomicBoolean();
+        run(List.of("ffprobe", "-v", "error", "-show_entries", "packet=codec_type,pts_time:format=start_time,duration",
+                "-of", "csv", "file:" + file.toAbsolutePath()), Path.of(""), line -> {
                     Matcher fact = FACT.matcher(line);
-                    if (fact.matches()) {
-                        switch (fact.group(1)) {
-                            case "codec_type" -> kinds.add(fact.group(2));
-                            case "start_time" -> times[0] = Double.parseDouble(fact.group(2));
-                            case "duration" -> times[1] = Double.parseDouble(fact.group(2));
-                            default -> {
-                            }
-                        }
+                    if (!fact.matches()) {
+                        damaged.compareAndSet(false, line.contains("[matroska") || line.contains("[mov"));
+                    } else if (fact.group(1).equals("format")) {
+                        times[0] = Double.parseDouble(fact.group(2));
+                        times[1] = Double.parseDouble(fact.group(3));
+                    } else if (fact.group(2).equals("video")) {
+                        MediaFacts.addPacket(video, Double.parseDouble(fact.group(3)), MediaFacts.VIDEO_GAP_SECONDS);
+                    } else {
+                        MediaFacts.addPacket(audio, Double.parseDouble(fact.group(3)), MediaFacts.AUDIO_GAP_SECONDS);
                     }
                 });
-        if (times[1] == 0) {
+        if (times[1] == 0 || (video.isEmpty() && audio.isEmpty())) {
             throw new IOException("it has no length (expected: a file that was written to its end)");
         }
-        return new MediaFacts(kinds.contains("video"), times[0], times[1],
-                kinds.contains("audio") ? MediaFacts.sounds(packets(file)) : List.of());
+        return new MediaFacts(times[0], times[1], video, audio, damaged.get());
     }
 
-    private static double[] packets(Path file) throws IOException {
-        List<Double> packets = new ArrayList<>();
-        run(List.of("ffprobe", "-v", "error", "-select_streams", "a:0", "-show_entries", "packet=pts_time", "-of",
-                "csv=print_section=0", "file:" + file), line -> {
-                    Matcher packet = PACKET.matcher(line);
-                    if (packet.matches()) {
-                        packets.add(Double.parseDouble(packet.group(1)));
-                    }
-                });
-        return packets.stream().mapToDouble(Double::doubleValue).toArray();
-    }
-
-    /** @param progress hears how many seconds are written */
-    static void write(List<String> arguments, Path result, DoubleConsumer progress) throws IOException {
+    /** @param progress takes how many seconds are written, on another thread */
+    void write(List<String> arguments, Path directory, DoubleConsumer progress) throws IOException {
         List<String> command = new ArrayList<>(List.of("ffmpeg", "-y", "-nostdin", "-hide_banner", "-loglevel", "error",
-                "-nostats", "-progress", "pipe:1"));
+                "-nostats", "-max_error_rate", "1", "-progress", "pipe:1"));
         command.addAll(arguments);
-        command.add("file:" + result);
-        run(command, line -> {
+        run(command, directory, line -> {
             Matcher written = PROGRESS.matcher(line);
             if (written.matches()) {
                 progress.accept(Long.parseLong(written.group(1)) / 1e6);
@@ -68,23 +78,29 @@ final class Ffmpeg {
         });
     }
 
-    private static void run(List<String> command, Consumer<String> lines) throws IOException {
-        Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
-        Thread end = new Thread(process::destroy);
-        Runtime.getRuntime().addShutdownHook(end);
-        try (BufferedReader out = process.inputReader()) {
-            out.lines().forEach(lines);
-            int code = process.waitFor();
-            if (code != 0) {
-                throw new IOException(
-                        command.get(0) + " has ended with " + code + ": " + command.get(command.size() - 1));
+    void run(List<String> command, Path directory, Consumer<String> lines) throws IOException {
+        AtomicReference<String> last = new AtomicReference<>("");
+        AtomicReference<String> unwritten = new AtomicReference<>("");
+        ProcessBuilder builder = new ProcessBuilder(Stream.concat(prefix.stream(), command.stream()).toList())
+                .directory(directory.toAbsolutePath().toFile());
+        try (ChildProcess child = new ChildProcess(builder, line -> {
+            lines.accept(line);
+            if (!line.startsWith("packet,") && !PROGRESS_FIELD.matcher(line).matches()) {
+                (UNWRITTEN.matcher(line).find() ? unwritten : last).set(line);
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
-        } finally {
-            process.destroy();
-            Runtime.getRuntime().removeShutdownHook(end);
+        })) {
+            while (!child.hasEnded(ChildProcess.POLL_MILLIS)) {
+                if (canceled.getAsBoolean()) {
+                    child.kill();
+                }
+            }
+            if (canceled.getAsBoolean()) {
+                throw new InterruptedIOException("canceled");
+            }
+            if (child.hasFailed() || !unwritten.get().isEmpty()) {
+                throw new IOException(command.get(0) + " has failed with exit code " + child.exitCode() + ": "
+                        + (unwritten.get().isEmpty() ? last : unwritten).get());
+            }
         }
     }
 }

@@ -11,16 +11,23 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import starling.api.InstalledTool;
 
 /** Real files through FFmpeg, where it is installed. */
 @Tag("slow")
 class ComposeMainTest {
+    private static final Ffmpeg FFMPEG = new Ffmpeg(List.of(), () -> false);
+
     @TempDir
     Path dir;
 
@@ -68,13 +75,12 @@ class ComposeMainTest {
         compose(dir.toString());
 
         Path video = dir.resolve("composed.mp4");
-        assertEquals("100 001 000", colourAt(video, 0.5, 320, 180) + " " + colourAt(video, 0.5, 960, 180) + " "
-                + colourAt(video, 0.5, 320, 540));
-        assertEquals("000 000 010", colourAt(video, 2.5, 320, 180) + " " + colourAt(video, 2.5, 960, 180) + " "
-                + colourAt(video, 2.5, 320, 540));
-        MediaFacts facts = Ffmpeg.look(video);
+        assertEquals("100 001", colourAt(video, 0.5, 320, 360) + " " + colourAt(video, 0.5, 960, 360));
+        assertEquals("100 001 010", colourAt(video, 1.5, 320, 180) + " " + colourAt(video, 1.5, 960, 180) + " "
+                + colourAt(video, 1.5, 320, 540));
+        MediaFacts facts = FFMPEG.look(video);
         assertEquals(3, facts.endSeconds(), 0.1);
-        assertEquals(3, facts.sounds().get(0).to(), 0.2);
+        assertEquals(3, facts.audio().get(0).to(), 0.2);
         String told = printed.toString(StandardCharsets.UTF_8);
         assertTrue(told.contains("EE.webm is left out: ") && told.contains(" %"), told);
         assertTrue(told.contains("Incomplete: 4 file(s) used, 1 problem(s):"), told);
@@ -99,6 +105,95 @@ class ComposeMainTest {
         assertEquals("100 001", colourAt(video, 1, 960, 540) + " " + colourAt(video, 3, 960, 540));
     }
 
+    /** Each file has a flash and a beep at its second 1. Scenes are cut inside files, and between them. */
+    @Test
+    @Tag("trial")
+    @Tag("recording")
+    void shouldKeepAudioAndVideoTogetherThroughReconnections() throws Exception {
+        assumeTrue(InstalledTool.exists("ffmpeg") && InstalledTool.exists("ffprobe"), "FFmpeg is not installed");
+        Path sample = dir.resolve("sample.webm");
+        InstalledTool.run("", "ffmpeg", "-f", "lavfi", "-i",
+                "color=black:s=160x90:r=30:d=2,negate=enable='between(t,1,1.3)'",
+                "-f", "lavfi", "-i", "aevalsrc='between(t,1,1.3)*sin(3000*t)':d=2", "-c:v", "libvpx",
+                sample.toString());
+        int files = 20;
+        for (int i = 0; i < files; i++) {
+            char id = (char) ('A' + i);
+            Files.copy(sample, dir.resolve("archive-" + String.valueOf(id).repeat(26) + ".webm"));
+            write("archive-" + id + "#.json", "{'connection_id':'" + id + "#','client_id':'one','start_timestamp':'"
+                    + Instant.EPOCH + "','media_start_timestamp':'" + Instant.ofEpochMilli(2_113L * i) + "'}");
+        }
+
+        compose("--strict", dir.toString());
+
+        String log = InstalledTool.run("", "ffmpeg", "-nostats", "-i", dir.resolve("composed.mp4").toString(), "-vf",
+                "blackdetect=d=0.1:pix_th=0.5", "-af", "silencedetect=n=0.1:d=0.1", "-f", "null", "-").printed();
+        for (String mark : List.of("black_end:", "silence_end: ")) {
+            List<Double> times = Pattern.compile(mark + "([0-9.]+)").matcher(log).results()
+                    .map(found -> Double.parseDouble(found.group(1))).toList();
+            System.out.println(mark + times);
+            for (int i = 0; i < files; i++) {
+                assertEquals(2.113 * i + 1, times.get(i), 0.04, mark + times);
+            }
+        }
+    }
+
+    /** The screen's only frame is from before the scene in which the second participant joins. */
+    @Test
+    void shouldKeepAStillScreenLargeAndTakeANameAsText() throws Exception {
+        assumeTrue(InstalledTool.exists("ffmpeg") && InstalledTool.exists("ffprobe"), "FFmpeg is not installed");
+        InstalledTool.run("", "ffmpeg", "-f", "lavfi", "-i", "color=blue:s=160x90:r=10:d=0.1", "-f", "lavfi", "-i",
+                "sine=d=3",
+                "-c:v", "libvpx", dir.resolve("archive-" + "S".repeat(26) + ".webm").toString());
+        write("archive-S#.json", "{'connection_id':'S#','screen':true}");
+        record('A', 1, "red");
+        write("archive-A#.json", "{'connection_id':'A#','start_time_offset':1,'name':'%{bad:\\u0027\\\\,negate[x];'}");
+
+        compose(dir.toString());
+
+        Path video = dir.resolve("composed.mp4");
+        assertEquals("001 100", colourAt(video, 2, 500, 360) + " " + colourAt(video, 2, 1150, 320));
+        assertTrue(Files.notExists(dir.resolve("composing-composed.mp4")));
+    }
+
+    @Test
+    void shouldUseADamagedFileAsFarAsItGoes() throws Exception {
+        assumeTrue(InstalledTool.exists("ffmpeg") && InstalledTool.exists("ffprobe"), "FFmpeg is not installed");
+        record('A', 0, "");
+        Path file = dir.resolve("archive-" + "A".repeat(26) + ".webm");
+        byte[] bytes = Files.readAllBytes(file);
+        Arrays.fill(bytes, bytes.length / 2, bytes.length, (byte) 0);
+        Files.write(file, bytes);
+
+        compose("--audio-only", dir.toString());
+
+        assertTrue(printed.toString(StandardCharsets.UTF_8).contains("AA.webm is damaged"), printed::toString);
+        assertEquals(List.of(), FFMPEG.look(dir.resolve("composed.mp4")).video());
+    }
+
+    /** FFmpeg 5 exits with 0 if it cannot write the end of a file. */
+    @ParameterizedTest
+    @ValueSource(strings = {"0.flac", "result.mp4"})
+    void shouldFailOnAFullDisk(String unwritable) throws Exception {
+        assumeTrue(InstalledTool.exists("ffmpeg") && Files.exists(Path.of("/dev/full")), "needs FFmpeg and Linux");
+        record('A', 0, "");
+        Composition composition = new Composition(dir, FFMPEG, true, problem -> {});
+        Files.createSymbolicLink(dir.resolve(unwritable), Path.of("/dev/full"));
+
+        String error = assertThrows(IOException.class, () -> composition.render(dir, "mp4", false, percent -> {}))
+                .getMessage();
+
+        assertTrue(error.contains("No space left"), error);
+    }
+
+    @Test
+    void shouldSayHowToInstallFfmpeg() {
+        String error = assertThrows(IOException.class, new Ffmpeg(List.of("env", "PATH=" + dir), () -> false)::check)
+                .getMessage();
+
+        assertTrue(error.endsWith("apt install ffmpeg)"), error);
+    }
+
     /** Also without the first node's file. */
     @Test
     void shouldPlaceAFileAfterAMigrationAtItsExactTime() throws Exception {
@@ -114,7 +209,7 @@ class ComposeMainTest {
 
         compose(dir.toString());
 
-        assertEquals(2.8, Ffmpeg.look(dir.resolve("composed.mp4")).endSeconds(), 0.1);
+        assertEquals(2.8, FFMPEG.look(dir.resolve("composed.mp4")).endSeconds(), 0.1);
     }
 
     @Test
@@ -163,7 +258,7 @@ class ComposeMainTest {
 
     @Test
     void shouldSayWhatIsWrong() {
-        assertEquals("0 arguments (expected: [--strict] DIR [OUT.mp4|OUT.webm])",
+        assertEquals("0 arguments (expected: [--strict] [--audio-only] DIR [OUT.mp4|OUT.webm])",
                 assertThrows(IllegalArgumentException.class, () -> compose()).getMessage());
         assertEquals("a.avi: not a video (expected: a name with .mp4 or .webm)",
                 assertThrows(IllegalArgumentException.class, () -> compose(dir.toString(), "a.avi")).getMessage());

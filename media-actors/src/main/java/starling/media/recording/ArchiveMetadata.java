@@ -42,6 +42,9 @@ final class ArchiveMetadata {
             Instant exact) {
         ObjectNode json = ids(recording, member, moves).put("label", node.label()).put("node_name", node.nodeName());
         member.details().ifPresent(details -> details.media().putInto(json));
+        if (member.notifyMetadata().tree().path("screen").booleanValue()) {
+            json.put("screen", true); // starling-client marks a screen share so, and a composition shows it large
+        }
         RecordingFormat format = recording.order().terms().format();
         member.formats().stream().map(CodecFormat::codec).filter(codec -> !format.holds(codec))
                 .forEach(codec -> json.put(WARNING, format.warning(codec)));

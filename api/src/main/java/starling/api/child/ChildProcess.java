@@ -1,4 +1,4 @@
-package starling.api.cli;
+package starling.api.child;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -7,21 +7,27 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
-/** A program that a command runs. It never outlives the command, even if that is killed. */
+/** A program that a command or a job runs. It never outlives this process, even if that is killed. */
 @NullMarked
-final class ChildProcess implements AutoCloseable {
-    static final long POLL_MILLIS = 200;
+public final class ChildProcess implements AutoCloseable {
+    public static final long POLL_MILLIS = 200;
     private static final long FINISH_MILLIS = 5_000;
 
     private final Process process;
     private final Thread reader;
+
+    /** Without input. It is killed if this process is. */
+    public ChildProcess(ProcessBuilder builder, Consumer<String> lines) throws IOException {
+        this(builder, "", "kill -9 \"$0\"", lines);
+    }
 
     /**
      * @param input the whole standard input
      * @param orphaned a shell command that ends the process {@code $0} when this process has been killed
      * @param lines takes standard output and standard error, on another thread
      */
-    ChildProcess(ProcessBuilder builder, String input, String orphaned, Consumer<String> lines) throws IOException {
+    public ChildProcess(ProcessBuilder builder, String input, String orphaned, Consumer<String> lines)
+            throws IOException {
         process = builder.redirectErrorStream(true).start();
         // The guard's input ends when this process does. Ctrl-C must not end it earlier.
         Process guard = new ProcessBuilder("sh", "-c", "trap '' INT; read -r _; " + orphaned,
@@ -36,7 +42,7 @@ final class ChildProcess implements AutoCloseable {
     }
 
     /** Waits so long at most for the end, and then until all output has been passed on. */
-    boolean hasEnded(long millis) {
+    public boolean hasEnded(long millis) {
         try {
             if (!process.waitFor(millis, TimeUnit.MILLISECONDS)) {
                 return false;
@@ -48,16 +54,21 @@ final class ChildProcess implements AutoCloseable {
         return true;
     }
 
-    boolean hasFailed() {
+    /** Only after its end. */
+    public int exitCode() {
+        return process.exitValue();
+    }
+
+    public boolean hasFailed() {
         return !process.isAlive() && process.exitValue() != 0;
     }
 
     /** Sends SIGTERM. Unlike {@link Process#destroy}, the handle leaves the output open. */
-    void terminate() {
+    public void terminate() {
         process.toHandle().destroy();
     }
 
-    void kill() {
+    public void kill() {
         process.toHandle().destroyForcibly();
     }
 

@@ -1,9 +1,8 @@
-package starling.api.cli;
-
-import static starling.api.cli.CommandException.expect;
+package starling.api.child;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -11,10 +10,13 @@ import org.jspecify.annotations.NullMarked;
 
 /** An RTSP, RTMP or SRT URL. Everything except scheme, host and port may be a password or a stream key, and is never printed. */
 @NullMarked
-final class StreamUrl {
+public final class StreamUrl {
     /** Not {@code java.net.URI}, which refuses passwords and SRT stream ids that FFmpeg takes. */
     private static final Pattern FORM = Pattern
             .compile("(rt[sm]ps?|srt)://((?:[^/?#]*@)?)((?:[\\w.-]*|\\[[\\p{XDigit}:.]+])(?::\\d{1,5})?)((?:[/?].*)?)");
+
+    public static final List<String> SOURCES = List.of("rtsp", "rtsps", "rtmp", "rtmps", "srt");
+    public static final List<String> DESTINATIONS = List.of("rtmp", "rtmps", "srt");
 
     private final String text;
     private final String shown;
@@ -34,34 +36,37 @@ final class StreamUrl {
     }
 
     /** Also true of a mistyped URL, which must not be printed as the name of a file or channel. */
-    static boolean isMeant(String text) {
+    public static boolean isMeant(String text) {
         return text.contains(":/");
     }
 
-    static StreamUrl parse(String text, List<String> schemes) throws CommandException {
+    /** @param refusal makes the exception for a message */
+    public static <E extends Exception> StreamUrl parse(String text, List<String> schemes, Function<String, E> refusal)
+            throws E {
         Matcher parts = FORM.matcher(text);
-        expect(parts.matches() && schemes.contains(parts.group(1)),
-                "not a stream URL (expected: SCHEME://HOST with one of "
-                        + String.join(", ", schemes) + "; in a password, write / ? # as %2F %3F %23)");
+        if (!parts.matches() || !schemes.contains(parts.group(1))) {
+            throw refusal.apply("not a stream URL (expected: SCHEME://HOST with one of " + String.join(", ", schemes)
+                    + "; in a password, write / ? # as %2F %3F %23)");
+        }
         return new StreamUrl(parts);
     }
 
-    String withSecrets() {
+    public String withSecrets() {
         return text;
     }
 
     /** The path without its first slash, if it has a stream key, and otherwise empty. In RTMP the key follows the application. */
-    String keyPath() {
+    public String keyPath() {
         return is("rtsp") || (is("rtmp") && path.matches(".+/.+")) ? path : "";
     }
 
     /** With or without TLS. */
-    boolean is(String protocol) {
+    public boolean is(String protocol) {
         return text.startsWith(protocol);
     }
 
     /** FFmpeg prints whole URLs, and servers quote parts of them in their errors. */
-    String redact(String line) {
+    public String redact(String line) {
         String redacted = line.replace(text, shown);
         for (String secret : secrets) {
             // Whole words only: the path /1 must leave "401" and "127.0.0.1" readable.
