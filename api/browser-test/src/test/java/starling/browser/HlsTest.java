@@ -79,6 +79,12 @@ class HlsTest {
         String url = Files.readString(printed).replaceAll("(?s).*Watch at (\\S+).*", "$1");
         JsonNode watched = stage.page(url).call(WATCHED);
         assertEquals(restarted, fetch(url).contains("#EXT-X-DISCONTINUITY"), "it continues a killed run's playlist");
+        for (String operation : List.of("Mute", "Unmute")) {
+            node.operation("Starling_20261226." + operation, Driver.parameters().put("channel_id", channel)
+                    .put("client_id", sender.connectionId()).put("kind", "video").toString());
+            int before = fetch(url).split("#EXTINF").length;
+            node.await("write segments after " + operation, () -> fetch(url).split("#EXTINF").length >= before + 3);
+        }
         if (endedBy.equals("the sender")) {
             sender.leave();
         } else {

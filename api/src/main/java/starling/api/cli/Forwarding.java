@@ -43,7 +43,7 @@ final class Forwarding implements AutoCloseable {
         this.api = api;
         this.ids = ApiClient.body().put("channel_id", channel).put("connection_id", sender);
         this.here = here;
-        this.port = freePorts(here, sender.hashCode());
+        this.port = freePorts(here, sender.hashCode(), 0);
         this.brokenOff = brokenOff;
         ObjectNode request = ids.deepCopy().put("ip_address", here.getHostAddress()).put("audio_port", port)
                 .put("video_port", port + 2);
@@ -69,6 +69,10 @@ final class Forwarding implements AutoCloseable {
 
     boolean hasH264() {
         return sdp.contains(" H264/");
+    }
+
+    int port() {
+        return port;
     }
 
     InetAddress address() {
@@ -102,12 +106,12 @@ final class Forwarding implements AutoCloseable {
         }
     }
 
-    /** The first of as many free ports as it takes. */
-    static int freePorts(InetAddress here, int chance) throws CommandException {
+    /** The first of as many free ports as it takes, other than those from {@code taken} on. */
+    static int freePorts(InetAddress here, int chance, int taken) throws CommandException {
         int places = (LAST_PORT - FIRST_PORT) / PORTS;
         for (int i = 0; i < places; i++) {
             int first = FIRST_PORT + Math.floorMod(chance + i, places) * PORTS;
-            if (areFree(here, first)) {
+            if (first != taken && areFree(here, first)) {
                 return first;
             }
         }

@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import starling.api.child.ChildProcess;
 
 /** {@code hls}: has a connection forwarded to FFmpeg on this machine, and serves what that makes of it. */
 final class HlsCommand {
@@ -45,10 +46,10 @@ final class HlsCommand {
             early.await(STOP_SECONDS);
             try (Forwarding forwarding = new Forwarding(api, options.channel(), sender, here,
                     "broken off, the files have what came until then");
-                    AudioRelay audio = new AudioRelay(forwarding);
+                    RtpRelay relay = new RtpRelay(forwarding, true);
                     HlsDirectory files = HlsDirectory.open(directory)) {
                 boolean resumes = files.resume();
-                ChildProcess encoder = HlsEncoder.start(forwarding, audio, options, directory, resumes);
+                ChildProcess encoder = HlsEncoder.start(forwarding, relay, options, directory, resumes);
                 try (encoder; forwarding) { // the forwarding ends first, which lets FFmpeg finish its files
                     out.println((resumes ? "Continuing the unfinished stream of " : "Waiting for the first seconds of ")
                             + sender);

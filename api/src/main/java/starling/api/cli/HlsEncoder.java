@@ -1,6 +1,7 @@
 package starling.api.cli;
 
 import java.nio.file.Path;
+import starling.api.child.ChildProcess;
 
 /** FFmpeg, which makes HLS of forwarded RTP. What it complains of goes to this process's standard error. */
 final class HlsEncoder {
@@ -9,7 +10,7 @@ final class HlsEncoder {
     private HlsEncoder() {}
 
     /** @param resumes whether the directory has a playlist to continue */
-    static ChildProcess start(Forwarding forwarding, AudioRelay audio, HlsOptions options, Path directory,
+    static ChildProcess start(Forwarding forwarding, RtpRelay relay, HlsOptions options, Path directory,
             boolean resumes)
             throws CommandException {
         // Players take H.264; it is cut where the sender makes key frames, anything else where the encoder is told to.
@@ -17,8 +18,9 @@ final class HlsEncoder {
                 ? "-c:v copy"
                 : FfmpegCall.H264 + " " + FfmpegCall.variableFrameRate() + " -vf " + FfmpegCall.padTo(options.size())
                         + " -force_key_frames expr:gte(t,n_forced*2)";
-        return new FfmpegCall()
-                .reading(audio.sdp(), forwarding.address()).options(video, FfmpegCall.AAC, "-f hls -hls_time 2",
+        // Each frame thread of the decoder would delay a repeated key frame by half a second.
+        return new FfmpegCall().options("-thread_type slice")
+                .reading(relay.sdp(), forwarding.address()).options(video, FfmpegCall.AAC, "-f hls -hls_time 2",
                         options.liveOnly() ? "-hls_list_size 10" : "-hls_playlist_type event",
                         "-hls_flags " + (options.liveOnly() ? "+" : "-") + "delete_segments"
                                 + (resumes ? "+append_list" : ""),

@@ -6,6 +6,8 @@ import java.io.PrintStream;
 import java.net.InetAddress;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import starling.api.child.ChildProcess;
+import starling.api.child.StreamUrl;
 import starling.core.id.ConnectionId;
 
 /** {@code restream}: has a sender forwarded to FFmpeg on this machine, which sends it to an RTMP or SRT address. */
@@ -47,7 +49,7 @@ final class RestreamCommand {
         expect((names.size() == 2 || (names.size() == 3 && ConnectionId.isValid(names.get(1))))
                 && !StreamUrl.isMeant(names.get(0)),
                 "restream: wrong arguments (expected: CHANNEL, perhaps a connection_id, and a URL)");
-        destination = StreamUrl.parse(names.get(names.size() - 1), List.of("rtmp", "rtmps", "srt"));
+        destination = StreamUrl.parse(names.get(names.size() - 1), StreamUrl.DESTINATIONS, CommandException::usage);
         tls = new TlsPolicy(destination, options);
     }
 
@@ -65,8 +67,8 @@ final class RestreamCommand {
     /** Returns false if the stream is to start again without verification of the certificate. */
     private boolean stream(String channel, String sender, InetAddress here) throws CommandException {
         try (Forwarding forwarding = new Forwarding(api, channel, sender, here, "broken off");
-                AudioRelay audio = new AudioRelay(forwarding)) {
-            ChildProcess ffmpeg = call(forwarding, audio).start(this::onOutput);
+                RtpRelay relay = new RtpRelay(forwarding, false)) {
+            ChildProcess ffmpeg = call(forwarding, relay).start(this::onOutput);
             try (ffmpeg; forwarding) { // the forwarding ends first, which lets FFmpeg finish the stream
                 out.println("Waiting for the first seconds of " + sender);
                 watch(ffmpeg);
@@ -95,8 +97,8 @@ final class RestreamCommand {
         }
     }
 
-    private FfmpegCall call(Forwarding forwarding, AudioRelay audio) throws CommandException {
-        FfmpegCall call = new FfmpegCall().reading(audio.sdp(), forwarding.address());
+    private FfmpegCall call(Forwarding forwarding, RtpRelay relay) throws CommandException {
+        FfmpegCall call = new FfmpegCall().reading(relay.sdp(), forwarding.address());
         if (!options.has("--copy")) {
             // Streaming services expect a constant size and frame rate, and a key frame every 2 s.
             call.options(FfmpegCall.H264, FfmpegCall.videoBitRate(options.videoKbps()), "-g 60 -vf",

@@ -5,20 +5,16 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Fills the pauses of an Opus RTP stream with silence. FFmpeg's filters can fill a pause only after its end; until then muxers hold the video
- * back and players stall. Times are in 48 kHz ticks since the start. Not thread safe.
+ * back and players stall.
  */
 @NullMarked
-final class SilenceFiller {
-    static final int TICKS_PER_MILLI = 48;
+final class SilenceFiller implements PauseFiller {
     private static final int FRAME_TICKS = 20 * TICKS_PER_MILLI;
     /** Silence stays this far behind real time, so that it does not displace delayed packets. DTX pauses for 400 ms. */
     private static final int DELAY_TICKS = 600 * TICKS_PER_MILLI;
     /** Without audio, the node may hold video back for two key frame intervals. Silence that began earlier would be ahead of it. */
     private static final int START_TICKS = 9_000 * TICKS_PER_MILLI;
-    /** A node sends RTCP for a paused track every 5 s. Without it the forwarding is lost, and the silence ends so that FFmpeg times out. */
-    private static final int TIMEOUT_TICKS = 12_000 * TICKS_PER_MILLI;
     private static final byte[] OPUS_SILENCE = {(byte) 0xF8, (byte) 0xFF, (byte) 0xFE};
-    private static final int RTP_HEADER_BYTES = 12;
     private static final int SENDER_REPORT_BYTES = 28;
     private static final byte SENDER_REPORT = (byte) 200;
 
@@ -38,8 +34,8 @@ final class SilenceFiller {
         this.payloadType = payloadType;
     }
 
-    /** Rewrites an RTP packet or a sender report in place, so that it continues the silence. Leaves anything else alone. */
-    void rewrite(ByteBuffer packet, long nowTicks) {
+    @Override
+    public void rewrite(ByteBuffer packet, long nowTicks) {
         deadlineTicks = nowTicks + TIMEOUT_TICKS;
         if (packet.limit() >= SENDER_REPORT_BYTES && packet.get(1) == SENDER_REPORT) {
             shiftTimestamp(packet, 16, nowTicks);
@@ -67,8 +63,8 @@ final class SilenceFiller {
         packet.putInt(index, packet.getInt(index) + timestampOffset);
     }
 
-    /** Writes the next packet of silence, or returns false if none is due. */
-    boolean fill(ByteBuffer packet, long nowTicks) {
+    @Override
+    public boolean fill(ByteBuffer packet, long nowTicks) {
         if (nowTicks - lastTicks < DELAY_TICKS || nowTicks > deadlineTicks) {
             return false;
         }

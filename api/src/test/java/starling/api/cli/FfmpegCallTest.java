@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import starling.api.InstalledTool;
+import starling.api.child.ChildProcess;
 
 /** Runs the first FFmpeg in {@code PATH}. */
 @Tag("trial")
@@ -35,7 +36,7 @@ class FfmpegCallTest {
     @Test
     void shouldWaitForRetransmittedPackets() throws Exception {
         InetAddress here = InetAddress.getByName("127.0.0.1");
-        int port = Forwarding.freePorts(here, 0);
+        int port = Forwarding.freePorts(here, 0, 0);
         String sdp = "v=0\nc=IN IP4 127.0.0.1\nm=audio " + port + " RTP/AVP 109\na=rtpmap:109 opus/48000/2\n";
         List<String> lines = new CopyOnWriteArrayList<>();
         try (DatagramChannel node = DatagramChannel.open();

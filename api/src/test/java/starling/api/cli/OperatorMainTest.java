@@ -167,7 +167,7 @@ class OperatorMainTest {
     @CsvSource({"0, Start Stop Start, ConnectionNotFound", "4, Start, RtpForwardingAlreadyStarted"})
     void shouldReplaceOnlyTheForwardingOfAKilledHls(int shift, String calls, String error) throws CommandException {
         InetAddress here = InetAddress.getLoopbackAddress();
-        int port = Forwarding.freePorts(here, CONNECTION.hashCode()) + shift;
+        int port = Forwarding.freePorts(here, CONNECTION.hashCode(), 0) + shift;
         answers.addAll(List.of("400 {'error_type':'RtpForwardingAlreadyStarted','error_reason':{'message':'it goes to "
                 + new ForwardingTarget(here, port, port + 2).text() + "'}}", "200 {}",
                 "400 {'error_type':'ConnectionNotFound'}"));
@@ -478,7 +478,7 @@ class OperatorMainTest {
             "why | why: no channel (expected: its channel_id, or a connection_id)",
             "why a b | b: a second one (expected: one channel or connection at a time)",
             "why a --at noon | --at noon: not a time (expected: as in 14:03, 14:03:10 or 2026-12-22T14:03:10Z)",
-            "record a --fast | --fast: unknown argument (expected: --stop, --expire-time SECONDS, --split-duration SECONDS, --split-only, --format FORMAT, --metadata JSON)"})
+            "record a --fast | --fast: unknown argument (expected: --stop, --expire-time SECONDS, --split-duration SECONDS, --split-only, --format FORMAT, --compose LAYOUT, --metadata JSON)"})
     void shouldNameAWrongArgument(String arguments, String message) {
         CommandException refusal = assertThrows(CommandException.class, () -> run(arguments));
 

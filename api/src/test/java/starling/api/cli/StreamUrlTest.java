@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import starling.api.child.StreamUrl;
 
 class StreamUrlTest {
     @ParameterizedTest
@@ -15,6 +16,7 @@ class StreamUrlTest {
             "rtmps://[::1]/live/a-b$c | Server error: a-b$c is unknown | Server error: *** is unknown",
             "srt://:9000?streamid=#!::r=x&passphrase=sesame | URL: wrong sesame. | srt://:9000: wrong ***."})
     void shouldKeepSecretsOutOfFfmpegsErrors(String url, String line, String expected) throws CommandException {
-        assertEquals(expected, StreamUrl.parse(url, List.of("rtsp", "rtmps", "srt")).redact(line.replace("URL", url)));
+        assertEquals(expected, StreamUrl.parse(url, List.of("rtsp", "rtmps", "srt"), CommandException::usage)
+                .redact(line.replace("URL", url)));
     }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import starling.api.child.StreamUrl;
 
 class TlsPolicyTest {
     private static final String REJECTED = "[tls @ 0x1] Peer certificate failed verification";
@@ -31,7 +32,7 @@ class TlsPolicyTest {
     }
 
     private static TlsPolicy policy(String... options) throws CommandException {
-        return new TlsPolicy(StreamUrl.parse("rtmps://localhost/live/key", List.of("rtmps")),
+        return new TlsPolicy(StreamUrl.parse("rtmps://localhost/live/key", List.of("rtmps"), CommandException::usage),
                 StreamOptions.parse(List.of(options)));
     }
 }
