@@ -19,6 +19,9 @@ settings:
   # Calls can move only with these two.
   data_channel_signaling: true
   ignore_disconnect_websocket: true
+  # One video of each recording (docs/jobs.md). Needs an image that was built with FFMPEG=true.
+  # job_compositions: 1
+  # default_recording_compose: grid
 
 # Clients need an invitation signed with a key in the Secret. false needs settings.auth_webhook_url or settings.invitation_jwks_url.
 invitations: true
