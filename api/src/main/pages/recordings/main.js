@@ -1,6 +1,7 @@
 // The channels that can be recorded here, and the recordings that this node has.
 
 import { length, size, time } from './figures.js';
+import { hasActiveJobs, lookAtJobs } from './jobs.js';
 import { open } from './players.js';
 import { ask, watch } from './shared/ask.js';
 import { byId, h, render } from './shared/dom.js';
@@ -50,10 +51,14 @@ async function lookAtChannels() {
 
 async function look() {
   await lookAtChannels();
-  if (looks++ % LIST_EVERY === 0) {
+  const lists = looks++ % LIST_EVERY === 0;
+  if (lists) {
     const { recordings = [], problem } = await ask('newest.json');
     render(byId('newest'), [table([t('Started'), t('Channel'), t('Length'), t('Connections'), t('Size'), ''], recordings.map(recordingRow),
       problem ?? t('Nothing was recorded yet.'))]);
+  }
+  if (lists || hasActiveJobs()) {
+    await lookAtJobs();
   }
 }
 

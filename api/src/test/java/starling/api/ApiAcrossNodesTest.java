@@ -41,7 +41,7 @@ class ApiAcrossNodesTest {
             "Starling_20261225.MoveChannel", "Starling_20261226.Mute", "Starling_20261226.Unmute",
             "Starling_20261226.SetRights", "Starling_20261226.ResetRights", "Starling_20261226.RemoveClient",
             "Starling_20261226.LockChannel", "Starling_20261226.GetModeration", "Starling_20261227.SetChannelState",
-            "Starling_20261227.GetChannelState");
+            "Starling_20261227.GetChannelState", "Starling_20270101.StartJob", "Starling_20270101.ListVideos");
 
     @TempDir
     private static Path dir;

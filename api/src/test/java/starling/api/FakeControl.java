@@ -15,6 +15,7 @@ import java.util.random.RandomGenerator;
 import starling.cluster.NodeControl;
 import starling.cluster.NodeStatistics;
 import starling.cluster.drain.NodeDrain;
+import starling.cluster.members.NodeCalls;
 import starling.cluster.membership.LocalNode;
 import starling.cluster.membership.SharedSettings;
 import starling.cluster.node.NodeMode;
@@ -98,6 +99,11 @@ public final class FakeControl implements NodeControl {
     @Override
     public RandomGenerator random() {
         return new Random();
+    }
+
+    @Override
+    public NodeCalls calls() {
+        return new NodeCalls(local.name().value(), Optional::empty);
     }
 
     @Override

@@ -39,7 +39,7 @@ class ScriptsTest {
 
     @ParameterizedTest
     @CsvSource({
-            "starling, statsu, 'statsu: unknown argument (expected: foreground, daemon, stop, status, cluster, drain, move, record, hls, ingest, restream, why, capture, check'",
+            "starling, statsu, 'statsu: unknown argument (expected: foreground, daemon, stop, status, cluster, drain, move, record, job, hls, ingest, restream, why, capture, check'",
             "starling, --config, --config: no value",
             "demo, --nodes=0, --nodes 0: not a number of nodes", "demo, --nodes=10, --nodes 10: not a number of nodes",
             "demo, --fast, --fast: unknown argument"})

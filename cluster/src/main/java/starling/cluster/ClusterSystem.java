@@ -33,6 +33,7 @@ import starling.cluster.journal.VanishedSessions;
 import starling.cluster.members.EndLogSync;
 import starling.cluster.members.Locator;
 import starling.cluster.members.MemberCalls;
+import starling.cluster.members.NodeCalls;
 import starling.cluster.membership.ClusterContext;
 import starling.cluster.membership.ClusterView;
 import starling.cluster.membership.Gossip;
@@ -142,6 +143,10 @@ final class ClusterSystem {
         ends = new EndLogSync(memberCalls, members.orders(), context.clocks());
         here.whenJoined(() -> ends().fetch(here.branches().branches().stream().map(Branch::channel).toList()));
         moves = Optional.of(ClusterMoves.start(context, memberCalls, locator().directory(), members, arrivals));
+    }
+
+    void serve(NodeCalls calls) {
+        transport.start(calls.behavior(), NodeCalls.PATH, Props.empty());
     }
 
     Locator locator() {

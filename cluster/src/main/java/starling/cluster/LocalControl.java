@@ -8,6 +8,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import starling.cluster.drain.NodeDrain;
+import starling.cluster.members.NodeCalls;
 import starling.cluster.overview.NodeOverview;
 import starling.cluster.overview.ThisNode;
 import starling.core.id.ChannelId;
@@ -29,7 +30,7 @@ import starling.media.streaming.AudioStreamingPort;
 /** The operator's hand on this node. */
 record LocalControl(ThisNode node, Supplier<NodeStatistics> count,
         Supplier<CompletionStage<List<NodeOverview>>> look, boolean notifyMetadataExt,
-        RtpForwardingPort forwarding, Clocks clocks, RandomGenerator random) implements NodeControl {
+        RtpForwardingPort forwarding, Clocks clocks, RandomGenerator random, NodeCalls calls) implements NodeControl {
 
     @Override
     public NodeDrain drain() {

@@ -7,6 +7,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
 import java.util.random.RandomGenerator;
 import starling.cluster.drain.NodeDrain;
+import starling.cluster.members.NodeCalls;
 import starling.cluster.overview.NodeOverview;
 import starling.core.id.ChannelId;
 import starling.core.id.ConnectionId;
@@ -30,6 +31,9 @@ public interface NodeControl {
 
     /** For ids and secrets. */
     RandomGenerator random();
+
+    /** Reaches the job services of all nodes. */
+    NodeCalls calls();
 
     /** Takes the node out of service, little by little. */
     NodeDrain drain();

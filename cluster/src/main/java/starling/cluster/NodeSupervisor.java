@@ -24,6 +24,7 @@ import starling.cluster.journal.VanishedSessions;
 import starling.cluster.ledger.Ledger;
 import starling.cluster.ledger.LedgerStatus;
 import starling.cluster.link.NodeLink;
+import starling.cluster.members.NodeCalls;
 import starling.cluster.membership.LocalNode;
 import starling.cluster.move.ClusterStandbys;
 import starling.cluster.node.ClusterError;
@@ -74,6 +75,7 @@ final class NodeSupervisor implements ClusterPort, ClusterOperations {
     private final ClusterLives lives;
     private final Newcomers newcomers;
     private final NodeListing listing;
+    private final NodeCalls calls;
     /** All local channels ask about a removed node at once, and share one probe. */
     private final Map<NodeLife, CompletionStage<Boolean>> exits = new ConcurrentHashMap<>();
     private final ScheduledExecutorService timer;
@@ -101,6 +103,8 @@ final class NodeSupervisor implements ClusterPort, ClusterOperations {
         this.random = platform.random();
         this.timer = clocks.timers().thread(Threads.daemon("cluster-supervisor"));
         this.lives = new ClusterLives(settings, times, local, here, platform, this::equip);
+        this.calls = new NodeCalls(local.name().value(),
+                () -> lives.current().filter(life -> life.view().member()).map(ClusterSystem::memberCalls));
         this.listing = new NodeListing(() -> lives.current().map(ClusterSystem::view));
         this.newcomers = new Newcomers(new Self(), times.gap().patienceNanos(), clocks.monotonic(), this::lookLater);
     }
@@ -358,10 +362,15 @@ final class NodeSupervisor implements ClusterPort, ClusterOperations {
         members = Optional.of(own);
     }
 
+    NodeCalls calls() {
+        return calls;
+    }
+
     private void equip(ClusterSystem system) {
         members.ifPresent(own -> system.serveMembers(own, arrivals));
         overview.ifPresent(own -> system.describeBy(() -> own.describe(state(), ledger())));
         system.reportPurgesTo(vanished);
+        system.serve(calls);
         if (keepsTotal) {
             system.view().keepTotal(() -> registered().orElse(List.of()));
         }

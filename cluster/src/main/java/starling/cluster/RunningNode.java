@@ -230,7 +230,8 @@ final class RunningNode implements StarlingNode {
                             limit.joinCounts(),
                             standbys.get(),
                             local.lookupBroadcasts()),
-                    supervisor::overview, settings.signaling().notifyMetadataExt(), forwardings, clocks, random);
+                    supervisor::overview, settings.signaling().notifyMetadataExt(), forwardings, clocks, random,
+                    supervisor.calls());
             return new RunningNode(actors, supervisor, backbone, node, relay, control, rpc, journal, recorder,
                     forwardings, settings.recording());
         } catch (RuntimeException e) {

@@ -72,7 +72,7 @@ class RecordingAcrossNodesTest {
                         new SessionSettings(Duration.ofSeconds(1), Optional.empty()), s.network(), s.media(),
                         s.signaling(), s.cluster(), s.journal(), s.webhooks(), s.eventWebhook(), s.tls(),
                         recording, s.forwarding(), s.logs(), s.apiReading(), s.capture(), s.audioStreaming(),
-                        s.invitations(), s.callPage()),
+                        s.invitations(), s.callPage(), s.jobs()),
                 new ScriptedMediaNode(), new NodeListeners(events, vanished -> {}, AuthPort.OPEN, SessionPort.OPEN));
     }
 

@@ -121,7 +121,7 @@ class UploadTest {
                 ask(server, SdkHttpMethod.GET, event.get("file_url").textValue().replace("s3:/", "")));
     }
 
-    private static byte[] ask(S3Server server, SdkHttpMethod method, String path)
+    static byte[] ask(S3Server server, SdkHttpMethod method, String path)
             throws IOException, InterruptedException {
         URI url = server.url().resolve(path);
         HttpRequest.Builder request = HttpRequest.newBuilder(url).method(method.name(),

@@ -26,6 +26,10 @@ final class CommandException extends Exception {
         return new CommandException(FAILED, error, reason.isEmpty() ? error : error + ": " + reason);
     }
 
+    static CommandException usage(String message) {
+        return new CommandException(USAGE, message);
+    }
+
     /** Of a command's own words. */
     static void expect(boolean condition, String otherwise) throws CommandException {
         if (!condition) {

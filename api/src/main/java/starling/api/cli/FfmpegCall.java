@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import starling.api.child.ChildProcess;
 
 /** Builds and starts the FFmpeg command line of {@code hls}, {@code ingest} or {@code restream}. */
 @NullMarked

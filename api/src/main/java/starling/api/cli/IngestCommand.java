@@ -11,6 +11,8 @@ import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import starling.api.child.ChildProcess;
+import starling.api.child.StreamUrl;
 import starling.core.media.MediaKind;
 
 /**

@@ -3,9 +3,9 @@ package starling.api.cli;
 import static starling.api.cli.CommandException.expect;
 
 import java.io.File;
-import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import starling.api.child.StreamUrl;
 import starling.core.media.MediaKind;
 
 /** The file or URL that {@code ingest} reads, and how FFmpeg converts it to what browsers play. */
@@ -24,7 +24,7 @@ final class IngestSource {
     IngestSource(String name, StreamOptions options) throws CommandException {
         this.options = options;
         this.name = name;
-        url = StreamUrl.isMeant(name) ? StreamUrl.parse(name, List.of("rtsp", "rtsps", "rtmp", "rtmps", "srt")) : null;
+        url = StreamUrl.isMeant(name) ? StreamUrl.parse(name, StreamUrl.SOURCES, CommandException::usage) : null;
         expect(url == null || !options.has("--loop"), "--loop: only for a file (expected: --retry for a URL)");
         expect(!options.has("--listen") || name.matches("(rtmp|rtsp|srt)://.*"),
                 "--listen: not possible for this source (expected: an rtmp://, rtsp:// or srt:// URL of this machine)");

@@ -10,7 +10,7 @@ import java.util.Optional;
 import starling.core.settings.UrlHost;
 
 /**
- * The commands of {@code scripts/starling} that talk to a running node: {@code status}, {@code cluster}, {@code drain}, {@code move}, {@code record}, {@code hls},
+ * The commands of {@code scripts/starling} that talk to a running node: {@code status}, {@code cluster}, {@code drain}, {@code move}, {@code record}, {@code job}, {@code hls},
  * {@code ingest}, {@code restream}, {@code why} and {@code capture}.
  */
 public final class OperatorMain {
@@ -66,6 +66,7 @@ public final class OperatorMain {
                 case "cluster" -> ClusterCommand.USAGE;
                 case "move" -> MoveCommand.USAGE;
                 case "record" -> RecordCommand.USAGE;
+                case "job" -> JobCommand.USAGE;
                 case "hls" -> HlsOptions.USAGE;
                 case "ingest" -> IngestCommand.USAGE;
                 case "restream" -> RestreamCommand.USAGE;
@@ -78,6 +79,7 @@ public final class OperatorMain {
         switch (command) {
             case "cluster" -> new ClusterCommand(api, out, System.err, Thread::sleep).run(words);
             case "record" -> new RecordCommand(api, out).run(words);
+            case "job" -> new JobCommand(api, out).run(words);
             case "hls" -> new HlsCommand(api, out, early, HlsOptions.parse(words)).run();
             case "ingest" -> new IngestCommand(api, out, early, words).run();
             case "restream" -> new RestreamCommand(api, out, early, words).run();

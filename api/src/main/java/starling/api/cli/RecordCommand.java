@@ -14,7 +14,7 @@ import starling.core.text.Written;
 final class RecordCommand {
     static final String USAGE = """
             usage: starling record CHANNEL [--expire-time SECONDS] [--split-duration SECONDS [--split-only]]
-                                           [--format webm|mp4] [--metadata JSON] [--config FILE] [--api URL]
+                                           [--format webm|mp4] [--compose grid|audio|none] [--metadata JSON] [--config FILE] [--api URL]
                    starling record CHANNEL --stop
 
             Records all senders in the channel until the recording is stopped or the channel's session ends.
@@ -24,6 +24,7 @@ final class RecordCommand {
               --split-duration SECONDS  start a new file for each connection at this interval
               --split-only              write only the split files
               --format webm|mp4         the container (default: the node's default_recording_format)
+              --compose LAYOUT          make one video afterwards (default: the node's default_recording_compose)
               --metadata JSON           included in the recording's report and in webhooks
 
             Exit codes: 0 done, 1 refused, 2 wrong arguments. See docs/recording.md.
@@ -58,6 +59,7 @@ final class RecordCommand {
                 case "--expire-time" -> body.put("expire_time", seconds(word, words));
                 case "--split-duration" -> body.put("split_duration", seconds(word, words));
                 case "--format" -> body.put("format", format(word, words));
+                case "--compose" -> body.put("compose", HlsOptions.value(word, words));
                 case "--metadata" -> json(word, words).putInto(body, "metadata");
                 default -> channel(word);
             }
@@ -73,7 +75,7 @@ final class RecordCommand {
     private void channel(String word) throws CommandException {
         if (word.startsWith("-")) {
             throw usage(word + ": unknown argument (expected: --stop, --expire-time SECONDS, --split-duration SECONDS,"
-                    + " --split-only, --format FORMAT, --metadata JSON)");
+                    + " --split-only, --format FORMAT, --compose LAYOUT, --metadata JSON)");
         }
         if (body.has("channel_id")) {
             throw usage(word + ": a second channel (expected: one at a time)");

@@ -5,6 +5,7 @@ import static starling.api.cli.CommandException.expect;
 import java.io.File;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import starling.api.child.StreamUrl;
 
 /** Has FFmpeg verify the certificate of an RTMPS or RTSPS server. Unless the options forbid it, a failure turns verification off. */
 @NullMarked

@@ -33,28 +33,43 @@ final class FileResponse {
     /** From a byte to before another. */
     private record Part(long from, long to) {}
 
+    interface Reader {
+        CompletionStage<byte[]> read(long position, int length);
+    }
+
     private FileResponse() {}
 
     /** @param reading whose threads may wait for the disk */
     static HttpResponse of(StoredFile file, HttpRequest request, Executor reading) {
-        String tag = "\"" + Long.toHexString(file.modifiedMillis()) + "-" + Long.toHexString(file.sizeBytes()) + "\"";
+        return of(file.path().toString(), file.sizeBytes(), file.modifiedMillis(), request,
+                (position, length) -> CompletableFuture.supplyAsync(() -> {
+                    try {
+                        return file.read(position, length);
+                    } catch (IOException e) {
+                        throw new CompletionException(e);
+                    }
+                }, reading));
+    }
+
+    static HttpResponse of(String name, long size, long version, HttpRequest request, Reader reader) {
+        String tag = "\"" + Long.toHexString(version) + "-" + Long.toHexString(size) + "\"";
         HttpResponse response = HttpResponse.create().addHeader(RawHeader.create("accept-ranges", "bytes"))
                 .addHeader(RawHeader.create("etag", tag)).addHeader(RawHeader.create("cache-control", "no-store"))
                 .addHeader(RawHeader.create("x-content-type-options", "nosniff"));
         boolean changed = header(request, "if-range").filter(known -> !known.equals(tag)).isPresent();
         Matcher range = RANGE.matcher(header(request, "range").orElse(""));
         if (changed || !range.matches() || range.group(1).isEmpty() && range.group(2).isEmpty()) {
-            return response.withEntity(entity(file, new Part(0, file.sizeBytes()), reading));
+            return response.withEntity(entity(name, new Part(0, size), reader));
         }
-        Part part = part(range.group(1), range.group(2), file.sizeBytes());
+        Part part = part(range.group(1), range.group(2), size);
         if (part.from >= part.to) {
             return response.withStatus(416)
-                    .addHeader(RawHeader.create("content-range", "bytes */" + file.sizeBytes()));
+                    .addHeader(RawHeader.create("content-range", "bytes */" + size));
         }
         return response.withStatus(206)
                 .addHeader(RawHeader.create("content-range",
-                        "bytes " + part.from + "-" + (part.to - 1) + "/" + file.sizeBytes()))
-                .withEntity(entity(file, part, reading));
+                        "bytes " + part.from + "-" + (part.to - 1) + "/" + size))
+                .withEntity(entity(name, part, reader));
     }
 
     private static Part part(String first, String last, long size) {
@@ -69,30 +84,23 @@ final class FileResponse {
         return request.getHeader(name).map(header -> header.value());
     }
 
-    private static ResponseEntity entity(StoredFile file, Part part, Executor reading) {
-        ContentType type = file.path().toString().endsWith(".webm") ? WEBM : MP4;
+    private static ResponseEntity entity(String name, Part part, Reader reader) {
+        ContentType type = name.endsWith(".webm") ? WEBM : MP4;
         if (part.from == part.to) {
             return HttpEntities.create(type, new byte[0]);
         }
         Source<ByteString, Object> bytes = Source
-                .unfoldAsync(part.from, (Long position) -> next(file, position, part.to, reading))
+                .unfoldAsync(part.from, (Long position) -> next(position, part.to, reader))
                 .mapMaterializedValue(none -> none);
         return HttpEntities.create(type, part.to - part.from, bytes);
     }
 
-    private static CompletionStage<Optional<Pair<Long, ByteString>>> next(StoredFile file, long position, long end,
-            Executor reading) {
+    private static CompletionStage<Optional<Pair<Long, ByteString>>> next(long position, long end, Reader reader) {
         if (position == end) {
             return CompletableFuture.completedStage(Optional.empty());
         }
         int length = (int) Math.min(CHUNK_BYTES, end - position);
-        return CompletableFuture.supplyAsync(() -> {
-            try {
-                return Optional.of(Pair.create(position + length,
-                        ByteString.fromArrayUnsafe(file.read(position, length))));
-            } catch (IOException e) {
-                throw new CompletionException(e);
-            }
-        }, reading);
+        return reader.read(position, length)
+                .thenApply(bytes -> Optional.of(Pair.create(position + length, ByteString.fromArrayUnsafe(bytes))));
     }
 }

@@ -14,6 +14,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -21,6 +22,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import starling.api.disk.DiskRoom;
+import starling.api.jobs.ClusterJobs;
+import starling.api.jobs.Job;
 import starling.api.log.LogCounts;
 import starling.api.metrics.NodeMetricsText;
 import starling.api.operation.RpcDispatcher;
@@ -59,7 +62,8 @@ public final class HttpServers {
      */
     public static CompletionStage<HttpServers> bind(StarlingNode node, NodeSettings settings, String version,
             WebhookCounters counters, Supplier<LogCounts> logs, Supplier<List<DiskRoom>> disks,
-            UploadQueue uploads, Supplier<SSLContext> tls, Supplier<List<CertificatePeriod>> certificates) {
+            UploadQueue uploads, Supplier<Map<Job.State, Long>> jobs, Supplier<SSLContext> tls,
+            Supplier<List<CertificatePeriod>> certificates) {
         ActorSystem<?> system = node.system();
         Materializer materializer = SystemMaterializer.get(system).materializer();
         Duration ping = settings.signaling().keepAlive().pingInterval();
@@ -78,7 +82,7 @@ public final class HttpServers {
                 new PassedCalls(dispatcher, settings.nodeName(), node.cluster()::listNodes, system),
                 new ReadRoute(dispatcher, node::status, disks,
                         () -> NodeMetricsText.of(node, counters, logs.get(), disks.get(), entrance.counts(),
-                                uploads.counts(), certificates.get()),
+                                uploads.counts(), jobs.get(), certificates.get()),
                         new OperatorPages(settings), new ClusterPage(node, InstantSource.system()),
                         new RecordingsPage(node, InstantSource.system()), token, pages),
                 pages, new CrossOrigin(settings.network().apiCorsOrigins(), token.asked()), token, BODY_TIMEOUT,
@@ -89,6 +93,7 @@ public final class HttpServers {
         ServerSettings http = ServerSettings.create(
                 ConfigFactory.parseString(config(version)).withFallback(system.settings().config()));
         ServerSettings signalingHttp = http.withTransparentHeadRequests(false); // WHEP tells HEAD from GET
+        VideoRoute videos = new VideoRoute(new ClusterJobs(node.control().calls()));
         WhipRoute whip = new WhipRoute(node::accept, node.channels().members()::ask, materializer);
         akka.japi.function.Function<HttpRequest, CompletionStage<HttpResponse>> signaling = request -> {
             if (WhipRoute.serves(request, settings.signaling().connect())) {
@@ -97,7 +102,9 @@ public final class HttpServers {
                         .thenApply(response -> forwarded.locate(request, response));
             }
             request.discardEntityBytes(materializer);
-            return CompletableFuture.completedStage(signalingRoute.answer(request));
+            return settings.callPage() && VideoRoute.serves(request)
+                    ? videos.answer(request)
+                    : CompletableFuture.completedStage(signalingRoute.answer(request));
         };
         NetworkSettings network = settings.network();
         boolean shared = settings.media().turnTcp().filter(TurnTcpSettings::sharesTlsPort).isPresent();

@@ -31,7 +31,7 @@ public final class Secrets {
     public static final int MAX_TEXT = 65_536;
 
     private static final String NAMES = "token|passw|secret|credential|api[_-]?key|access[_-]?key|private[_-]?key|jwt"
-            + "|authorization|signature|ice[_-]?pwd";
+            + "|authorization|signature|ice[_-]?pwd|stream_url";
     private static final Pattern NAME = Pattern.compile(NAMES + "|^(?:pwd|pass|pin|auth)$");
     private static final Set<String> OF_CLIENT = Set.of("metadata", "auth_metadata");
     private static final Pattern WEB_TOKEN = Pattern

@@ -30,6 +30,12 @@ public enum OperationError {
     RECORDING_NOT_FOUND("RecordingNotFound"),
     /** Legacy recording, which is not here. */
     LEGACY_RECORDING("LegacyRecordingUnsupported"),
+    /** The job cannot be as it is wanted; the message says why. */
+    INVALID_JOB("InvalidJob"),
+    /** No node that has answered has this job. */
+    JOB_NOT_FOUND("JobNotFound"),
+    /** No node can take the job now, or the job's node does not answer. */
+    JOBS_UNAVAILABLE("JobsUnavailable"),
     /** RTP cannot be forwarded to where it is wanted; the message says why. */
     INVALID_RTP_FORWARDING("InvalidRtpForwarding"),
     /** The connection's RTP is forwarded already. */

@@ -2,6 +2,7 @@ package starling.api.operation;
 
 import java.util.random.RandomGenerator;
 import starling.cluster.ChannelOperations;
+import starling.core.member.ComposeLayout;
 import starling.media.features.recording.ChangeRecording;
 import static starling.api.operation.Operation.changing;
 
@@ -46,7 +47,8 @@ record RecordingCalls(Owner owner, AllMembers members, ChannelOperations channel
                 Parameters.Parameter.optional("split_duration", Parameters.Type.INTEGER),
                 Parameters.Parameter.optional("split_only", Parameters.Type.BOOLEAN),
                 Parameters.Parameter.optional("metadata", Parameters.Type.ANY),
-                Parameters.Parameter.oneOfOrNone("format", RecordingFormat.texts()));
+                Parameters.Parameter.oneOfOrNone("format", RecordingFormat.texts()),
+                Parameters.Parameter.oneOfOrNone("compose", ComposeLayout.texts()));
         return List.of(moderation.alsoForModerators(changing(TODAY + START, start, this::start)),
                 moderation.alsoForModerators(changing(TODAY + STOP, Ids.OF_CHANNEL, this::stop)),
                 legacy(START, start), legacy(STOP, Ids.OF_CHANNEL));

@@ -73,6 +73,7 @@ public final class TargetDispatcher {
                 new ForwardingCalls(owner, node.forwarding()).all(), new CaptureCalls(members, node.random()).all(),
                 new AudioStreamingCalls(owner, channels, node.streams()).all(),
                 new StatisticsCalls(owner, members, node, clock).all(), new RtcStatsCalls(owner, members, node).all(),
+                new JobCalls(channels, node).all(),
                 new DiagnosisCalls(members, clock).all(), moderation.all(), new ChannelStateCalls(channels).all(),
                 List.of(new MoveCalls(channels).operation(), new StatsReport(cluster, node, webhooks).operation()))
                 .flatMap(List::stream).toList();

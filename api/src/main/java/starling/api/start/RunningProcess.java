@@ -23,6 +23,8 @@ import org.slf4j.LoggerFactory;
 import starling.api.disk.DiskWatch;
 import starling.api.http.HttpServers;
 import starling.api.http.PortInUseException;
+import starling.api.jobs.ComposeTrigger;
+import starling.api.jobs.JobService;
 import starling.api.log.LogFile;
 import starling.api.log.LogFiles;
 import starling.api.metrics.GarbageCollector;
@@ -37,6 +39,7 @@ import starling.api.webhook.WebhookCounters;
 import starling.api.webhook.Webhooks;
 import starling.cluster.StarlingNode;
 import starling.cluster.node.NodeAddressCheck;
+import starling.cluster.node.NodeMode;
 import starling.cluster.node.NodeStartException;
 import starling.core.conf.EffectiveSetting;
 import starling.core.conf.LoadedSettings;
@@ -71,11 +74,15 @@ public final class RunningProcess {
     private final DiskWatch disks;
     private final CertificateWatch certificates;
     private final Uploads uploads;
+    private final JobService jobs;
+    private final ComposeTrigger compositions;
     private volatile boolean stopping;
 
     private RunningProcess(LogFiles logs, PidFile pidFile, StarlingNode node, HttpServers servers,
             Webhooks webhooks, ConnectionLog connections, QualityLog quality, DiskWatch disks, Uploads uploads,
-            CertificateWatch certificates) {
+            CertificateWatch certificates, JobService jobs, ComposeTrigger compositions) {
+        this.jobs = jobs;
+        this.compositions = compositions;
         this.logs = logs;
         this.pidFile = pidFile;
         this.node = node;
@@ -181,20 +188,27 @@ public final class RunningProcess {
         ConnectionLog connections = new ConnectionLog(logs.lines(LogFile.CONNECTION)::write, InstantSource.system());
         QualityLog quality = new QualityLog(logs.lines(LogFile.QUALITY)::write, InstantSource.system());
         Uploads uploads = Uploads.of(settings.recording(), webhooks::uploaded);
+        ComposeTrigger compositions = new ComposeTrigger();
         StarlingNode node = nodeStart.start(settings, advertised, ipv6, loops, tls,
                 webhooks.listeners().and(connections, connections::vanished)
                         .and(signaling(logs), vanished -> {}).and(quality, vanished -> {})
-                        .and(uploads, vanished -> {}));
+                        .and(uploads, vanished -> {}).and(compositions, vanished -> {}));
+        if (settings.jobs().dedicated()) {
+            node.cluster().changeMode(NodeMode.BLOCK_NEW_CONNECTION);
+        }
+        JobService jobs = new JobService(settings, node, uploads, webhooks::uploaded);
         quality.start(node.control());
         node.control().follow(new PastQuality(quality, time -> logs.since(LogFile.QUALITY, time)));
         logs.namesKnownBy(node.control()::connectionName);
         DiskWatch disks = DiskWatch.of(settings);
         webhooks.resume();
-        HttpServers servers = listen(node, settings, version, webhooks.counters(), logs, disks, uploads, tls,
+        HttpServers servers = listen(node, settings, version, webhooks.counters(), logs, disks, uploads, jobs, tls,
                 certificates);
         disks.start();
         certificates.start();
         uploads.start();
+        jobs.start();
+        compositions.start(jobs);
         if (settings.cluster().enabled()) {
             logs.whenFailing(node.control()::logsFailing);
         }
@@ -211,7 +225,7 @@ public final class RunningProcess {
                 settings.network().apiPort());
         MemoryRelease.start(() -> node.status().connections());
         return new RunningProcess(logs, pidFile, node, servers, webhooks, connections, quality, disks, uploads,
-                certificates);
+                certificates, jobs, compositions);
     }
 
     private static NodeEvents signaling(LogFiles logs) {
@@ -220,11 +234,14 @@ public final class RunningProcess {
     }
 
     private static HttpServers listen(StarlingNode node, NodeSettings settings, String version,
-            WebhookCounters counters, LogFiles logs, DiskWatch disks, Uploads uploads, Supplier<SSLContext> tls,
+            WebhookCounters counters, LogFiles logs, DiskWatch disks, Uploads uploads, JobService jobs,
+            Supplier<SSLContext> tls,
             CertificateWatch certificates) throws StartException {
         try {
-            return HttpServers.bind(node, settings, version, counters, logs::counts, disks::rooms, uploads, tls,
-                    certificates::periods).toCompletableFuture().get(START_SECONDS, TimeUnit.SECONDS);
+            return HttpServers
+                    .bind(node, settings, version, counters, logs::counts, disks::rooms, uploads, jobs::counts, tls,
+                            certificates::periods)
+                    .toCompletableFuture().get(START_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
             node.terminate();
             Throwable cause = e.getCause() instanceof CompletionException && e.getCause().getCause() != null
@@ -291,10 +308,12 @@ public final class RunningProcess {
         LOG.info("STOPPING");
         logs.stopping();
         long deadline = System.nanoTime() + BEFORE_WEBHOOKS.toNanos();
+        CompletionStage<Void> jobsStopped = jobs.stop();
         uploads.close();
         await("stop listening", servers.stopAccepting(), atMost(STEP_SECONDS, deadline));
         await("stop the node", node.stop(), atMost(STOP_SECONDS, deadline));
         await("close HTTP connections", servers.close(), atMost(STEP_SECONDS, deadline));
+        await("store jobs", jobsStopped.thenCompose(done -> compositions.stored()), atMost(STEP_SECONDS, deadline));
         await("end the actor system", node.terminate(), atMost(STEP_SECONDS, deadline));
         webhooks.close();
         disks.close();

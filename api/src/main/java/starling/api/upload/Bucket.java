@@ -3,8 +3,10 @@ package starling.api.upload;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +22,8 @@ import starling.core.settings.UploadSettings;
 final class Bucket {
     /** User metadata of each object: its {@link Checksums#whole}. */
     private static final String CHECKSUM = "starling-checksum";
+    /** Of a thousand objects each. */
+    private static final int MAX_PAGES = 100;
 
     private final S3Client s3;
     private final String bucket;
@@ -44,6 +48,22 @@ final class Bucket {
     boolean lists(String name) throws StorageException {
         return call(() -> !s3.listObjectsV2(list -> list.bucket(bucket).prefix(prefix + name).maxKeys(1)).contents()
                 .isEmpty());
+    }
+
+    /** The sizes of the objects in a folder, by their names in it. */
+    NavigableMap<String, Long> sizes(String folder) throws StorageException {
+        return call(() -> {
+            NavigableMap<String, Long> sizes = new TreeMap<>();
+            s3.listObjectsV2Paginator(list -> list.bucket(bucket).prefix(prefix + folder)).stream().limit(MAX_PAGES)
+                    .flatMap(page -> page.contents().stream())
+                    .forEach(object -> sizes.put(object.key().substring((prefix + folder).length()), object.size()));
+            return sizes;
+        });
+    }
+
+    byte[] read(String name, long position, int length) throws StorageException {
+        return call(() -> s3.getObjectAsBytes(get -> get.bucket(bucket).key(prefix + name)
+                .range("bytes=" + position + "-" + (position + length - 1))).asByteArrayUnsafe());
     }
 
     /** Empty: there is no such object. */

@@ -17,7 +17,7 @@ record Item(Kind kind, String stay, int index, Path json, Optional<Path> media, 
     /** In the order in which they are uploaded. */
     enum Kind {
         PART("split-archive.uploaded"), END("split-archive-end.uploaded"), WHOLE("archive.uploaded"), REPORT(
-                "recording-report.uploaded");
+                "recording-report.uploaded"), COMPOSED("composition.uploaded");
 
         final String event;
 
@@ -26,7 +26,7 @@ record Item(Kind kind, String stay, int index, Path json, Optional<Path> media, 
         }
 
         boolean hasMedia() {
-            return this == PART || this == WHOLE;
+            return this == PART || this == WHOLE || this == COMPOSED;
         }
     }
 

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import starling.api.archive.ArchiveNames;
 
 /** Holds a report back until the files that it names are in the bucket: in a cluster other nodes upload some of them, if they still can. */
 final class OtherNodes {
@@ -72,8 +73,7 @@ final class OtherNodes {
         List<String> names = new ArrayList<>();
         RecordingFiles.read(report.json()).ifPresent(json -> {
             for (JsonNode archive : json.tree().path("archives")) {
-                int moves = archive.path("moves").asInt();
-                String stay = archive.path("connection_id").asText() + (moves == 0 ? "" : "-move" + moves);
+                String stay = ArchiveNames.stay(archive);
                 if (archive.has("split_last_index")) {
                     names.add("split-archive-end-" + stay + ".json");
                 }

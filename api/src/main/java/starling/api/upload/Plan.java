@@ -81,7 +81,7 @@ record Plan(List<Task> tasks, List<String> orphans, boolean kept, boolean over) 
             boolean free = switch (item.kind()) {
                 case PART -> task.step() != Step.UPLOAD || !withHopefulParts.contains(item.stay());
                 case END -> !withParts.contains(item.stay());
-                case WHOLE -> true;
+                case WHOLE, COMPOSED -> true;
                 case REPORT -> task.step() == Step.UPLOAD ? !uploads : tasks.size() == 1;
             };
             if (free && retries.isDue(item.json())) {

@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import starling.api.archive.RecordingShelf;
 import starling.core.id.ChannelId;
 import starling.core.settings.RecordingSettings;
 import starling.core.settings.UploadSettings;
@@ -34,6 +35,7 @@ public final class Uploads implements NodeEvents, UploadQueue, AutoCloseable {
     private final Semaphore news = new Semaphore(0);
     private final AtomicBoolean retry = new AtomicBoolean();
     private Optional<Thread> thread = Optional.empty();
+    private Optional<RecordingShelf> bucket = Optional.empty();
 
     private Uploads() {}
 
@@ -47,6 +49,9 @@ public final class Uploads implements NodeEvents, UploadQueue, AutoCloseable {
         if (settings.upload().isPresent()) {
             UploadSettings upload = settings.upload().get();
             UploadAccess access = new UploadAccess(upload);
+            UploadAccess reading = new UploadAccess(upload);
+            uploads.bucket = Optional
+                    .of(new BucketShelf(() -> new Bucket(S3Clients.of(upload, reading, PATIENCE), upload)));
             uploads.thread = Optional.of(new Thread(() -> uploads.run(new Uploader(Path.of(settings.directory()),
                     new Bucket(S3Clients.of(upload, access, PATIENCE), upload), upload.delete(), webhook,
                     uploads.progress, uploads.clock)), "archive-upload"));
@@ -85,7 +90,12 @@ public final class Uploads implements NodeEvents, UploadQueue, AutoCloseable {
         }
     }
 
-    private void wake() {
+    public Optional<RecordingShelf> bucket() {
+        return bucket;
+    }
+
+    /** There are new files. */
+    public void wake() {
         progress.changed();
         if (news.availablePermits() == 0) {
             news.release();

@@ -55,7 +55,7 @@ public final class Webhooks implements AutoCloseable {
         channels.resume();
     }
 
-    /** @param members of the event that tells that a file has arrived in the bucket */
+    /** @param members of the event that tells that a file has arrived in the bucket, or of a job */
     public void uploaded(ChannelId channel, ObjectNode members) {
         channels.uploaded(channel, members);
     }

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -79,7 +80,7 @@ class AdmissionTest {
         node.joins = joins;
         settings = HttpServersTest.onPorts("whip = true\nwhep = true", freePort(), freePort());
         servers = HttpServers.bind(node, settings, "2026.1.0", new WebhookCounters(), () -> LogCounts.NONE, List::of,
-                () -> UploadCounts.NONE, () -> tls, List::of).toCompletableFuture().get(60, TimeUnit.SECONDS);
+                () -> UploadCounts.NONE, Map::of, () -> tls, List::of).toCompletableFuture().get(60, TimeUnit.SECONDS);
         fill(BUSY_WAITING); // so that plain clients wait as bare sockets
     }
 

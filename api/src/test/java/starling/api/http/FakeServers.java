@@ -5,6 +5,7 @@ import static starling.partition.FreePorts.freePort;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import com.typesafe.config.ConfigFactory;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import starling.api.FakeNode;
@@ -36,7 +37,8 @@ final class FakeServers implements AutoCloseable {
         servers = HttpServers.bind(node,
                 SettingsReader.read("listen_address = 127.0.0.1\nsignaling_port = " + signalingPort + "\napi_port = "
                         + apiPort + "\n" + settings, "2026.1.0").settings(),
-                "2026.1.0", new WebhookCounters(), () -> LogCounts.NONE, List::of, () -> UploadCounts.NONE, () -> null,
+                "2026.1.0", new WebhookCounters(), () -> LogCounts.NONE, List::of, () -> UploadCounts.NONE, Map::of,
+                () -> null,
                 List::of)
                 .toCompletableFuture()
                 .get(60, TimeUnit.SECONDS);

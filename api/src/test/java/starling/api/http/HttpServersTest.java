@@ -23,6 +23,7 @@ import java.net.http.WebSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -70,7 +71,7 @@ class HttpServersTest {
         node = new FakeNode(kit.system());
         settings = onPorts(freePort(), freePort());
         servers = HttpServers.bind(node, settings, "2026.1.0", new WebhookCounters(), () -> LogCounts.NONE, () -> disks,
-                () -> UploadCounts.NONE, () -> tls, List::of).toCompletableFuture().get(60, TimeUnit.SECONDS);
+                () -> UploadCounts.NONE, Map::of, () -> tls, List::of).toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
 
     @AfterAll
@@ -389,7 +390,7 @@ class HttpServersTest {
             int port = taken.getLocalPort();
             CompletionException e = assertThrows(CompletionException.class, () -> HttpServers
                     .bind(node, onPorts(freePort(), port), "2026.1.0", new WebhookCounters(), () -> LogCounts.NONE,
-                            List::of, () -> UploadCounts.NONE,
+                            List::of, () -> UploadCounts.NONE, Map::of,
                             () -> tls, List::of)
                     .toCompletableFuture()
                     .join());
@@ -412,7 +413,7 @@ class HttpServersTest {
                         List.of("http://127.0.0.1:5000"), Optional.empty(), List.of(), List.of()),
                 s.media(), s.signaling(), s.cluster(), s.journal(), s.webhooks(), s.eventWebhook(),
                 new TlsSettings(Optional.empty(), Optional.of(freePort())), s.recording(), s.forwarding(),
-                s.logs(), s.apiReading(), s.capture(), s.audioStreaming(), s.invitations(), true);
+                s.logs(), s.apiReading(), s.capture(), s.audioStreaming(), s.invitations(), true, s.jobs());
     }
 
     private static HttpResponse<String> get(URI uri) throws Exception {

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -45,7 +46,7 @@ class MonitoringFilesTest {
         FakeNode node = new FakeNode(null);
         node.ledger = new LedgerStatus(RaftState.LEADER, 3, 12, Optional.of("node-01@127.0.0.1"));
         return NodeMetricsText.of(node, new WebhookCounters(), LogCounts.NONE, NodeMetricsTextTest.DISKS,
-                EntranceCounts.NONE, UploadCounts.NONE, NodeMetricsTextTest.CERTIFICATES);
+                EntranceCounts.NONE, UploadCounts.NONE, Map.of(), NodeMetricsTextTest.CERTIFICATES);
     }
 
     /** Expressions of both files. */

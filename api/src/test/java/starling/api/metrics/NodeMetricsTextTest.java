@@ -60,7 +60,7 @@ class NodeMetricsTextTest {
     private ParsedMetrics metrics() {
         return ParsedMetrics
                 .of(NodeMetricsText.of(node, new WebhookCounters(), LogCounts.NONE, DISKS, EntranceCounts.NONE,
-                        UploadCounts.NONE, CERTIFICATES));
+                        UploadCounts.NONE, Map.of(), CERTIFICATES));
     }
 
     @Test

@@ -44,6 +44,7 @@ final class SettingTypes {
     private static final int STUN_PORT = 3478;
     private static final int MAX_STUN_SERVERS = 8;
     private static final int MAX_SEEDS = 100;
+    private static final int MAX_STREAM_ORIGINS = 100;
     private static final int MAX_PROXY_EXCEPTIONS = 100;
     /** Links between nodes take no longer part before the at sign. */
     private static final int MAX_SEED_NAME = 64;
@@ -292,6 +293,14 @@ final class SettingTypes {
                         .filter(entries -> !entries.isEmpty() && entries.size() <= MAX_PROXY_EXCEPTIONS
                                 && entries.stream().allMatch(entry -> ProxyBypass.parse(entry).isPresent()))),
                 split);
+    }
+
+    static SettingType<List<String>> streamOrigins() {
+        return list("origins of streams, without a path,", "rtmps://live.example.com, srt://10.0.0.5:9000",
+                MAX_STREAM_ORIGINS,
+                text -> Optional.of(text.toLowerCase(Locale.ROOT))
+                        .filter(url -> url.matches("(rt[sm]ps?|srt)://([\\w.-]+|\\[[0-9a-f:.]+])(:[0-9]{1,5})?")),
+                url -> url);
     }
 
     /** RFC 7617 section 2: the first colon ends the user. */

@@ -29,6 +29,7 @@ import starling.core.settings.ClusterSettings;
 import starling.core.settings.EventWebhookSettings;
 import starling.core.settings.ForwardingSettings;
 import starling.core.settings.IpLiteral;
+import starling.core.settings.JobSettings;
 import starling.core.settings.JournalSettings;
 import starling.core.settings.LogSettings;
 import starling.core.settings.MediaSettings;
@@ -111,7 +112,8 @@ public final class SettingsReader {
                         new RecordingTerms.Limits(conf.get(SettingKeys.RECORDING_MAX_EXPIRE_TIME),
                                 conf.get(SettingKeys.RECORDING_MAX_SPLIT_DURATION),
                                 conf.get(SettingKeys.RECORDING_DUAL_OUTPUT),
-                                conf.get(SettingKeys.DEFAULT_RECORDING_FORMAT)),
+                                conf.get(SettingKeys.DEFAULT_RECORDING_FORMAT),
+                                conf.get(SettingKeys.DEFAULT_RECORDING_COMPOSE)),
                         new UploadReader(conf).read(), conf.get(SettingKeys.RECORDING_SPLIT_VIDEO_WAIT)),
                 new ForwardingSettings(conf.find(SettingKeys.RTP_FORWARDING_ADDRESSES).orElse(List.of()),
                         conf.get(SettingKeys.RTP_FORWARDING_KEY_FRAME_INTERVAL)),
@@ -120,7 +122,15 @@ public final class SettingsReader {
                 new ApiReadSettings(conf.find(SettingKeys.API_READ_NETWORKS).orElse(List.of())),
                 new CaptureSettings(conf.get(SettingKeys.CAPTURE_DECRYPTED)), audioStreaming(),
                 InvitationReader.read(conf),
-                conf.find(SettingKeys.CALL_PAGE).orElse(conf.get(SettingKeys.DEVTOOLS)));
+                conf.find(SettingKeys.CALL_PAGE).orElse(conf.get(SettingKeys.DEVTOOLS)), jobs());
+    }
+
+    private JobSettings jobs() throws InvalidSettingException {
+        return new JobSettings(conf.get(SettingKeys.JOB_COMPOSITIONS), conf.get(SettingKeys.JOB_STREAMS),
+                conf.get(SettingKeys.JOB_DEDICATED), conf.get(SettingKeys.JOB_NICE),
+                conf.get(SettingKeys.JOB_INPUT_WAIT),
+                conf.find(SettingKeys.JOB_STREAM_URLS).orElse(List.of()), conf.find(SettingKeys.JOB_INPUT_DIR),
+                conf.find(SettingKeys.JOB_HLS_DIR));
     }
 
     private AudioStreamingSettings audioStreaming() throws InvalidSettingException {

@@ -54,6 +54,9 @@ public record RecordingOrder(RecordingId id, SessionId session, Instant created,
         if (terms.format() != RecordingFormat.WEBM) {
             json.put("format", terms.format().text()); // nodes that do not know the member write WebM
         }
+        if (terms.compose() != ComposeLayout.NONE) {
+            json.put("compose", terms.compose().text());
+        }
         terms.metadata().putInto(json, "metadata");
         return Json.write(json);
     }
@@ -72,7 +75,8 @@ public record RecordingOrder(RecordingId id, SessionId session, Instant created,
                     new RecordingTerms(fields.number("expire_time", 0, Integer.MAX_VALUE).orElse(0),
                             fields.number("split_duration", 0, Integer.MAX_VALUE).orElse(0),
                             fields.flag("split_only", false), fields.json("metadata"),
-                            RecordingFormat.read(fields, "format").orElse(RecordingFormat.WEBM))));
+                            RecordingFormat.read(fields, "format").orElse(RecordingFormat.WEBM),
+                            ComposeLayout.read(fields, "compose").orElse(ComposeLayout.NONE))));
         } catch (IllegalArgumentException | DateTimeException e) {
             return Optional.empty();
         }

@@ -16,12 +16,18 @@ import starling.core.json.JsonText;
  * @param metadata the application's own, told with everything about the recording
  */
 public record RecordingTerms(int expireSeconds, int splitSeconds, boolean splitOnly, JsonText metadata,
-        RecordingFormat format) {
+        RecordingFormat format, ComposeLayout compose) {
     /** So much of it fits into a message between nodes. */
     static final int MAX_METADATA_BYTES = 65_536;
 
     public RecordingTerms {
         requireNonNull(metadata, "metadata");
+    }
+
+    /** Without a composition. */
+    public RecordingTerms(int expireSeconds, int splitSeconds, boolean splitOnly, JsonText metadata,
+            RecordingFormat format) {
+        this(expireSeconds, splitSeconds, splitOnly, metadata, format, ComposeLayout.NONE);
     }
 
     /** Into WebM. */
@@ -35,10 +41,11 @@ public record RecordingTerms(int expireSeconds, int splitSeconds, boolean splitO
      * @param dualOutput whether there may be split files and one of the whole at once
      * @param defaultFormat for who names none
      */
-    public record Limits(int maxExpireSeconds, int maxSplitSeconds, boolean dualOutput, RecordingFormat defaultFormat) {
+    public record Limits(int maxExpireSeconds, int maxSplitSeconds, boolean dualOutput, RecordingFormat defaultFormat,
+            ComposeLayout defaultCompose) {
         /** With WebM for who names no format. */
         public Limits(int maxExpireSeconds, int maxSplitSeconds, boolean dualOutput) {
-            this(maxExpireSeconds, maxSplitSeconds, dualOutput, RecordingFormat.WEBM);
+            this(maxExpireSeconds, maxSplitSeconds, dualOutput, RecordingFormat.WEBM, ComposeLayout.NONE);
         }
     }
 
@@ -68,7 +75,8 @@ public record RecordingTerms(int expireSeconds, int splitSeconds, boolean splitO
             fields.blame(prefix + "split_duration", "also wants a file of the whole, as " + prefix
                     + "split_only is not true (expected: that, or recording_dual_output = true in sora.conf)");
         }
-        return new RecordingTerms(expire, split, splitOnly, metadata, format);
+        return new RecordingTerms(expire, split, splitOnly, metadata, format,
+                ComposeLayout.read(fields, prefix + "compose").orElse(limits.defaultCompose()));
     }
 
     private static int number(Fields fields, String key, int max) {
@@ -88,6 +96,9 @@ public record RecordingTerms(int expireSeconds, int splitSeconds, boolean splitO
         json.put("format", format.text()).put("split_only", splitOnly);
         if (splitSeconds > 0) {
             json.put("split_duration", splitSeconds);
+        }
+        if (compose != ComposeLayout.NONE) {
+            json.put("compose", compose.text());
         }
     }
 }

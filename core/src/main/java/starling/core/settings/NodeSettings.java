@@ -17,11 +17,11 @@ public record NodeSettings(String nodeName, int maxConnections, boolean devtools
         ClusterSettings cluster, JournalSettings journal, WebhookSettings webhooks, EventWebhookSettings eventWebhook,
         TlsSettings tls, RecordingSettings recording, ForwardingSettings forwarding, LogSettings logs,
         ApiReadSettings apiReading, CaptureSettings capture, AudioStreamingSettings audioStreaming,
-        InvitationSettings invitations, boolean callPage) {
+        InvitationSettings invitations, boolean callPage, JobSettings jobs) {
     /** The name of a node that nobody has given one. */
     public static final String UNNAMED = "starling@127.0.0.1";
 
-    /** With what is standard of the last nine. */
+    /** With what is standard of the rest. */
     public NodeSettings(String nodeName, int maxConnections, boolean devtools, String logDir, String dataDir,
             SessionSettings sessions, NetworkSettings network, MediaSettings media, SignalingSettings signaling,
             ClusterSettings cluster, JournalSettings journal, WebhookSettings webhooks,
@@ -29,7 +29,7 @@ public record NodeSettings(String nodeName, int maxConnections, boolean devtools
         this(nodeName, maxConnections, devtools, logDir, dataDir, sessions, network, media, signaling, cluster, journal,
                 webhooks, eventWebhook, TlsSettings.NONE, RecordingSettings.STANDARD, ForwardingSettings.STANDARD,
                 LogSettings.STANDARD, ApiReadSettings.STANDARD, CaptureSettings.STANDARD,
-                AudioStreamingSettings.STANDARD, InvitationSettings.NONE, devtools);
+                AudioStreamingSettings.STANDARD, InvitationSettings.NONE, devtools, JobSettings.OFF);
     }
 
     /** With the name and public address found at the start. A node with seeds derives from them the URLs that it was not given. */
@@ -43,7 +43,7 @@ public record NodeSettings(String nodeName, int maxConnections, boolean devtools
                 : cluster.withDefaultUrls(origin + "/signaling", "http://" + host + ":" + network.apiPort() + "/");
         return new NodeSettings(name, maxConnections, devtools, logDir, dataDir, sessions,
                 network.withIpv4Address(ipv4Address), media, signaling, withUrls, journal, webhooks, eventWebhook, tls,
-                recording, forwarding, logs, apiReading, capture, audioStreaming, invitations, callPage);
+                recording, forwarding, logs, apiReading, capture, audioStreaming, invitations, callPage, jobs);
     }
 
     /** The part of the node name behind the at sign. */

@@ -31,7 +31,7 @@ public record SessionAnswer(SessionTerms terms, Optional<RecordingTerms> recordi
     public static final Set<String> KNOWN = Set.of(MAX_CONNECTIONS, METADATA, SpotlightTerms.NUMBER, FilterReader.ONE,
             FilterReader.MANY, STREAMING, STREAMING + "_auto",
             RECORDING, RECORDING + "_expire_time", RECORDING + "_split_duration", RECORDING + "_split_only",
-            RECORDING + "_metadata", RECORDING + "_format");
+            RECORDING + "_metadata", RECORDING + "_format", RECORDING + "_compose");
 
     public SessionAnswer {
         ignored = List.copyOf(ignored);

@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import starling.core.json.JsonText;
+import starling.core.member.ComposeLayout;
 import starling.core.member.FilterReader;
 import starling.core.member.RecordingFormat;
 import starling.core.member.RecordingTerms;
@@ -76,7 +78,7 @@ class SessionAnswerTest {
 
     @Test
     void shouldTakeTheFormatOfTheAnswerOrOfTheOperator() {
-        RecordingTerms.Limits mp4 = new RecordingTerms.Limits(1, 1, false, RecordingFormat.MP4);
+        RecordingTerms.Limits mp4 = new RecordingTerms.Limits(1, 1, false, RecordingFormat.MP4, ComposeLayout.NONE);
 
         assertEquals(RecordingFormat.MP4,
                 read("{\"recording\":true,\"recording_format\":\"mp4\"}").recording().orElseThrow().format());
@@ -84,6 +86,17 @@ class SessionAnswerTest {
                 SessionAnswer.read("{\"recording\":true}", mp4).recording().orElseThrow().format());
         assertEquals(RecordingFormat.WEBM, SessionAnswer.read("{\"recording\":true,\"recording_format\":\"webm\"}", mp4)
                 .recording().orElseThrow().format());
+    }
+
+    @Test
+    void shouldTakeTheLayoutOfTheAnswerOrOfTheOperator() {
+        RecordingTerms.Limits grid = new RecordingTerms.Limits(1, 1, false, RecordingFormat.WEBM, ComposeLayout.GRID);
+
+        assertEquals(List.of(ComposeLayout.GRID, ComposeLayout.NONE, ComposeLayout.AUDIO),
+                Stream.of("", ",\"recording_compose\":\"none\"", ",\"recording_compose\":\"audio\"")
+                        .map(more -> SessionAnswer.read("{\"recording\":true" + more + "}", grid).recording()
+                                .orElseThrow().compose())
+                        .toList());
     }
 
     @Test

@@ -1,0 +1,18 @@
+package starling.api.jobs;
+
+import org.jspecify.annotations.NullMarked;
+
+/** What a job's thread shares with its queue. */
+@NullMarked
+final class JobRun {
+    /** The task is to end in good order. */
+    volatile boolean canceled;
+    /** The node stops: the task kills its programs, and the next start runs it again. */
+    volatile boolean abandoned;
+    /** A percentage; 100 for a stream whose media flows. */
+    volatile int progress;
+
+    boolean mustEnd() {
+        return canceled || abandoned;
+    }
+}
