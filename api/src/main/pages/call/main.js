@@ -13,6 +13,7 @@ import { canEncrypt } from './shared/starling-client.js';
 import { offerOther, t } from './shared/words.js';
 import * as stage from './stage.js';
 import { ofError } from './trouble.js';
+import { videoOffer } from './video.js';
 import * as viewing from './viewing.js';
 
 /** Between two looks at who speaks, in ms. */
@@ -138,6 +139,7 @@ byId('leave').addEventListener('click', leave);
 addEventListener('pagehide', () => document.body.dataset.state && leave());
 offerOther(byId('language'));
 controls.wire();
+byId('top').append(videoOffer(client));
 client.on('change', show);
 client.on('stateChanged', (state) => ({ connected: up, reconnecting: lost })[state]?.());
 client.on('waitingChanged', (isWaiting) => isWaiting && wait());
