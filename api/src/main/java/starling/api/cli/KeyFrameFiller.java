@@ -1,7 +1,6 @@
 package starling.api.cli;
 
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
@@ -79,13 +78,15 @@ final class KeyFrameFiller implements PauseFiller {
         if ((packet.get(0) & 0x10) != 0 && payload + 4 <= packet.limit()) {
             payload += 4 + 4 * Short.toUnsignedInt(packet.getShort(payload + 2));
         }
-        return KeyFrames.isKeyFrame(codec, packet.array(), payload, packet.limit() - payload);
+        return KeyFrames.isKeyFrame(codec, packet.array(), packet.arrayOffset() + payload, packet.limit() - payload);
     }
 
     private void keep(ByteBuffer packet) {
         int index = (packet.getShort(2) - firstSequence) & 0xFFFF;
         if (index < MAX_PACKETS) {
-            arriving.put(index, Arrays.copyOf(packet.array(), packet.limit()));
+            byte[] copy = new byte[packet.limit()];
+            packet.get(0, copy);
+            arriving.put(index, copy);
             if (arriving.lastKey() == arriving.size() - 1 && (arriving.lastEntry().getValue()[1] & MARKER) != 0) {
                 keyFrame = List.copyOf(arriving.values());
             }

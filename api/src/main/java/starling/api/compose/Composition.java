@@ -91,6 +91,9 @@ public final class Composition {
      */
     public Path render(Path work, String suffix, boolean withVideo, IntConsumer percent) throws IOException {
         Format format = FORMATS.get(suffix);
+        if (format == null) {
+            throw new IllegalArgumentException("suffix: " + suffix + " (expected: mp4 or webm)");
+        }
         List<Scene> scenes = Scene.of(clips, withVideo ? Source.of(clips) : List.of());
         int most = scenes.stream().mapToInt(scene -> scene.sources().size()).max().orElse(0);
         if (most > Scene.MAX_TILES) {

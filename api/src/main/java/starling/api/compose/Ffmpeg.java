@@ -97,9 +97,10 @@ public record Ffmpeg(List<String> prefix, BooleanSupplier canceled) {
             if (canceled.getAsBoolean()) {
                 throw new InterruptedIOException("canceled");
             }
-            if (child.hasFailed() || !unwritten.get().isEmpty()) {
+            String writeError = String.valueOf(unwritten.get());
+            if (child.hasFailed() || !writeError.isEmpty()) {
                 throw new IOException(command.get(0) + " has failed with exit code " + child.exitCode() + ": "
-                        + (unwritten.get().isEmpty() ? last : unwritten).get());
+                        + (writeError.isEmpty() ? last.get() : writeError));
             }
         }
     }
