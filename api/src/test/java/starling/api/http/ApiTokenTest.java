@@ -17,6 +17,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
@@ -52,7 +53,7 @@ class ApiTokenTest {
         servers = HttpServers
                 .bind(new FakeNode(kit.system()), settings, "2026.1.0", new WebhookCounters(), () -> LogCounts.NONE,
                         List::of, () -> UploadCounts.NONE,
-                        () -> null, List::of)
+                        Map::of, () -> null, List::of)
                 .toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
 

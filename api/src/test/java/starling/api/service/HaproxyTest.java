@@ -69,7 +69,7 @@ class HaproxyTest {
         node = new FakeNode(kit.system());
         servers = HttpServers
                 .bind(node, settings, "2026.1.0", new WebhookCounters(), () -> LogCounts.NONE, List::of,
-                        () -> UploadCounts.NONE, () -> null, List::of)
+                        () -> UploadCounts.NONE, Map::of, () -> null, List::of)
                 .toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
 

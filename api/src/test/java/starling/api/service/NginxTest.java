@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -65,7 +66,7 @@ class NginxTest {
         node = new FakeNode(kit.system());
         servers = HttpServers
                 .bind(node, settings, "2026.1.0", new WebhookCounters(), () -> LogCounts.NONE, List::of,
-                        () -> UploadCounts.NONE, () -> null, List::of)
+                        () -> UploadCounts.NONE, Map::of, () -> null, List::of)
                 .toCompletableFuture().get(60, TimeUnit.SECONDS);
         certificate = TestCertificate.create(dir);
         client = HttpClient.newBuilder().sslContext(certificate.trusting()).build();
