@@ -98,7 +98,8 @@ class JobsTrialTest {
         Path video = Files.write(directory.resolve("meeting.mp4"), uploaded);
         System.out.println(job);
         job.get("missing")
-                .forEach(line -> assertTrue(line.asText().endsWith("what it has written is used"), job::toString));
+                .forEach(line -> assertTrue(line.asText().matches( // the machine may lack fonts
+                        ".*what it has written is used|no font has all .*|names are not drawn .*"), job::toString));
         other.await("delete the video", () -> Files.notExists(Path.of(job.get("file_path").asText())));
         String link = host.call("starling/ListVideos", Driver.parameters()).findValue("link").asText();
         for (String url : cluster.signalingUrls()) {

@@ -78,7 +78,8 @@ public final class ArchiveDirectory implements RecordingShelf {
 
     /** A media file or a .json. */
     public Optional<StoredFile> finished(String recording, String name) {
-        if (!ArchiveNames.isRecording(recording) || !(ArchiveNames.isMedia(name) || ArchiveNames.isInput(name))) {
+        if (!ArchiveNames.isRecording(recording) || !(ArchiveNames.isMedia(name) || ArchiveNames.isInput(name)
+                || ArchiveNames.COMPOSED_METADATA.contains(name))) {
             return Optional.empty();
         }
         try {

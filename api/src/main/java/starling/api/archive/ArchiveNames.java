@@ -1,6 +1,7 @@
 package starling.api.archive;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** What files are called that belong to a recording. Names from elsewhere are held against these before they become a path. */
@@ -10,15 +11,16 @@ public final class ArchiveNames {
     /** One for each of those, or for each part of what it sent. */
     private static final String ARCHIVE = "(?:archive-" + STAY + "|split-archive-" + STAY + "_[0-9]{4,9})";
     public static final String COMPOSED = "composed.mp4";
-    /** Only a job writes it, and only with it is the video uploaded. */
-    public static final String COMPOSED_METADATA = "composed.json";
+    public static final String COMPOSED_AUDIO = "composed-audio.mp4";
+    /** Only a job writes these, and only with one is its result uploaded. */
+    public static final List<String> COMPOSED_METADATA = List.of(metadataOf(COMPOSED), metadataOf(COMPOSED_AUDIO));
     private static final Pattern INPUT = Pattern
             .compile(ARCHIVE + "\\.(?:webm|mp4|json)|(?:split-archive-end-|report-)" + STAY + "\\.json");
     private static final Pattern RECORDING = Pattern.compile("[0-9A-Z]{26}");
     private static final Pattern REPORT = Pattern.compile("report-([0-9A-Z]{26})\\.json");
     private static final Pattern METADATA = Pattern.compile(ARCHIVE + "\\.json");
     /** Also what {@code scripts/compose-recording} makes of them. */
-    private static final Pattern MEDIA = Pattern.compile("(?:" + ARCHIVE + "|composed)\\.(?:webm|mp4)");
+    private static final Pattern MEDIA = Pattern.compile("(?:" + ARCHIVE + "|composed(?:-audio)?)\\.(?:webm|mp4)");
 
     private ArchiveNames() {}
 
@@ -47,7 +49,7 @@ public final class ArchiveNames {
     }
 
     /** Beside each media file of a connection. */
-    static String metadataOf(String media) {
+    public static String metadataOf(String media) {
         return media.substring(0, media.lastIndexOf('.')) + ".json";
     }
 

@@ -4,17 +4,20 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** The files of one recording, as far as they are here. */
 public final class RecordingDirectory {
@@ -75,11 +78,28 @@ public final class RecordingDirectory {
         return JsonFiles.read(reportPath());
     }
 
+    /** Whether an entry of the report has its whole file here, or all of its parts. */
+    public boolean hasAllOf(JsonNode entry) {
+        String stay = ArchiveNames.stay(entry);
+        int parts = JsonFiles.read(path.resolve("split-archive-end-" + stay + ".json")).orElse(entry)
+                .path("split_last_index").asInt();
+        return hasMedia("archive-" + stay) || (parts > 0 && IntStream.rangeClosed(1, parts)
+                .allMatch(index -> hasMedia(String.format(Locale.ROOT, "split-archive-%s_%04d", stay, index))));
+    }
+
+    private boolean hasMedia(String stem) {
+        return has(stem + ".json") && (has(stem + ".webm") || has(stem + ".mp4"));
+    }
+
+    private boolean has(String name) {
+        return Files.exists(path.resolve(name));
+    }
+
     /** Of a recording that goes on, that another node reports, or that was only composed here. */
     private Optional<JsonNode> anyMetadata() {
         try {
             return Entries.names(path, ArchiveNames::isMetadata).stream().min(Comparator.naturalOrder())
-                    .or(() -> Optional.of(ArchiveNames.COMPOSED_METADATA))
+                    .or(() -> ArchiveNames.COMPOSED_METADATA.stream().filter(this::has).findFirst())
                     .flatMap(name -> JsonFiles.read(path.resolve(name)));
         } catch (IOException e) {
             return Optional.empty(); // deleted meanwhile

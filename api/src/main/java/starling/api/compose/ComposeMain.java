@@ -8,6 +8,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import starling.api.archive.ArchiveNames;
 
 /** {@code scripts/compose-recording}: makes one video of the files of a recording. */
 public final class ComposeMain {
@@ -48,7 +49,10 @@ public final class ComposeMain {
                     arguments.size() + " arguments (expected: [--strict] [--audio-only] DIR [OUT.mp4|OUT.webm])");
         }
         Path directory = Path.of(arguments.get(0));
-        Path result = arguments.size() == 2 ? Path.of(arguments.get(1)) : directory.resolve("composed.mp4");
+        boolean audioOnly = commandLine.contains(AUDIO_ONLY);
+        Path result = arguments.size() == 2
+                ? Path.of(arguments.get(1))
+                : directory.resolve(audioOnly ? ArchiveNames.COMPOSED_AUDIO : ArchiveNames.COMPOSED);
         String suffix = result.toString().replaceAll(".*\\.", "");
         if (!Composition.FORMATS.containsKey(suffix)) {
             throw new IllegalArgumentException(result + ": not a video (expected: a name with .mp4 or .webm)");
@@ -61,9 +65,10 @@ public final class ComposeMain {
         }
         // Whoever waits for the result finds all of it or nothing.
         try (WorkDirectory work = WorkDirectory.create(result.resolveSibling("composing-" + result.getFileName()))) {
-            Files.move(composition.render(work.path(), suffix, !commandLine.contains(AUDIO_ONLY), this::show), result,
+            Files.move(composition.render(work.path(), suffix, !audioOnly, this::show), result,
                     StandardCopyOption.ATOMIC_MOVE);
         }
+        composition.warnings().forEach(warning -> out.println("\rWarning: " + warning));
         if (!problems.isEmpty()) {
             out.println("\rIncomplete: " + composition.files() + " file(s) used, " + problems.size() + " problem(s):"
                     + problemLines() + "\nUse --strict to fail instead.");

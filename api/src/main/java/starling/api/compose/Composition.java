@@ -2,7 +2,6 @@ package starling.api.compose;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import starling.api.archive.RecordingDirectory;
 import starling.core.text.TerminalText;
@@ -32,6 +32,7 @@ public final class Composition {
     private final Ffmpeg ffmpeg;
     private final Consumer<String> problems;
     private final List<Clip> clips = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
 
     record Format(String video, String audio) {}
 
@@ -39,7 +40,7 @@ public final class Composition {
      * Examines the files.
      *
      * @param named whether those lines may have people's names
-     * @param problems takes a line for each thing that the result will lack
+     * @param problems takes a line for each input that is missing or damaged
      */
     public Composition(Path directory, Ffmpeg ffmpeg, boolean named, Consumer<String> problems) throws IOException {
         this.ffmpeg = ffmpeg;
@@ -58,7 +59,7 @@ public final class Composition {
         }
     }
 
-    private void add(Path directory, ObjectNode file, double beginSeconds) throws InterruptedIOException {
+    private void add(Path directory, ObjectNode file, double beginSeconds) throws IOException {
         String name = file.path("filename").asText();
         String connection = file.path("connection_id").asText();
         try {
@@ -68,15 +69,25 @@ public final class Composition {
             }
             clips.add(new Clip(directory.resolve(name), file.path("client_id").asText(connection), connection,
                     file.path("name").asText(), file.path("screen").asBoolean(), beginSeconds, facts));
-        } catch (InterruptedIOException e) {
-            throw e;
-        } catch (IOException e) {
+        } catch (Ffmpeg.UnplayableException e) {
             problems.accept(name + " is left out: " + e.getMessage());
         }
     }
 
     int files() {
         return clips.size();
+    }
+
+    /** What {@link #render} could not show although no input is missing, such as names without a font. */
+    public List<String> warnings() {
+        return List.copyOf(warnings);
+    }
+
+    /** How much media the inputs have together, up to the last readable packet of each. */
+    public long inputMillis() {
+        return clips.stream().map(Clip::facts)
+                .flatMap(facts -> Stream.concat(facts.audio().stream(), facts.video().stream()))
+                .mapToLong(span -> Math.round(1000 * (span.to() - span.from()))).sum();
     }
 
     public double seconds() {
@@ -97,7 +108,7 @@ public final class Composition {
         List<Scene> scenes = Scene.of(clips, withVideo ? Source.of(clips) : List.of());
         int most = scenes.stream().mapToInt(scene -> scene.sources().size()).max().orElse(0);
         if (most > Scene.MAX_TILES) {
-            problems.accept(most + " senders were present at once; only " + Scene.MAX_TILES + " have a tile");
+            warnings.add(most + " senders were present at once; only " + Scene.MAX_TILES + " have a tile");
         }
         int height = most > FEW_TILES ? 1080 : 720;
         Labels labels = new Labels(ffmpeg, work);
@@ -119,7 +130,7 @@ public final class Composition {
             list.append("file ").append(scene.from()).append(".SUFFIX\nduration ")
                     .append(SceneGraph.number(Frames.seconds(scene.frames()))).append('\n');
         }
-        labels.problems().forEach(problems);
+        warnings.addAll(labels.problems());
         Files.writeString(work.resolve("audio.txt"), list.toString().replace("SUFFIX", "flac"));
         Files.writeString(work.resolve("video.txt"), list.toString().replace("SUFFIX", suffix));
         String join = "-f concat -i audio.txt " + (withVideo ? "-f concat -i video.txt -c:v copy " : "")

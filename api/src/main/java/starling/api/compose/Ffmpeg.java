@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,6 +31,18 @@ public record Ffmpeg(List<String> prefix, BooleanSupplier canceled) {
     /** FFmpeg 5 exits with 0 after these. */
     private static final Pattern UNWRITTEN = Pattern.compile("No space left|Error writing trailer|Error closing file");
 
+    /** FFmpeg also complains about a file's index or trailing bytes. Without a gap of this length, no media is lost. */
+    private static final double LOSS_SECONDS = 0.2;
+
+    /** The file is at fault, not the machine. */
+    static final class UnplayableException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        UnplayableException(String message) {
+            super(message);
+        }
+    }
+
     /** Fails with the remedy if FFmpeg is not installed. */
     public void check() throws IOException {
         try {
@@ -44,25 +57,32 @@ public record Ffmpeg(List<String> prefix, BooleanSupplier canceled) {
         List<MediaFacts.Span> video = new ArrayList<>();
         List<MediaFacts.Span> audio = new ArrayList<>();
         double[] times = new double[2];
-        AtomicBoolean damaged = new AtomicBoolean();
+        List<MediaFacts.Span> any = new ArrayList<>();
+        AtomicBoolean complained = new AtomicBoolean();
         run(List.of("ffprobe", "-v", "error", "-show_entries", "packet=codec_type,pts_time:format=start_time,duration",
                 "-of", "csv", "file:" + file.toAbsolutePath()), Path.of(""), line -> {
                     Matcher fact = FACT.matcher(line);
                     if (!fact.matches()) {
-                        damaged.compareAndSet(false, line.contains("[matroska") || line.contains("[mov"));
+                        complained.compareAndSet(false, line.contains("[matroska") || line.contains("[mov"));
                     } else if (fact.group(1).equals("format")) {
                         times[0] = Double.parseDouble(fact.group(2));
                         times[1] = Double.parseDouble(fact.group(3));
-                    } else if (fact.group(2).equals("video")) {
-                        MediaFacts.addPacket(video, Double.parseDouble(fact.group(3)), MediaFacts.VIDEO_GAP_SECONDS);
                     } else {
-                        MediaFacts.addPacket(audio, Double.parseDouble(fact.group(3)), MediaFacts.AUDIO_GAP_SECONDS);
+                        double seconds = Double.parseDouble(fact.group(3));
+                        MediaFacts.addPacket(any, seconds, LOSS_SECONDS);
+                        if (fact.group(2).equals("video")) {
+                            MediaFacts.addPacket(video, seconds, MediaFacts.VIDEO_GAP_SECONDS);
+                        } else {
+                            MediaFacts.addPacket(audio, seconds, MediaFacts.AUDIO_GAP_SECONDS);
+                        }
                     }
-                });
-        if (times[1] == 0 || (video.isEmpty() && audio.isEmpty())) {
-            throw new IOException("it has no length (expected: a file that was written to its end)");
+                }, UnplayableException::new);
+        if (times[1] == 0 || any.isEmpty()) {
+            throw new UnplayableException("it has no length (expected: a file that was written to its end)");
         }
-        return new MediaFacts(times[0], times[1], video, audio, damaged.get());
+        boolean hasGap = any.size() > 1 || any.get(0).from() > LOSS_SECONDS
+                || times[1] - any.get(0).to() > LOSS_SECONDS;
+        return new MediaFacts(times[0], times[1], video, audio, complained.get() && hasGap);
     }
 
     /** @param progress takes how many seconds are written, on another thread */
@@ -79,6 +99,12 @@ public record Ffmpeg(List<String> prefix, BooleanSupplier canceled) {
     }
 
     void run(List<String> command, Path directory, Consumer<String> lines) throws IOException {
+        run(command, directory, lines, IOException::new);
+    }
+
+    /** @param refusal makes the exception for exit code 1; other codes mean that the program was killed or not started */
+    private void run(List<String> command, Path directory, Consumer<String> lines,
+            Function<String, IOException> refusal) throws IOException {
         AtomicReference<String> last = new AtomicReference<>("");
         AtomicReference<String> unwritten = new AtomicReference<>("");
         ProcessBuilder builder = new ProcessBuilder(Stream.concat(prefix.stream(), command.stream()).toList())
@@ -99,8 +125,9 @@ public record Ffmpeg(List<String> prefix, BooleanSupplier canceled) {
             }
             String writeError = String.valueOf(unwritten.get());
             if (child.hasFailed() || !writeError.isEmpty()) {
-                throw new IOException(command.get(0) + " has failed with exit code " + child.exitCode() + ": "
-                        + (writeError.isEmpty() ? last.get() : writeError));
+                String message = command.get(0) + " has failed with exit code " + child.exitCode() + ": "
+                        + (writeError.isEmpty() ? last.get() : writeError);
+                throw child.exitCode() == 1 ? refusal.apply(message) : new IOException(message);
             }
         }
     }

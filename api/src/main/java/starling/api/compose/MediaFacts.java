@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
  * @param firstSeconds when its first audio or video frame comes
  * @param video when it has video
  * @param audio when it has audio
- * @param damaged whether FFmpeg has complained about the container
+ * @param damaged whether FFmpeg has complained about the container, and media is missing
  */
 @NullMarked
 record MediaFacts(double firstSeconds, double endSeconds, List<Span> video, List<Span> audio, boolean damaged) {

@@ -17,7 +17,8 @@ import starling.api.jobs.JobService;
 /** Serves the links of {@code ListVideos} on the signaling ports. The node that a link names checks it, so it works at every node. */
 @NullMarked
 record VideoRoute(ClusterJobs jobs) {
-    private static final Pattern PATH = Pattern.compile(JobService.VIDEO_PATH + "([0-9]{1,5})/([0-9A-Z]{26})\\.mp4");
+    private static final Pattern PATH = Pattern
+            .compile(JobService.VIDEO_PATH + "([0-9]{1,5})/([0-9A-Z]{26})(-audio)?\\.mp4");
     private static final int MAX_QUERY = 100;
 
     static boolean serves(HttpRequest request) {
@@ -28,17 +29,19 @@ record VideoRoute(ClusterJobs jobs) {
         Matcher path = PATH.matcher(request.getUri().path());
         String query = request.getUri().rawQueryString().orElse("");
         Optional<String> node = jobs.calls().nodes().stream()
-                .filter(name -> path.matches() && JobService.key(name).equals(path.group(1))).findAny();
+                .filter(each -> path.matches() && JobService.key(each).equals(path.group(1))).findAny();
         if (node.isEmpty() || query.length() > MAX_QUERY) {
             return CompletableFuture.completedStage(gone());
         }
         String recording = path.group(2);
-        return jobs.openVideo(node.get(), recording, query)
-                .thenApply(size -> FileResponse.of(ArchiveNames.COMPOSED, size, 0, request,
-                        (position, length) -> jobs.read(node.get(), recording, ArchiveNames.COMPOSED, position, length,
+        boolean audio = path.group(3) != null;
+        String name = audio ? ArchiveNames.COMPOSED_AUDIO : ArchiveNames.COMPOSED;
+        return jobs.openVideo(node.get(), recording, name, query)
+                .thenApply(size -> FileResponse.of(name, size, 0, request,
+                        (position, length) -> jobs.read(node.get(), recording, name, position, length,
                                 true))
                         .addHeader(RawHeader.create("content-disposition",
-                                "attachment; filename=\"" + recording + ".mp4\"")))
+                                "attachment; filename=\"" + recording + (audio ? "-audio" : "") + ".mp4\"")))
                 .exceptionally(refused -> gone());
     }
 

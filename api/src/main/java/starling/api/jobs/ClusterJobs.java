@@ -89,6 +89,14 @@ public record ClusterJobs(NodeCalls calls) {
                 .orElseGet(() -> place(job, Optional.empty())));
     }
 
+    /** Cancels a held job on the node that has taken it meanwhile, if there is one. */
+    CompletionStage<?> cancelTaken(Job job) {
+        return find(Json.object().put("job_id", job.id())).thenCompose(listing -> listing.jobs().stream()
+                .filter(held -> !held.job().hasEnded() && held.job().attempt() == job.attempt()).findAny()
+                .map(held -> ask(held.holder(), "cancel", held.job().json()))
+                .orElseGet(() -> CompletableFuture.completedStage(job.json())));
+    }
+
     private CompletionStage<Job> place(Job job, Optional<String> named) {
         return askAll(named.map(List::of).orElseGet(this::nodes), "load", Json.object().put("type", job.text("type")))
                 .thenCompose(loads -> ask(loads.entrySet().stream().filter(node -> node.getValue().has("load"))
@@ -137,8 +145,8 @@ public record ClusterJobs(NodeCalls calls) {
     }
 
     /** Completes with the size of the video, if the node has signed this link. */
-    public CompletionStage<Long> openVideo(String node, String recording, String query) {
-        return ask(node, "open", Json.object().put("recording_id", recording).put("query", query))
+    public CompletionStage<Long> openVideo(String node, String recording, String name, String query) {
+        return ask(node, "open", Json.object().put("recording_id", recording).put("name", name).put("query", query))
                 .thenApply(json -> json.path("size").asLong());
     }
 
@@ -147,6 +155,12 @@ public record ClusterJobs(NodeCalls calls) {
             boolean anywhere) {
         return calls.call(node, request("read", Json.object().put("recording_id", recording).put("name", name)
                 .put("position", position).put("length", length).put("anywhere", anywhere)));
+    }
+
+    /** Whether the node may still add files to the recording, as after a crash. Blocks. */
+    boolean hasUnfinished(String node, String recording) throws IOException {
+        return await(ask(node, "unfinished", Json.object().put("recording_id", recording))).path("unfinished")
+                .asBoolean();
     }
 
     /** A node's {@code archive_dir}. */

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import starling.api.child.StreamUrl;
+import starling.core.member.ComposeLayout;
 import starling.core.member.Notify;
 
 /**
@@ -59,6 +60,10 @@ public record Job(ObjectNode json) {
 
     boolean isComposition() {
         return text("type").equals(COMPOSE);
+    }
+
+    boolean isAudioOnly() {
+        return text("layout").equals(ComposeLayout.AUDIO.text());
     }
 
     boolean is(State state) {

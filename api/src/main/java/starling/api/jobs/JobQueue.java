@@ -113,7 +113,7 @@ final class JobQueue {
         Job job = task.accept(given).with(json -> json.put("node_name", self));
         boolean ready = load();
         Job before = jobs.get(job.id());
-        if (before != null && !before.node().isEmpty() && before.attempt() >= job.attempt()) {
+        if (before != null && (!before.node().isEmpty() || before.hasEnded()) && before.attempt() >= job.attempt()) {
             return before;
         }
         int limit = job.isComposition() && task.limit() > 0 ? MAX_UNFINISHED : task.limit();
@@ -143,6 +143,16 @@ final class JobQueue {
             }
         }
         save();
+    }
+
+    /** Forgets a held job after its hand-over. Returns false, and keeps it, if it has been canceled meanwhile. */
+    synchronized boolean release(Job held) {
+        Job now = jobs.get(held.id());
+        if (now != null && now.node().isEmpty() && now.hasEnded()) {
+            return false;
+        }
+        forget(held);
+        return true;
     }
 
     /** Removes a job that another node has taken, unless that node is this one. */
@@ -183,15 +193,16 @@ final class JobQueue {
             if (task.limit() == 0) {
                 end(job, State.FAILED, error(self + " no longer runs such jobs (expected: RetryJob on another node)"));
             } else if (running.values().stream().filter(now -> now.task().equals(task)).count() < task.limit()) {
-                start(job.with(State.RUNNING)
-                        .with(json -> json.put("started_timestamp", Notify.timestamp(clock.instant()))), task);
+                start(job, task);
             }
         }
         save();
     }
 
-    private void start(Job job, Task task) {
-        JobRun run = new JobRun();
+    private void start(Job queued, Task task) {
+        JobRun run = new JobRun(queued.json().has("started_timestamp"));
+        Job job = queued.with(State.RUNNING)
+                .with(json -> json.put("started_timestamp", Notify.timestamp(clock.instant())));
         put(job);
         running.put(job.id(), new Running(task, run));
         report("job.started", job);

@@ -29,7 +29,6 @@ import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import starling.api.archive.ArchiveDirectory;
-import starling.api.archive.ArchiveNames;
 import starling.api.archive.FileLinks;
 import starling.api.archive.RecordingShelf;
 import starling.api.compose.WorkDirectory;
@@ -60,6 +59,7 @@ public final class JobService {
     private final ComposeTask compose;
     private final StreamTask stream;
     private final JobQueue queue;
+    private final HeldJobs held;
     private final BooleanSupplier draining;
     private final FileLinks links = new FileLinks(new SecureRandom(), InstantSource.system());
     /** For what waits for the journal. */
@@ -91,6 +91,7 @@ public final class JobService {
         queue = new JobQueue(self, events -> write(store, events), this::task,
                 event -> webhook.accept(new ChannelId(event.path("channel_id").asText()), event),
                 InstantSource.system());
+        held = new HeldJobs(queue, cluster);
         dispatcher.setKeepAliveTime(RETRY_SECONDS, TimeUnit.SECONDS);
         dispatcher.allowCoreThreadTimeOut(true);
     }
@@ -159,12 +160,7 @@ public final class JobService {
     private void dispatch() {
         queue.advance();
         try {
-            for (Job job : queue.all()) {
-                if (job.node().isEmpty() && !job.hasEnded()) {
-                    cluster.handOver(job).toCompletableFuture().join();
-                    queue.forget(job);
-                }
-            }
+            held.handOver();
         } catch (CompletionException e) {
             if (!warned) {
                 LOG.warn("JOB-WAITING | a composition is queued: {}", Threads.unwrap(e).getMessage());
@@ -197,7 +193,7 @@ public final class JobService {
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
-        }, List.of("read", "files", "open").contains(operation) ? readers : threads);
+        }, List.of("read", "files", "unfinished", "open").contains(operation) ? readers : threads);
     }
 
     /** The names of the operations and of their fields are wire format. */
@@ -226,9 +222,10 @@ public final class JobService {
                     }
                 }
             }
+            case "unfinished" -> answer.put("unfinished", Uploads.hasUnfinished(compose.archives(), recording));
             case "open" -> {
                 Long size = links.admits(recording, job.text("query"))
-                        ? shelfOfVideo(recording).list(recording).get(ArchiveNames.COMPOSED)
+                        ? shelfOf(recording, job.text("name")).list(recording).get(job.text("name"))
                         : null;
                 if (size == null) {
                     throw new JobException(JobException.Reason.NOT_FOUND, "no such video");
@@ -261,20 +258,22 @@ public final class JobService {
         String recording = job.text("recording_id");
         return job.is(Job.State.SUCCEEDED)
                 ? job.with(json -> json.put("link",
-                        VIDEO_PATH + key(settings.nodeName()) + "/" + recording + ".mp4?" + links.sign(recording)))
+                        VIDEO_PATH + key(settings.nodeName()) + "/" + recording + (job.isAudioOnly() ? "-audio" : "")
+                                + ".mp4?" + links.sign(recording)))
                 : job;
     }
 
     private byte[] read(ObjectNode argument) throws IOException {
         String recording = argument.path("recording_id").asText();
-        return (argument.path("anywhere").asBoolean() ? shelfOfVideo(recording) : archives).read(recording,
-                argument.path("name").asText(), argument.path("position").asLong(),
+        String name = argument.path("name").asText();
+        return (argument.path("anywhere").asBoolean() ? shelfOf(recording, name) : archives).read(recording, name,
+                argument.path("position").asLong(),
                 Math.min(ClusterJobs.CHUNK_BYTES, argument.path("length").asInt()));
     }
 
     /** The uploader may have deleted it here. */
-    private RecordingShelf shelfOfVideo(String recording) {
-        return archives.file(recording, ArchiveNames.COMPOSED).isPresent()
+    private RecordingShelf shelfOf(String recording, String name) {
+        return archives.file(recording, name).isPresent()
                 ? archives
                 : uploads.bucket().orElse(archives);
     }

@@ -53,6 +53,26 @@ final class RecordingCopies {
         }
     }
 
+    /** A node that has restarted lists its files before it has finished those of its crash, so it is asked about those first. */
+    void copyFromNode(String node, ClusterJobs cluster) throws IOException {
+        boolean unfinished;
+        try {
+            unfinished = cluster.hasUnfinished(node, recording);
+        } catch (IOException e) {
+            fail(node, String.valueOf(e.getMessage()));
+            return;
+        }
+        copy(node, cluster.shelf(node));
+        if (unfinished) {
+            fail(node, "some are not finished yet");
+        }
+    }
+
+    private void fail(String place, String why) {
+        answered.remove(place);
+        failures.put(place, why);
+    }
+
     /** Copies what is not here yet. Fails only if this disk does. */
     void copy(String place, RecordingShelf shelf) throws IOException {
         Map<String, Long> files;

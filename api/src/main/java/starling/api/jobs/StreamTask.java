@@ -6,6 +6,7 @@ import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -32,7 +33,9 @@ record StreamTask(JobSettings settings, NetworkSettings network) implements Task
     private static final List<String> FLAGS = List.of("live_only", "copy", "loop", "retry", "listen");
     /** The commands give themselves 45 s at most to finish their streams. */
     private static final long FINISH_MILLIS = 50_000;
-    private static final int KEPT_LINES = 3;
+    /** Each try costs the start of a JVM. */
+    private static final Duration RETRY_PAUSE = Duration.ofSeconds(3);
+    private static final String ERROR_PREFIX = "starling: ";
 
     @Override
     public int limit() {
@@ -132,15 +135,34 @@ record StreamTask(JobSettings settings, NetworkSettings network) implements Task
     }
 
     @Override
-    public void run(Job job, JobRun run, ObjectNode outcome) throws IOException {
-        AtomicReference<List<String>> last = new AtomicReference<>(List.of());
-        try (ChildProcess child = new ChildProcess(command(job), line -> { // the commands keep stream keys out of their output
+    public void run(Job job, JobRun run, ObjectNode outcome) throws IOException, InterruptedException {
+        runCommand(command(job), run, RETRY_PAUSE);
+    }
+
+    /** A recovered job starts with its node, before the sender has reconnected, so it tries until media flows. */
+    void runCommand(ProcessBuilder command, JobRun run, Duration pause) throws IOException, InterruptedException {
+        long deadlineNanos = System.nanoTime() + settings.inputWait().toNanos();
+        while (!run.mustEnd()) {
+            try {
+                runOnce(command, run);
+                return;
+            } catch (IOException e) {
+                if (!run.recovered || run.progress > 0 || System.nanoTime() - deadlineNanos >= 0) {
+                    throw e;
+                }
+            }
+            Thread.sleep(pause.toMillis());
+        }
+    }
+
+    private static void runOnce(ProcessBuilder command, JobRun run) throws IOException {
+        AtomicReference<String> error = new AtomicReference<>("");
+        try (ChildProcess child = new ChildProcess(command, line -> { // the commands keep stream keys out of their output
             if (line.startsWith("Sending ") || line.startsWith("Watch at ")) {
                 run.progress = 100;
+            } else if (line.startsWith(ERROR_PREFIX) && !line.startsWith(ERROR_PREFIX + "warning: ")) {
+                error.set(": " + line.substring(ERROR_PREFIX.length())); // the lines after it may have people's names
             }
-            List<String> lines = new ArrayList<>(last.get());
-            lines.add(line);
-            last.set(lines.subList(Math.max(0, lines.size() - KEPT_LINES), lines.size()));
         })) {
             long finishing = 0;
             while (!child.hasEnded(ChildProcess.POLL_MILLIS)) {
@@ -152,7 +174,7 @@ record StreamTask(JobSettings settings, NetworkSettings network) implements Task
                 }
             }
             if (child.hasFailed()) {
-                throw new IOException("exit code " + child.exitCode() + ": " + String.join("; ", last.get()));
+                throw new IOException("exit code " + child.exitCode() + error.get());
             }
         }
     }

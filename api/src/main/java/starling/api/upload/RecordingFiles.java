@@ -75,7 +75,7 @@ record RecordingFiles(Path archives, String id) {
         if (end.matches()) {
             return item(name, Item.Kind.END, end.group(1), 0);
         }
-        if (name.equals(ArchiveNames.COMPOSED_METADATA)) {
+        if (ArchiveNames.COMPOSED_METADATA.contains(name)) {
             return item(name, Item.Kind.COMPOSED, "", 0);
         }
         return name.equals(ArchiveNames.report(id)) ? item(name, Item.Kind.REPORT, "", 0) : Optional.empty();

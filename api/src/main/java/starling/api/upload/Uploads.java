@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import starling.api.archive.ArchiveNames;
 import starling.api.archive.RecordingShelf;
 import starling.core.id.ChannelId;
 import starling.core.settings.RecordingSettings;
@@ -92,6 +93,12 @@ public final class Uploads implements NodeEvents, UploadQueue, AutoCloseable {
 
     public Optional<RecordingShelf> bucket() {
         return bucket;
+    }
+
+    /** Whether a recorder of this disk, living or dead, has files of the recording that are still to be finished. */
+    public static boolean hasUnfinished(Path archives, String recording) throws IOException {
+        return ArchiveNames.isRecording(recording)
+                && new RecordingFiles(archives, recording).unfinished().filter(names -> !names.isEmpty()).isPresent();
     }
 
     /** There are new files. */

@@ -168,7 +168,36 @@ class ComposeMainTest {
         compose("--audio-only", dir.toString());
 
         assertTrue(printed.toString(StandardCharsets.UTF_8).contains("AA.webm is damaged"), printed::toString);
-        assertEquals(List.of(), FFMPEG.look(dir.resolve("composed.mp4")).video());
+        assertEquals(List.of(), FFMPEG.look(dir.resolve("composed-audio.mp4")).video());
+    }
+
+    /** No font has U+10FFFD, and FFmpeg complains about the file's cut-off index. */
+    @Test
+    void shouldPassStrictIfNoMediaIsMissing() throws Exception {
+        assumeTrue(InstalledTool.exists("ffmpeg") && InstalledTool.exists("ffprobe"), "FFmpeg is not installed");
+        record('A', 0, "");
+        write("archive-A#.json", "{'connection_id':'A#','name':'a" + Character.toString(0x10FFFD) + "'}");
+        Path file = dir.resolve("archive-" + "A".repeat(26) + ".webm");
+        byte[] bytes = Files.readAllBytes(file);
+        Files.write(file, Arrays.copyOf(bytes, bytes.length - 5));
+
+        compose("--strict", dir.toString());
+
+        String told = printed.toString(StandardCharsets.UTF_8);
+        assertTrue(told.contains("Warning: ") && !told.contains("Incomplete"), told);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sh,-c,kill -9 $$", "sh,-c,exit 126", "/no/such/program"})
+    void shouldNotBlameAFileForAProgramThatFails(String prefix) throws Exception {
+        write("archive-A#.webm", "media");
+        write("archive-A#.json", "{'connection_id':'A#'}");
+        Ffmpeg failing = new Ffmpeg(List.of(prefix.split(",")), () -> false);
+        List<String> problems = new ArrayList<>();
+
+        assertThrows(IOException.class, () -> new Composition(dir, failing, true, problems::add));
+
+        assertEquals(List.of(), problems);
     }
 
     /** FFmpeg 5 exits with 0 if it cannot write the end of a file. */

@@ -5,20 +5,27 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import starling.cluster.members.NodeCalls;
 import starling.core.json.Json;
 
 class JobQueueTest implements Task {
@@ -28,6 +35,7 @@ class JobQueueTest implements Task {
     private volatile Map<String, Job> stored = Map.of();
     private volatile boolean diskFull;
     private volatile int process;
+    private final BlockingQueue<Boolean> recovered = new LinkedBlockingQueue<>();
     private int created;
     private JobQueue queue = restart();
 
@@ -43,6 +51,7 @@ class JobQueueTest implements Task {
 
     @Override
     public void run(Job job, JobRun run, ObjectNode outcome) throws IOException, InterruptedException {
+        recovered.add(run.recovered);
         String error = endings.take();
         if (!error.isEmpty()) {
             throw new IOException(error);
@@ -133,6 +142,57 @@ class JobQueueTest implements Task {
         restart().advance();
 
         assertTrue(expect("job.failed", "a").at("/data/error").asText().contains("died 3 times"));
+    }
+
+    @Test
+    void shouldTellATaskThatItsNodeHasRestarted() throws Exception {
+        queue.submit(job("a", "hls"));
+        assertEquals(false, recovered.poll(30, TimeUnit.SECONDS));
+        restart().advance();
+        assertEquals(true, recovered.poll(30, TimeUnit.SECONDS));
+        queue.stop();
+        restart().advance();
+        assertEquals(true, recovered.poll(30, TimeUnit.SECONDS));
+    }
+
+    @Test
+    void shouldNotStartAHeldJobThatWasCanceledOnItsWayToThisNode() {
+        Job job = job("a", "compose");
+        queue.hold(job);
+        queue.cancel("a");
+
+        assertTrue(queue.submit(job).is(Job.State.CANCELED));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldCancelAJobOnTheNodeThatWasJustTakingIt(boolean answerIsLost) {
+        ObjectNode other = Json.object().put("load", 0);
+        ArrayNode taken = other.putArray("jobs");
+        List<String> operations = new ArrayList<>();
+        NodeCalls calls = new NodeCalls("other", Optional::empty);
+        calls.answer(text -> {
+            ObjectNode request = Json.readObject(text).orElseThrow();
+            String operation = request.path("operation").asText();
+            operations.add(operation);
+            if (operation.equals("submit")) {
+                taken.add(request.withObjectProperty("argument").put("node_name", "other"));
+                queue.cancel("a");
+                if (answerIsLost) {
+                    return CompletableFuture.failedStage(new IOException("timeout"));
+                }
+            }
+            return CompletableFuture.completedStage(Json.bytes(other));
+        });
+        HeldJobs held = new HeldJobs(queue, new ClusterJobs(calls));
+        queue.hold(job("a", "compose"));
+
+        if (answerIsLost) {
+            assertThrows(CompletionException.class, held::handOver);
+        }
+        held.handOver();
+
+        assertEquals(List.of("list", "load", "submit", "list", "cancel"), operations);
     }
 
     @Test

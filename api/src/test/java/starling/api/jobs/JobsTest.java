@@ -84,8 +84,9 @@ class JobsTest {
             assertEquals(2, call(node, "RetryJob", job).path("attempt").asInt());
 
             JsonNode done = awaitEnd(node, job);
-            assertEquals(Files.size(recording.resolve("composed.mp4")), done.path("size").asLong(), done::toString);
-            assertEquals(List.of(ARCHIVE + ".json", ARCHIVE + ".webm", "composed.json", "composed.mp4"),
+            assertEquals(Files.size(recording.resolve("composed-audio.mp4")), done.path("size").asLong(),
+                    done::toString);
+            assertEquals(List.of(ARCHIVE + ".json", ARCHIVE + ".webm", "composed-audio.json", "composed-audio.mp4"),
                     names(recording));
             assertEquals("succeeded", call(node, "CancelJob", job).path("state").asText());
             assertEquals("JobNotFound", call(node, "GetJob", "{'job_id':'other'}").path("error_type").asText());

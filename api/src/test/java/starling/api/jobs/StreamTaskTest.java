@@ -5,10 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,7 +19,7 @@ import starling.core.conf.SettingsReader;
 import starling.core.json.Json;
 import starling.core.settings.NodeSettings;
 
-/** Only builds arguments: nothing is run or contacted. */
+/** A shell stands in for the commands: nothing is contacted. */
 class StreamTaskTest {
     @TempDir
     Path dir;
@@ -32,6 +35,32 @@ class StreamTaskTest {
                         + "job_input_dir = " + inputs, "")
                 .settings();
         task = new StreamTask(settings.jobs(), settings.network());
+    }
+
+    private void run(String script, boolean recovered) throws Exception {
+        task.runCommand(new ProcessBuilder("sh", "-c", script).directory(dir.toFile()), new JobRun(recovered),
+                Duration.ZERO);
+    }
+
+    @Test
+    void shouldRepeatOnlyARecoveredJobAndOnlyUntilMediaFlows() throws Exception {
+        String thirdTry = "echo >> tries; [ $(wc -l < tries) -ge 3 ]";
+        assertThrows(IOException.class, () -> run(thirdTry, false));
+        run(thirdTry, true);
+
+        assertThrows(IOException.class, () -> run("echo >> tries; echo Sending to x; exit 1", true));
+        NodeSettings impatient = SettingsReader.read("job_input_wait = 0 s", "").settings();
+        task = new StreamTask(impatient.jobs(), impatient.network());
+        assertThrows(IOException.class, () -> run("echo >> tries; exit 1", true));
+
+        assertEquals(5, Files.readAllLines(dir.resolve("tries")).size());
+    }
+
+    @Test
+    void shouldGiveTheReasonWithoutTheNamesOfSenders() {
+        assertEquals("exit code 1: 3 send in room", assertThrows(IOException.class,
+                () -> run("printf 'starling: 3 send in room\\n  A  Anna\\n  B  Ben\\n  C  Cem\\n'; exit 1", false))
+                .getMessage());
     }
 
     private static Job job(String type, String fields) {

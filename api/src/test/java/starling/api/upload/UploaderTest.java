@@ -56,6 +56,17 @@ class UploaderTest extends BucketCase {
     }
 
     @Test
+    void shouldUploadTheResultOfEachLayout() throws Exception {
+        UploadingNode node = node("");
+        node.record("composed.mp4", 20);
+        node.record("composed-audio.mp4", 10);
+
+        node.work();
+
+        assertEquals(List.of("composed-audio.mp4", "composed.mp4"), node.toldFiles().stream().sorted().toList());
+    }
+
+    @Test
     void shouldUploadPartsThenTheirEndThenTheReportAndNothingElse() throws Exception {
         UploadingNode node = node("");
         String stay = BOB + "-move1";

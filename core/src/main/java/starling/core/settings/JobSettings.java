@@ -11,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
  * @param compositions how many at once
  * @param streams how many {@code hls}, {@code restream} and {@code ingest} jobs at once
  * @param dedicated whether the node starts without accepting connections
- * @param inputWait how long a composition waits for files
+ * @param inputWait how long a composition waits for files, and a recovered stream for media
  * @param streamUrls the allowed {@code SCHEME://HOST[:PORT]}, in lower case
  */
 @NullMarked
