@@ -400,7 +400,7 @@ final class SettingKeys {
             "Nice value of the programs of jobs. 19 is the lowest priority.");
     static final SettingKey<Duration> JOB_INPUT_WAIT = key("job_input_wait",
             SettingTypes.interval(Duration.ZERO, Duration.ofMinutes(60)), "120 s",
-            "How long a composition waits for the files of a node that does not answer. It then continues without them.");
+            "How long a composition waits for the files of a node that does not answer, and a stream for media after a restart.");
     static final SettingKey<List<String>> JOB_STREAM_URLS = key("job_stream_urls", SettingTypes.streamOrigins(), "",
             "Schemes, hosts and ports that restream and ingest jobs may use. If unset, none.");
     static final SettingKey<String> JOB_INPUT_DIR = key("job_input_dir", SettingTypes.path("directory"), "",
