@@ -179,7 +179,7 @@ class ComposeMainTest {
         write("archive-A#.json", "{'connection_id':'A#','name':'a" + Character.toString(0x10FFFD) + "'}");
         Path file = dir.resolve("archive-" + "A".repeat(26) + ".webm");
         byte[] bytes = Files.readAllBytes(file);
-        Files.write(file, Arrays.copyOf(bytes, bytes.length - 5));
+        Files.write(file, Arrays.copyOf(bytes, bytes.length - 20));
 
         compose("--strict", dir.toString());
 
