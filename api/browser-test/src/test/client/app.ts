@@ -26,7 +26,7 @@ async function start({ processed, ...options }: RoomOptions & { processed?: bool
   // A failing test prints the page's text.
   const status = document.body.appendChild(document.createElement('p'));
   room.on('change', () => {
-    status.textContent = JSON.stringify([events.map((event) => event.slice(0, 40)), counts, files, room.local.connectionId, room.participants]);
+    status.textContent = JSON.stringify([events.filter(({ length }) => length < 100), counts, files, room.local.connectionId, room.participants]);
   });
   // @ts-expect-error: the types must be more than `any`
   room.on('unknown', () => {});
