@@ -218,6 +218,10 @@ export class Link {
       this.#options.spotlight = !this.#options.spotlight;
       return true;
     }
+    if (/^INVITATION-(OTHER-CHANNEL|EXPIRED)/.test(reason) && this.#options.transferredToken) {
+      this.#options.transferredToken = undefined;
+      return true;
+    }
     if (reason.startsWith('INVITATION-OTHER-ROLE') && this.#owner.screen && this.#role === 'sendonly') {
       this.#role = 'sendrecv';
       return true;

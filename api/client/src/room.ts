@@ -177,6 +177,7 @@ export class Room extends RoomModel {
     if (previous && previous !== this) {
       this.#randomId = previous.#randomId;
       this.#tickets = new Map(previous.#tickets);
+      this.#discovered = isSame(previous.#options.url, this.#options.url) ? previous.#discovered : [];
       this.local.microphone.takeOver(previous.local.microphone);
       this.local.camera.takeOver(previous.local.camera);
       this.set({ speaker: previous.speaker });

@@ -229,6 +229,7 @@ export class Session implements Uplink {
   #forgetChannel(): void {
     // The user has chosen to show it to the participants who were there.
     this.#room.local.screen.stop();
+    this.#self = new Peer('');
     this.#roster.update([], 0);
     this.#channel.reset();
   }

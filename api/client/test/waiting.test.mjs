@@ -244,6 +244,23 @@ test('keeps the invitation that a transfer was signed for, until it is back', as
   assert.deepEqual(world.connects.map(({ metadata }) => metadata.access_token.at(-1)), ['1', '1', '1', '1', '2']);
 });
 
+test('asks for a fresh token if the new channel refuses the invitation', async () => {
+  let count = 0;
+  const room = await joined({ token: () => `token ${++count}` });
+  world.refuse = ({ metadata }) => metadata.access_token === 'token 1' && 'INVITATION-EXPIRED';
+  await transfer(BREAKOUT, 'pass');
+  await advance(2000);
+  assert.deepEqual([room.state, room.channel, count], ['connected', BREAKOUT, 2]);
+});
+
+test("lets a muted participant preview its microphone in another channel's waiting room", async () => {
+  const room = await joined();
+  world.node.notify('mute.changed', { connection_id: 'own1', kind: 'audio', muted: true });
+  holdGuests();
+  await transfer(BREAKOUT, 'pass');
+  assert.ifError(await outcome(room.local.microphone.setEnabled(true)));
+});
+
 test('ends if the new channel refuses it', async () => {
   const room = await joined();
   const ends = record(room, 'ended');

@@ -69,7 +69,7 @@ byId('say').addEventListener('submit', async (event) => {
     }
   } catch {
     field.value = `${text} ${field.value}`.trim();
-    toast(t('Your message was not sent because you are disconnected. Try again in a moment.'));
+    toast(t('Your message may not have arrived. Try again in a moment.'));
   }
 });
 mark();

@@ -33,3 +33,6 @@ for (const [kind, device] of Object.entries(devices)) {
 }
 client.setSpeaker(kept('speaker') ?? '');
 client.on('ticket', ticket);
+
+/** A client that became a moderator during the call, or is on an older node, may lack the method. */
+export const may = (method) => Boolean(client.local.permissions.moderate && client.connection?.rpcMethods.includes(`starling/${method}`));

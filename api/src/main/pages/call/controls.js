@@ -1,6 +1,6 @@
 // The buttons, as things are now.
 
-import { client, devices } from './client.js';
+import { client, devices, may } from './client.js';
 import * as hands from './hands.js';
 import { icon, label } from './icons.js';
 import { toast } from './notices.js';
@@ -18,7 +18,7 @@ const SWITCHES = {
   video: [['camera', t('Stop video')], ['noCamera', t('Start video')]],
 };
 
-const mayRecord = () => client.local.permissions.moderate && client.connection?.rpcMethods.includes('starling/StartRecording');
+const mayRecord = () => may('StartRecording');
 
 export function show() {
   for (const [kind, [on, off]] of Object.entries(SWITCHES)) {

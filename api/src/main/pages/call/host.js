@@ -1,14 +1,12 @@
 // What a host can do: decide about waiting guests, mute and remove participants, and switch the waiting room and the lock.
 
-import { client, nameOf } from './client.js';
+import { client, may, nameOf } from './client.js';
 import { iconButton } from './icons.js';
 import { speak, toast } from './notices.js';
 import { byId, h, render } from './shared/dom.js';
 import { confirmed } from './shared/question.js';
 import { t } from './shared/words.js';
 
-/** A client that became a moderator during the call, or is on an older node, may lack the method. */
-const may = (method) => Boolean(client.local.permissions.moderate && client.connection?.rpcMethods.includes(`starling/${method}`));
 const request = (call) => call.catch(() => toast(t('The request failed. Try again.')));
 const button = (key, text, label, onclick) => h('button', { type: 'button', 'data-key': key, class: key === 'admit' && 'primary', 'aria-label': label, onclick }, text);
 

@@ -1,9 +1,9 @@
 // Offers a moderator the composed videos of this session's recordings.
 
+import { may } from './client.js';
 import { h, render } from './shared/dom.js';
 import { t } from './shared/words.js';
 
-const METHOD = 'starling/ListVideos';
 const BUSY_MS = 3000;
 /** Links are valid for an hour, and a job appears only after its recording's report. */
 const IDLE_MS = 30_000;
@@ -15,7 +15,7 @@ const IDLE_MS = 30_000;
  */
 export function videoOffer(room) {
   const element = h('span', { id: 'videos', role: 'status', hidden: '' });
-  const mayAsk = () => room.state === 'connected' && room.local.permissions.moderate && room.connection?.rpcMethods.includes(METHOD);
+  const mayAsk = () => room.state === 'connected' && may('ListVideos');
   let timer;
   let allowed = false;
 
@@ -40,7 +40,7 @@ export function videoOffer(room) {
       if (!mayAsk()) {
         return;
       }
-      const videos = await room.rpc(METHOD).catch(() => undefined);
+      const videos = await room.rpc('starling/ListVideos').catch(() => undefined);
       if (videos && mayAsk()) {
         show(videos);
       }

@@ -25,6 +25,8 @@ const CONNECT_TIMEOUT_MS = 15_000;
 const GATHER_TIMEOUT_MS = 3000;
 const FIRST_BACKOFF_MS = 250;
 const MAX_BACKOFF_MS = 8000;
+/** A guest whose media does not connect gets one more try. Otherwise its host would have to admit it again and again. */
+const OFFERS_AFTER_WAIT = 2;
 /** A connection that ends sooner does not reset the backoff. */
 const STABLE_MS = 10_000;
 /** A longer gap between two polls by the wall clock counts as sleep. */
@@ -72,8 +74,7 @@ export class Reconnector {
   #wasConnected = false;
   /** Three pings at the default interval. It doubles whenever it expires, because a node can be set to ping more rarely. */
   #waitSilenceMs = CONNECT_TIMEOUT_MS;
-  /** A guest whose media never connects gets one more try. Otherwise its host would have to admit it again and again. */
-  #offersLeft = 2;
+  #offersLeft = Infinity;
   #attempts = 0;
   #refusals = 0;
   /** Changes when an attempt or connection ends, so that its late results are ignored. */
@@ -226,6 +227,7 @@ export class Reconnector {
     callbacks.notify = (event, ...rest) => {
       if (event.event_type === 'waiting_room.waiting' && mayContinue()) {
         isWaiting = true;
+        this.#offersLeft = Math.min(this.#offersLeft, OFFERS_AFTER_WAIT);
         this.#wasConnected = true;
         connection.clearConnectionTimeout();
         this.#nodes.follow(connection.ws.url);
