@@ -57,6 +57,12 @@ public final class ComposeMain {
         if (!Composition.FORMATS.containsKey(suffix)) {
             throw new IllegalArgumentException(result + ": not a video (expected: a name with .mp4 or .webm)");
         }
+        String name = result.getFileName().toString();
+        if (List.of(ArchiveNames.COMPOSED, ArchiveNames.COMPOSED_AUDIO).contains(name)
+                && Files.exists(result.resolveSibling(ArchiveNames.metadataOf(name)))) {
+            // The job may have had more inputs, and the uploader would replace its result in the bucket too.
+            throw new IllegalArgumentException(result + " is the result of a job (expected: another name as OUT)");
+        }
         Ffmpeg ffmpeg = new Ffmpeg(List.of(), () -> false);
         Composition composition = new Composition(directory, ffmpeg, true, this::report);
         if (commandLine.contains(STRICT) && !problems.isEmpty()) {

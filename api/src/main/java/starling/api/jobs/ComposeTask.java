@@ -139,7 +139,7 @@ record ComposeTask(JobSettings settings, Path archives, Path work, ClusterJobs c
                 earlierMillis = Math.max(earlierMillis, inputMillis(uploads.bucket().get(), recording, name));
             }
         } catch (IOException e) {
-            if (job.attempt() > 1) {
+            if (job.attempt() > 1 || !job.id().equals(recording)) { // only the automatic job is sure to be the first
                 throw new IOException("media is missing, and the bucket may have a more complete " + name
                         + " (expected: a bucket that can be read): " + e.getMessage(), e);
             }

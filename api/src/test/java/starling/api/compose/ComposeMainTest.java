@@ -286,6 +286,14 @@ class ComposeMainTest {
     }
 
     @Test
+    void shouldNotReplaceTheResultOfAJob() throws IOException {
+        Files.writeString(dir.resolve("composed.json"), "{}");
+
+        assertEquals(dir.resolve("composed.mp4") + " is the result of a job (expected: another name as OUT)",
+                assertThrows(IllegalArgumentException.class, () -> compose(dir.toString())).getMessage());
+    }
+
+    @Test
     void shouldSayWhatIsWrong() {
         assertEquals("0 arguments (expected: [--strict] [--audio-only] DIR [OUT.mp4|OUT.webm])",
                 assertThrows(IllegalArgumentException.class, () -> compose()).getMessage());

@@ -447,9 +447,7 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
                 closed.resume(part.files());
                 part.files().add(failure == null ? parts : OtherParts.NONE);
                 part.files().close(end, known != null || part.files().owesReport() ? news : null);
-                if ((failure == null && !parts.nodes().isEmpty()) || !part.files().continuable().isEmpty()) {
-                    closed.add(part.files()); // for a node that returns later, or a standby that has missed the stop
-                }
+                closed.add(part.files()); // for a node that returns later, or a standby that has missed the stop
             });
             finishing.execute(unfinished::decrementAndGet);
         });
