@@ -15,7 +15,7 @@ const IDLE_MS = 30_000;
  */
 export function videoOffer(room) {
   const element = h('span', { id: 'videos', role: 'status', hidden: '' });
-  const mayAsk = () => room.state === 'connected' && may('ListVideos');
+  const mayAsk = () => room.state === 'connected' && may('CreateVideoLinks');
   let timer;
   let allowed = false;
 
@@ -40,7 +40,7 @@ export function videoOffer(room) {
       if (!mayAsk()) {
         return;
       }
-      const videos = await room.rpc('starling/ListVideos').catch(() => undefined);
+      const videos = await room.rpc('starling/CreateVideoLinks').catch(() => undefined);
       if (videos && mayAsk()) {
         show(videos);
       }

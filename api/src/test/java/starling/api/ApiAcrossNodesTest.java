@@ -43,7 +43,7 @@ class ApiAcrossNodesTest {
             "Starling_20261226.LockChannel", "Starling_20261226.GetModeration", "Starling_20261227.SetChannelState",
             "Starling_20261227.GetChannelState", "Starling_20261227.SetWaitingRoom", "Starling_20261227.GetWaitingRoom",
             "Starling_20261227.AdmitGuests", "Starling_20261227.RefuseGuests", "Starling_20261227.TransferClient",
-            "Starling_20270101.StartJob", "Starling_20270101.ListVideos");
+            "Starling_20270101.StartJob", "Starling_20270101.CreateVideoLinks");
 
     @TempDir
     private static Path dir;

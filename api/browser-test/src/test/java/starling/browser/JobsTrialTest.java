@@ -70,7 +70,7 @@ class JobsTrialTest {
         host.watch(4).join();
         Participant late = stage.participant().join(as("山田 花子", false, channel, cluster).audio(false));
         host.watch(3).join();
-        assertTrue(late.call("starling/ListVideos", Driver.parameters()).has("error"), "it is no moderator");
+        assertTrue(late.call("starling/CreateVideoLinks", Driver.parameters()).has("error"), "it is no moderator");
         Participant.Join sharing = as("Anna", false, channel, cluster).audio(false).board(640, 360);
         sharing.options().withObjectProperty("metadata").put("screen", true);
         Participant screen = stage.participant().join(sharing);
@@ -101,7 +101,7 @@ class JobsTrialTest {
                 .forEach(line -> assertTrue(line.asText().matches( // the machine may lack fonts
                         ".*what it has written is used|no font has all .*|names are not drawn .*"), job::toString));
         other.await("delete the video", () -> Files.notExists(Path.of(job.get("file_path").asText())));
-        String link = host.call("starling/ListVideos", Driver.parameters()).findValue("link").asText();
+        String link = host.call("starling/CreateVideoLinks", Driver.parameters()).findValue("link").asText();
         for (String url : cluster.signalingUrls()) {
             try (InputStream in = URI.create(url.replace("ws:", "http:")).resolve(link).toURL().openStream()) {
                 assertArrayEquals(uploaded, in.readAllBytes());

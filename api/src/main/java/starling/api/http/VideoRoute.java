@@ -14,7 +14,7 @@ import starling.api.archive.ArchiveNames;
 import starling.api.jobs.ClusterJobs;
 import starling.api.jobs.JobService;
 
-/** Serves the links of {@code ListVideos} on the signaling ports. The node that a link names checks it, so it works at every node. */
+/** Serves the links of {@code CreateVideoLinks} on the signaling ports. The node that a link names checks it, so it works at every node. */
 @NullMarked
 record VideoRoute(ClusterJobs jobs) {
     private static final Pattern PATH = Pattern

@@ -34,6 +34,7 @@ import starling.media.port.Threads;
 record JobCalls(ChannelOperations channels, NodeControl node) {
     private static final String SERVICE = "Starling_20270101.";
     private static final int MAX_CHARS = 20_000;
+    private static final int MAX_ID_CHARS = 255;
     private static final Parameters.Parameter ID = new Parameters.Parameter("job_id", STRING);
     private static final Parameters.Parameter NODE = optional("node_name", STRING);
     private static final Parameters START = Parameters.of(oneOf("type", Job.TYPES), Ids.CHANNEL, NODE,
@@ -54,8 +55,8 @@ record JobCalls(ChannelOperations channels, NodeControl node) {
                 Operation.changing(SERVICE + "CancelJob", Parameters.of(ID), body -> answer(jobs().cancel(id(body)))),
                 Operation.changing(SERVICE + "RetryJob", Parameters.of(ID, NODE),
                         body -> answer(jobs().retry(id(body), nodeName(body)))),
-                // Not for api_read_networks: its links open the videos.
-                new Operation(SERVICE + "ListVideos", false, Ids.OF_CHANNEL, new Operation.Call() {
+                // Not named Get or List, which api_read_networks may call: its links open the videos.
+                new Operation(SERVICE + "CreateVideoLinks", false, Ids.OF_CHANNEL, new Operation.Call() {
                     @Override
                     public CompletionStage<JsonNode> answer(ObjectNode body, String caller) {
                         return videos(Ids.channel(body), Optional.empty());
@@ -101,8 +102,18 @@ record JobCalls(ChannelOperations channels, NodeControl node) {
         return Optional.ofNullable(body.path(NODE.name()).textValue());
     }
 
-    /** They go to other nodes, and into the journal. */
+    /** They go to other nodes, and into the journal. As in other operations, a text that cannot be an id is not found. */
     private static ObjectNode bounded(ObjectNode parameters) {
+        if (parameters.has(Ids.CHANNEL_ID)) {
+            Ids.channel(parameters);
+        }
+        Ids.optionalConnection(Ids.CONNECTION_ID, parameters);
+        for (String name : List.of(ID.name(), "recording_id")) {
+            if (parameters.path(name).asText().length() > MAX_ID_CHARS) {
+                throw new OperationException(OperationError.JOB_NOT_FOUND,
+                        name + ": too long (expected: 26 characters)");
+            }
+        }
         if (parameters.toString().length() > MAX_CHARS) {
             throw new OperationException(OperationError.INVALID_JOB,
                     "the parameters are too long (expected: " + MAX_CHARS + " characters at most)");

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -36,6 +37,16 @@ public final class NodeCalls {
 
     /** @param failure empty if there is a body */
     public record Response(byte[] body, String failure) implements TaggedMessage {
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Response that && Arrays.equals(body, that.body) && failure.equals(that.failure);
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * Arrays.hashCode(body) + failure.hashCode();
+        }
+
         @Override
         public ProtocolLevel needs() {
             return ProtocolLevel.PROMOTION;

@@ -33,7 +33,7 @@ public enum RpcMethod {
     TRANSFER_CLIENT("starling/TransferClient", "Starling_20261227.TransferClient"), //
     START_RECORDING("starling/StartRecording", "Sora_20231220.StartRecording"), //
     STOP_RECORDING("starling/StopRecording", "Sora_20231220.StopRecording"), //
-    LIST_VIDEOS("starling/ListVideos", "Starling_20270101.ListVideos"), //
+    CREATE_VIDEO_LINKS("starling/CreateVideoLinks", "Starling_20270101.CreateVideoLinks"), //
     OBSERVE("starling/Observe", Access.OPEN), //
     SET_MUTED("starling/SetMuted", Access.OPEN), //
     SET_ATTRIBUTES("starling/SetAttributes", Access.OPEN), //

@@ -455,6 +455,7 @@ public final class Recorder implements RecorderPort, TapQueue.Reader, AutoClosea
 
     private void endWithNode(Here part) {
         Instant end = part.clock().instant(clocks.nanos());
+        finishing.execute(part.files()::announced); // only a crash keeps the start from the other nodes
         finishing.execute(() -> part.files().endWithNode(end, news));
     }
 
