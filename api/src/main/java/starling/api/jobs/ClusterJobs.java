@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -194,7 +195,7 @@ public record ClusterJobs(NodeCalls calls) {
         try {
             return answer.toCompletableFuture().get();
         } catch (ExecutionException e) {
-            throw new IOException(Threads.unwrap(e.getCause()).getMessage(), e);
+            throw new IOException(Threads.unwrap(Objects.requireNonNullElse(e.getCause(), e)).getMessage(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException();
