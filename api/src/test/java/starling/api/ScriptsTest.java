@@ -1,6 +1,7 @@
 package starling.api;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -248,6 +249,14 @@ class ScriptsTest {
         assertTrue(flags.contains("-Xchosen_by=5000,-XX:+UseG1GC,-Xmx8m"), flags.toString());
         assertTrue(flags.contains("the node has -XX:+UseG1GC"), flags.toString());
         assertTrue(flags.stream().noneMatch(flag -> flag.contains("asked")), flags.toString());
+    }
+
+    @Test
+    void shouldLeaveHugePagesOffIfAVariableOfTheJvmSaysSo() throws Exception {
+        String on = "-XX:+UseTransparentHugePages";
+
+        assertTrue(start("", "").printed.contains(on));
+        assertFalse(start("", "", Map.of("JAVA_TOOL_OPTIONS", "-XX:-UseTransparentHugePages")).printed.contains(on));
     }
 
     /** Each of the two JVMs signals the whole process group, as {@code systemctl kill} does: one during the start, one as the node. */
