@@ -10,6 +10,7 @@ import { describe } from './build.mjs';
 import { clock, median, range } from './figures.mjs';
 
 const PAIRS = 8; // of windows, in each round
+const MIN_FEEDBACK_RATIO = 0.8; // a build that sends less feedback than the other would look cheaper
 const DELIVERED = 0.98; // a window that lost more says nothing about the cost of forwarding
 const percent = (ratio) => `${((ratio - 1) * 100).toFixed(1)} %`;
 
@@ -82,6 +83,10 @@ async function measure(open, what, sec) {
   }
   await Promise.all(Object.values(fans).map((f) => f.close()));
   if (pairs.length < PAIRS / 2) throw new Error(`${what}: packets were lost (${(worst * 100).toFixed(1)} % delivered): the machine does too much else`);
+  const feedback = (name) => all[name].reduce((sum, w) => sum + w.work.feedback_down, 0);
+  if (feedback('new') < MIN_FEEDBACK_RATIO * feedback('old')) {
+    throw new Error(`${what}: the new build sent ${feedback('new')} feedback messages (expected: about as many as the old one, ${feedback('old')})`);
+  }
   return { ratio: median(pairs), pairs, windows: all, busy: median(busy) };
 }
 
