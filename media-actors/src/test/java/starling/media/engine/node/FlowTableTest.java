@@ -106,6 +106,23 @@ class FlowTableTest {
         assertEquals(0, node.loop().sessions().flows().size());
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldServeANewClientAtTheAddressOfOneThatHasLeft(boolean relayed) {
+        SimulatedClient before = node.join(relayed);
+        before.send(MEDIA);
+        node.turn();
+        node.loop().sessions().close(before.session(), MediaCloseReason.CLOSED);
+        before.vanish();
+        assertEquals(0, node.loop().sessions().flows().size());
+
+        SimulatedClient after = node.join(before.address, relayed);
+        after.send(MEDIA);
+        node.turn();
+
+        assertEquals(1, received(after));
+    }
+
     @Test
     void shouldAnswerACrowdButNotAFlood() {
         byte[] allocate = new StunWriter(StunHeader.LENGTH).begin(StunType.ALLOCATE_REQUEST, 1, 2).bytes();
