@@ -221,7 +221,7 @@ public final class MediaSession implements MediaPath.Owner, SessionTools.Session
         reschedule();
     }
 
-    private boolean isFrozen() {
+    boolean isFrozen() {
         return move != null && move.isFrozen();
     }
 

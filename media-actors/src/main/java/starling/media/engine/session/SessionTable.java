@@ -125,7 +125,7 @@ public final class SessionTable {
             try {
                 session.close(told);
             } finally {
-                session.paths().close();
+                session.paths().close(session.isFrozen());
                 host.closed(session.id());
             }
         }

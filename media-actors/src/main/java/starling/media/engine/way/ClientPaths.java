@@ -53,11 +53,15 @@ public final class ClientPaths implements IceAgent.Output {
         return flows.turn().counters(turnUsername);
     }
 
-    public void close() {
+    /**
+     * Closes the paths, except for the TCP connections of a client that has migrated. When one of them closes, Firefox fails all pending checks of
+     * its candidate, including the one that the new node is about to answer.
+     */
+    public void close(boolean migrated) {
         ufrags.forEach(this::unname);
         flows.turn().removeUser(turnUsername);
         direct.forEach(flows::forget);
-        streamed.forEach(flows::forget);
+        streamed.forEach(migrated ? flows::abandon : flows::forget);
     }
 
     @Override

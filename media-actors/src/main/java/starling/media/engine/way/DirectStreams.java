@@ -10,7 +10,7 @@ import starling.media.engine.loop.LoopCounters;
 
 /**
  * Clients that have connected to the node's passive TCP candidate (RFC 6544), without TURN. A connection is one path of one session, from
- * the first authentic check on it; either ends with the other.
+ * the first authentic check on it; either ends with the other, except after a migration.
  */
 final class DirectStreams {
     private final Map<String, MediaPath.Owner> byUfrag;

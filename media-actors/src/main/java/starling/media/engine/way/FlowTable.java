@@ -150,6 +150,14 @@ public final class FlowTable implements TimerWheel.Expiry {
         close(path.lane);
     }
 
+    /** Its session has gone, but the connection stays open for as long as one that never had a session. */
+    void abandon(MediaPath.Streamed path) {
+        if (path.lane.direct != null) {
+            path.lane.direct = null;
+            awaitAllocation(path.lane);
+        }
+    }
+
     MovedClients moved() {
         return moved;
     }

@@ -6,6 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +17,8 @@ import java.util.Random;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import starling.core.ice.IceCredentials;
 import starling.core.media.Codec;
 import starling.core.media.MediaKind;
@@ -21,6 +27,7 @@ import starling.core.rtcp.RtcpHeader;
 import starling.media.engine.ConnectionCounter;
 import starling.media.engine.ExpectedMedia;
 import starling.media.engine.LoopCounter;
+import starling.media.engine.MediaCloseReason;
 import starling.media.engine.MediaState;
 import starling.media.engine.MediaStats;
 import starling.media.engine.session.MediaSession;
@@ -56,6 +63,33 @@ class MovedSessionTest extends MovingRoom {
         move.resume();
 
         assertSame(b.node, client.node());
+    }
+
+    /** Firefox would fail its pending check to the next node if the connection closed before the response. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldCloseATcpConnectionLateOnlyAfterAMigration(boolean migrates) throws IOException {
+        try (ServerSocketChannel server = ServerSocketChannel.open()
+                .bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+                SocketChannel far = SocketChannel.open(server.getLocalAddress());
+                SocketChannel near = server.accept()) {
+            near.configureBlocking(false);
+            a.node.loop().welcome(near, near, (InetSocketAddress) far.getLocalAddress(),
+                    FramedWire.framed(client.check(false)));
+            run(5_000);
+
+            if (migrates) {
+                move(moving, b);
+            } else {
+                a.node.loop().sessions().close(a.session(client), MediaCloseReason.CLOSED);
+            }
+
+            assertEquals(migrates, near.isOpen());
+            run(9_000);
+            assertEquals(migrates, near.isOpen());
+            run(1_500);
+            assertFalse(near.isOpen());
+        }
     }
 
     @Test
