@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
@@ -80,6 +81,12 @@ class MovedSessionTest extends MovingRoom {
 
             if (migrates) {
                 move(moving, b);
+                long dropped = a.node.counters().get(LoopCounter.UNKNOWN_FLOW);
+                far.write(ByteBuffer.wrap(FramedWire.framed(Tracks.opus(2))));
+                SocketCalls.await("late media is dropped", () -> {
+                    a.node.turn();
+                    return a.node.counters().get(LoopCounter.UNKNOWN_FLOW) > dropped;
+                });
             } else {
                 a.node.loop().sessions().close(a.session(client), MediaCloseReason.CLOSED);
             }
