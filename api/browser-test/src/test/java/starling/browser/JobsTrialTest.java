@@ -96,7 +96,6 @@ class JobsTrialTest {
         byte[] uploaded = UploadTest.ask(storage, SdkHttpMethod.GET,
                 backend.told("composition.uploaded").get(0).get("file_url").asText().replace("s3:/", ""));
         Path video = Files.write(directory.resolve("meeting.mp4"), uploaded);
-        System.out.println(job);
         job.get("missing")
                 .forEach(line -> assertTrue(line.asText().matches( // the machine may lack fonts
                         ".*what it has written is used|no font has all .*|names are not drawn .*"), job::toString));
