@@ -153,7 +153,8 @@ class ProxySamplesTest {
         firefox.page().call(IceTcpTest.TCP_ALONE);
         call(firefox, "", "");
         call(start(Engine.CHROMIUM), "tls", "tcp");
-        call(start(Engine.NATIVE), "tls", "tcp");
+        // TURN over TLS uses a host name of the sample, which only the browsers can be told to resolve.
+        call(start(Engine.NATIVE), "tcp", "tcp");
     }
 
     private void callWithDirectMedia() throws Exception {
