@@ -80,7 +80,7 @@ enum Engine {
         return start(stage, namespace, pages, executable(), browserArguments);
     }
 
-    /** The same with another executable of the browser. */
+    /** The same with another executable. */
     Running start(Stage stage, String namespace, PageServer pages, Path executable, String... browserArguments)
             throws IOException {
         Driver driver = stage.closeAfterTest(this == NATIVE

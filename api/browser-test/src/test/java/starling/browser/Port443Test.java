@@ -6,11 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.SecureRandom;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Order;
@@ -19,7 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import starling.core.cert.DtlsCertificate;
 import starling.partition.FreePorts;
 import starling.testing.Timing;
 
@@ -53,7 +48,7 @@ class Port443Test {
                 turn_tls_port = %1$d
                 auth_webhook_url = %s
                 """.formatted(port, backend.url()));
-        DtlsCertificate certificate = DtlsCertificate.generate(new SecureRandom(), Instant.now());
+        SiteCertificate certificate = new SiteCertificate();
         stage.closeAfterTest(
                 new ReverseProxy.Setup(Directories.module().resolve("target/nginx"), certificate, HOST, HOST,
                         Map.of(443, port, 5000, node.address().signalingPort(), 3478, node.address().mediaPort(), 3000,
@@ -93,8 +88,8 @@ class Port443Test {
     @Tag("trial")
     @Tag("network")
     void shouldCarryACallOverTls13WithoutAProxy(Stage stage, @TempDir Path dir) throws Exception {
-        DtlsCertificate certificate = DtlsCertificate.generate(new SecureRandom(), Instant.now());
-        ReverseProxy.writePemFiles(dir, certificate);
+        SiteCertificate certificate = new SiteCertificate();
+        certificate.writePemFiles(dir);
         Path security = Files.writeString(dir.resolve("security"), "jdk.tls.disabledAlgorithms=TLSv1.2");
         int port = FreePorts.freePorts(2, HOST);
         stage.node("tls-13", HOST, """
@@ -117,10 +112,10 @@ class Port443Test {
         assertEquals("relay tls, relay tls", way(ada) + ", " + way(bob));
     }
 
-    private static Browser launchTrusting(Stage stage, DtlsCertificate certificate) throws Exception {
+    private static Browser launchTrusting(Stage stage, SiteCertificate certificate) throws Exception {
         return stage.launch("port-443", "--allow-loopback-in-peer-connection",
                 "--host-resolver-rules=MAP *.example.com " + HOST,
-                "--ignore-certificate-errors-spki-list=" + pin(certificate));
+                certificate.chromiumArgument());
     }
 
     /** @param way the only one that the node is to offer for media */
@@ -131,12 +126,6 @@ class Port443Test {
 
     private static String terms(JsonNode question) {
         return "{\"allowed\":true,\"" + question.path("metadata").textValue() + "\":true}";
-    }
-
-    /** By which Chromium trusts a certificate that nobody has signed. */
-    static String pin(DtlsCertificate certificate) throws Exception {
-        byte[] key = certificate.structure().getSubjectPublicKeyInfo().getEncoded();
-        return Base64.getEncoder().encodeToString(MessageDigest.getInstance("SHA-256").digest(key));
     }
 
     private static void assertMeet(Participant one, Participant other) {

@@ -9,10 +9,6 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.MessageDigest;
-import java.security.SecureRandom;
-import java.time.Instant;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -25,7 +21,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
-import starling.core.cert.DtlsCertificate;
 import starling.partition.FreePorts;
 
 /** A call in each engine through each proxy sample. The proxy reaches the node by loopback, and the clients are in another network. */
@@ -43,8 +38,8 @@ class ProxySamplesTest {
 
     @TempDir
     Path dir;
-    private final DtlsCertificate certificate = DtlsCertificate.generate(new SecureRandom(), Instant.now());
     private final Queue<JsonNode> authRequests = new ConcurrentLinkedQueue<>();
+    private SiteCertificate certificate;
     private Stage stage;
     private TestNetwork network;
     private PageServer pages;
@@ -60,7 +55,8 @@ class ProxySamplesTest {
         stage = given;
         network = stage.closeAfterTest(TestNetwork.add("roaming"));
         pages = stage.closeAfterTest(PageServer.start(HOST));
-        ReverseProxy.writePemFiles(dir, certificate);
+        certificate = new SiteCertificate();
+        certificate.writePemFiles(dir);
     }
 
     @Test
@@ -153,8 +149,7 @@ class ProxySamplesTest {
         firefox.page().call(IceTcpTest.TCP_ALONE);
         call(firefox, "", "");
         call(start(Engine.CHROMIUM), "tls", "tcp");
-        // TURN over TLS uses a host name of the sample, which only the browsers can be told to resolve.
-        call(start(Engine.NATIVE), "tcp", "tcp");
+        call(start(Engine.NATIVE), "tls", "tcp");
     }
 
     private void callWithDirectMedia() throws Exception {
@@ -167,17 +162,26 @@ class ProxySamplesTest {
     }
 
     private Engine.Running start(Engine engine) throws Exception {
-        return engine == Engine.FIREFOX
-                ? engine.start(stage, NAMESPACE, pages, firefox())
-                : engine.start(stage, NAMESPACE, pages, "--host-resolver-rules=MAP *.example.com " + HOST,
-                        "--ignore-certificate-errors-spki-list=" + Port443Test.pin(certificate));
+        return switch (engine) {
+            case FIREFOX -> engine.start(stage, NAMESPACE, pages, firefox());
+            case NATIVE -> engine.start(stage, NAMESPACE, pages, python());
+            default -> engine.start(stage, NAMESPACE, pages, "--host-resolver-rules=MAP *.example.com " + HOST,
+                    certificate.chromiumArgument());
+        };
+    }
+
+    /** The SDK asks the system's resolver, so it gets a hosts file of its own, in a private mount namespace. */
+    private Path python() throws Exception {
+        Path hosts = Files.writeString(dir.resolve("hosts"), HOST + " sfu.example.com turn.example.com\n");
+        return script("python", """
+                #!/bin/sh
+                exec unshare --mount sh -c 'mount --bind "$0" /etc/hosts && exec "$@"' %s %s "$@"
+                """.formatted(hosts, Engine.NATIVE.executable()));
     }
 
     /** Adds to the profile that the driver creates. The driver lets Firefox accept loopback addresses, which a user's Firefox does not. */
     private Path firefox() throws Exception {
-        String fingerprint = HexFormat.ofDelimiter(":").withUpperCase()
-                .formatHex(MessageDigest.getInstance("SHA-256").digest(certificate.encoded()));
-        Path script = Files.writeString(dir.resolve("firefox"), """
+        return script("firefox", """
                 #!/bin/sh
                 for word; do [ "$last" != --profile ] || profile=$word; last=$word; done
                 echo 'user_pref("media.peerconnection.ice.loopback", false);' >>"$profile/user.js"
@@ -186,8 +190,12 @@ class ProxySamplesTest {
                     echo "$host:443:\tOID.2.16.840.1.101.3.4.2.1\t%s\t" >>"$profile/cert_override.txt"
                 done
                 exec %s "$@"
-                """.formatted(HOST, fingerprint, Engine.FIREFOX.executable()));
-        return Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+                """.formatted(HOST, certificate.fingerprint(), Engine.FIREFOX.executable()));
+    }
+
+    private Path script(String name, String text) throws Exception {
+        return Files.setPosixFilePermissions(Files.writeString(dir.resolve(name), text),
+                PosixFilePermissions.fromString("rwx------"));
     }
 
     /** @param turn for each client, the only TURN transport that it is offered; empty: all */

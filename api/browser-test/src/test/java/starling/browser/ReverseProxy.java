@@ -4,13 +4,10 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Base64;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bouncycastle.crypto.util.PrivateKeyInfoFactory;
-import starling.core.cert.DtlsCertificate;
 
 /** The machine's nginx or HAProxy with a sample from {@code config/}, at other ports and paths. */
 final class ReverseProxy implements AutoCloseable {
@@ -33,19 +30,13 @@ final class ReverseProxy implements AutoCloseable {
         return Files.isExecutable(HAPROXY);
     }
 
-    static void writePemFiles(Path directory, DtlsCertificate certificate) throws IOException {
-        Files.writeString(directory.resolve("fullchain.pem"), pem("CERTIFICATE", certificate.encoded()));
-        Files.writeString(directory.resolve("privkey.pem"), pem("PRIVATE KEY",
-                PrivateKeyInfoFactory.createPrivateKeyInfo(certificate.privateKey()).getEncoded()));
-    }
-
     /**
      * @param directory where the proxy may write
      * @param host where it listens for clients
      * @param loopback replaces 127.0.0.1 in the samples
      * @param ports each by the one that stands in the samples
      */
-    record Setup(Path directory, DtlsCertificate certificate, String host, String loopback,
+    record Setup(Path directory, SiteCertificate certificate, String host, String loopback,
             Map<Integer, Integer> ports) {
         ReverseProxy nginx443() throws IOException, InterruptedException {
             return nginx(sample("nginx-443.conf.sample"), sample("nginx.conf.sample")
@@ -78,7 +69,7 @@ final class ReverseProxy implements AutoCloseable {
         private void prepare() throws IOException {
             Cluster.delete(directory);
             Files.createDirectories(directory);
-            writePemFiles(directory, certificate);
+            certificate.writePemFiles(directory);
         }
 
         private Path log() {
@@ -126,11 +117,6 @@ final class ReverseProxy implements AutoCloseable {
         } catch (IOException e) {
             return false;
         }
-    }
-
-    private static String pem(String type, byte[] content) {
-        return "-----BEGIN " + type + "-----\n" + Base64.getMimeEncoder(64, new byte[]{'\n'}).encodeToString(content)
-                + "\n-----END " + type + "-----\n";
     }
 
     @Override
