@@ -16,7 +16,8 @@ const areas = [byId('large'), byId('small')];
 const tiles = new Map();
 
 function make(id) {
-  const video = Object.assign(h('video', { 'aria-hidden': 'true' }), { disablePictureInPicture: true });
+  // Without `inert`, Firefox's tab key stops at each video.
+  const video = Object.assign(h('video', { 'aria-hidden': 'true', inert: '' }), { disablePictureInPicture: true });
   video.addEventListener('resize', () => video.toggleAttribute('data-upright', video.videoHeight > video.videoWidth));
   const [view, over, buttons, caption] = [h('div', { class: 'view' }, video), h('div'), h('div', { class: 'buttons' }), h('figcaption')];
   return { figure: h('figure', { class: 'tile', 'data-id': id }, view, over, buttons, caption), view, video, over, buttons, caption };
