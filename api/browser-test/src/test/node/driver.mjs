@@ -110,6 +110,10 @@ const commands = {
     await Promise.all([page(name).waitForResponse(losing), page(name).goto(url, { waitUntil: 'commit' })]);
   },
 
+  async reload({ page: name }) {
+    await page(name).reload();
+  },
+
   // Once more does no harm.
   async close({ page: name }) {
     const closed = pages.get(name);

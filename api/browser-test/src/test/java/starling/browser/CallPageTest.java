@@ -102,13 +102,15 @@ class CallPageTest {
     void shouldLinkOnlyToPlainWebAddresses(Stage stage) {
         Page page = stage.page(link(stage, 1, stage.channel()));
 
-        String html = page.call("""
-                async () => {
-                  (await import('/call/chat.js')).add('Eve', '(see https://a.example/x_(y)), http://b.example/?q=1。'
-                    + 'javascript:alert(1) https://bank.example@c.example <a href="ftp://d.example">');
-                  said.querySelector('small').remove();
-                  return said.firstChild.innerHTML.replaceAll(' target="_blank" rel="noopener noreferrer"', ' safe');
-                }""").textValue();
+        String html = page
+                .call("""
+                        async () => {
+                          (await import('/call/chat.js')).add('Eve', '(see https://a.example/x_(y)), http://b.example/?q=1。'
+                            + 'javascript:alert(1) https://bank.example@c.example <a href="ftp://d.example">');
+                          said.querySelector('small').remove();
+                          return said.firstChild.innerHTML.replaceAll(' dir="ltr" target="_blank" rel="noopener noreferrer"', ' safe');
+                        }""")
+                .textValue();
 
         assertEquals("(see <a href=\"https://a.example/x_(y)\" safe>https://a.example/x_(y)</a>), "
                 + "<a href=\"http://b.example/?q=1\" safe>http://b.example/?q=1</a>。"
@@ -129,8 +131,8 @@ class CallPageTest {
         }
         Page tab = stage.page(page + "#token=" + host + "&guest=" + guest);
         tab.call(tokens);
-        tab.call("() => { window.isOld = true; setTimeout(() => location.reload()); }");
-        new Reader(tab).until("!window.isOld && document.getElementById('audio')?.textContent");
+        tab.reload();
+        new Reader(tab).until("document.getElementById('audio')?.textContent");
         assertEquals(String.join(" ", host, page + "#token=" + guest, page + "#token=" + guest),
                 tab.call(tokens).textValue());
     }

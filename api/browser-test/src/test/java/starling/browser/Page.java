@@ -82,6 +82,11 @@ final class Page implements AutoCloseable {
         driver.command("close", parameters());
     }
 
+    /** Returns when the page has loaded again. */
+    void reload() {
+        driver.command("reload", parameters());
+    }
+
     /** Closes the tab as a user does. */
     void closeTab() {
         driver.command("closeTab", parameters());

@@ -22,11 +22,14 @@ record Reader(Page page) {
     /** Goes there by the tab key. */
     Reader reach(String selector) {
         sees(selector);
+        // Past the last control, Firefox gives the focus to its own toolbar, and keys no longer press the page's buttons.
+        String key = is("document.activeElement.compareDocumentPosition(document.querySelector(`" + selector
+                + "`)) & Node.DOCUMENT_POSITION_PRECEDING") ? "Shift+Tab" : "Tab";
         for (int stops = 0; stops < MOST_STOPS; stops++) {
             if (is("document.activeElement.matches(`" + selector + "`)")) {
                 return this;
             }
-            page.press("Tab");
+            page.press(key);
         }
         return fail("the tab key does not lead to " + selector);
     }
