@@ -188,11 +188,12 @@ class AgentFailoverTest {
 
     /** Returns the next line that contains the pattern, which is in lower case. */
     private static String await(Process program, String pattern) throws IOException {
+        StringBuilder printed = new StringBuilder();
         String line;
         do {
             line = program.inputReader(UTF_8).readLine();
-            assertTrue(line != null, "the program ended before it printed " + pattern);
-            System.out.println(line);
+            assertTrue(line != null, () -> "the program ended before it printed " + pattern + ":" + printed);
+            printed.append('\n').append(line);
         } while (!line.toLowerCase(Locale.ROOT).matches(".*" + pattern + ".*"));
         return line;
     }
