@@ -239,6 +239,8 @@ class CallPageTest {
         ada.sees("Fox").seesMarked("Fox", "muted", true);
 
         assertEquals("[]", fox.reader().page().barriers().toString());
+        assertTrue(fox.reader().is("[...document.querySelectorAll('video')]"
+                + ".every((video) => (video.focus(), document.activeElement !== video))"), "a video takes the focus");
         List.of(ada, fox).forEach(each -> each.reader().use("#leave"));
     }
 
