@@ -12,8 +12,8 @@ const OUTPUT_LINES = 40;
 const LINE_CHARACTERS = 500;
 // An assertion can quote a whole statistics report.
 const MESSAGE_LINES = 40;
-// Among the figures that a trial prints: warnings, and raw WebRTC statistics, whose ids differ in each run.
-const NOISE = /^WARNING: | org\.junit\.|\{"id":"/;
+// Among the figures that a trial prints: warnings, and what differs in each run: timestamps, and the ids in raw WebRTC statistics.
+const NOISE = /^WARNING: | org\.junit\.|\d-\d\dT\d\d:|\{"id":"/;
 const ENTITIES = { lt: '<', gt: '>', amp: '&', quot: '"', apos: "'" };
 
 const [root, build, lint, tier] = process.argv.slice(2);

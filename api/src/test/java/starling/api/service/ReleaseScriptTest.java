@@ -166,7 +166,7 @@ class ReleaseScriptTest {
         String parts = Files.readString(ROOT.resolve("package/release/parts.txt"));
         for (String area : Files.readString(ROOT.resolve("scripts/test")).replaceAll("(?s).*\nAREAS='(.*?)'.*", "$1")
                 .split(" ")) {
-            assertTrue(parts.contains("--area " + area + "\n"), area);
+            assertTrue(parts.replace('\n', ' ').contains("--area " + area + " "), area);
         }
     }
 }
