@@ -1,6 +1,7 @@
 package starling.cluster.journal;
 
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,7 +46,9 @@ public record Survivors(Supplier<Optional<StandbyNodes>> cluster, BooleanSupplie
     private void ask(Map<ConnectionId, Integer> epochs, Set<ConnectionId> found, long deadlineNanos,
             CompletableFuture<Set<ConnectionId>> result) {
         boolean asksAll = allPresent.getAsBoolean();
-        List<ConnectionId> unknown = epochs.keySet().stream().filter(id -> !found.contains(id)).toList();
+        // Sorted, because the map's order differs between JVMs, and a simulation must repeat.
+        List<ConnectionId> unknown = epochs.keySet().stream().filter(id -> !found.contains(id))
+                .sorted(Comparator.comparing(ConnectionId::value)).toList();
         CompletableFuture.completedStage(cluster.get()).thenCompose(nodes -> nodes.orElseThrow().successors(unknown))
                 .thenAccept(successors -> successors.forEach((id, successor) -> {
                     if (successor.epoch() > epochs.getOrDefault(id, Integer.MAX_VALUE)) {
