@@ -81,7 +81,6 @@ class FirstClusterPageTest {
     private List<String> run(String script) throws Exception {
         assumeTrue(DemoTest.portsAreFree(), "a demo or something else has the default ports");
         DemoTest.Finished finished = DemoTest.run(List.of("env", "TMPDIR=" + temporary, "sh", "-ec", script));
-        System.out.println(finished.output());
         assertEquals(0, finished.exitCode(), finished.output());
         return finished.output().lines().toList();
     }
